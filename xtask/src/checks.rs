@@ -9,7 +9,7 @@ use std::{
 };
 
 /// Name and command line.
-const CHECKS: [(&str, &str); 11] = [
+const CHECKS: [(&str, &str); 12] = [
     ("fmt", "cargo fmt --all --check"),
     ("clippy", "cargo clippy --workspace --all-targets -- -D warnings"),
     (
@@ -24,24 +24,37 @@ const CHECKS: [(&str, &str); 11] = [
     ("page", "cargo xtask build"),
     ("embed", "cargo xtask embed"),
     (TESTS[3], "node tests/run.mjs"),
+    // They wait more than they work, so more of them run at once than there are cores.
+    (CLUSTER, "cargo test --workspace --no-fail-fast --test cluster* -- --ignored --test-threads 16"),
 ];
 
 /// Those that say how many tests ran. One that ran none has failed.
-const TESTS: [&str; 4] = ["test", "wasm-model", "wasm-element", "browser"];
+const TESTS: [&str; 5] = ["test", "wasm-model", "wasm-element", "browser", CLUSTER];
+
+/// The tests on a real control plane, whose programs cannot be had everywhere.
+const CLUSTER: &str = "cluster";
 
 /// Runs all checks, or those that are named; one that fails does not keep the others from running.
 pub(crate) fn run(names: &[&str]) -> Result<()> {
     if let Some(other) = names.iter().find(|name| CHECKS.iter().all(|(known, _)| known != *name)) {
         bail!("there is no check {other}; there are {}", CHECKS.map(|(name, _)| name).join(", "));
     }
-    tools::set_up(&[TRUNK, BINDGEN, WASM_PACK, MDBOOK])?;
-    tools::set_up_target(BARE)?;
-    tools::set_up_browser()?;
+    if names != [CLUSTER] {
+        tools::set_up(&[TRUNK, BINDGEN, WASM_PACK, MDBOOK])?;
+        tools::set_up_target(BARE)?;
+        tools::set_up_browser()?;
+    }
     let mut report = String::new();
     let (mut passed, mut failed) = (0, 0);
     for (name, line) in CHECKS.iter().filter(|(name, _)| names.is_empty() || names.contains(name)) {
         println!("\n--- {name}: {line}");
         let start = Instant::now();
+        if *name == CLUSTER
+            && let Some(reason) = no_cluster()
+        {
+            report += &format!("{name:12} skipped: {reason}\n");
+            continue;
+        }
         let (good, bad) = check(name, line)?;
         passed += good;
         failed += bad;
@@ -53,6 +66,12 @@ pub(crate) fn run(names: &[&str]) -> Result<()> {
         exit(1);
     }
     Ok(())
+}
+
+/// Why no control plane can be had. A lab that does not compile gives no reason, and fails as a test.
+fn no_cluster() -> Option<String> {
+    // Without `--package` the dependencies are those that the tests have compiled.
+    tools::says("cargo run --bin tsunagu-lab -- missing").filter(|reason| !reason.is_empty())
 }
 
 /// How many tests passed and failed; what has no tests counts as one.

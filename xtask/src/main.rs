@@ -12,8 +12,12 @@ cargo xtask serve            build the page, serve it and build it again after e
 cargo xtask build            build the page into dist/page/
 cargo xtask embed            build what goes into other pages into dist/embed/
 cargo xtask test [CHECK…]    run all checks, or those that are named
+cargo xtask cluster          run a real Kubernetes control plane here, with played nodes and disks
 cargo xtask bench            what a command costs in the model, and what a press costs in the page
 All of them first set up what is missing.";
+
+/// The program behind `cluster`.
+const LAB: &str = "cargo run --package tsunagu-lab --";
 
 fn main() -> Result<()> {
     let words: Vec<String> = env::args().skip(1).collect();
@@ -22,6 +26,7 @@ fn main() -> Result<()> {
         ["build"] => build(),
         ["embed"] => embed(),
         ["test", ref checks @ ..] => checks::run(checks),
+        ["cluster", ref rest @ ..] => run([&[LAB], rest].concat().join(" ").as_str()),
         ["bench"] => bench(),
         [] | ["help" | "--help" | "-h"] => {
             println!("{HELP}");

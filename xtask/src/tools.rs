@@ -104,7 +104,7 @@ fn finish(mut command: Command) -> Result<()> {
 }
 
 /// What a program prints, if it is there and content.
-fn says(line: &str) -> Option<String> {
+pub(crate) fn says(line: &str) -> Option<String> {
     let output =
         command(line).stderr(Stdio::null()).output().ok().filter(|output| output.status.success())?;
     Some(String::from_utf8_lossy(&output.stdout).trim().to_owned())

@@ -1,0 +1,157 @@
+//! Writing to the API server. Objects are JSON here, so that what is written reads as a manifest.
+
+use k8s_openapi::api::scheduling::v1::PriorityClass;
+use k8s_openapi::api::{apps::v1 as apps, coordination::v1::Lease, core::v1 as core, storage::v1 as storage};
+use k8s_openapi::jiff::Timestamp;
+use kube::api::{ApiResource, DeleteParams, DynamicObject, Patch, PatchParams, PostParams};
+use kube::{Client, ResourceExt};
+use serde_json::{Value, json};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Kind {
+    Namespace,
+    Node,
+    CsiNode,
+    CsiDriver,
+    Lease,
+    Pod,
+    Claim,
+    Volume,
+    Attachment,
+    Class,
+    Deployment,
+    StatefulSet,
+    PriorityClass,
+    Event,
+}
+
+impl Kind {
+    pub(crate) fn resource(self) -> ApiResource {
+        let erase = match self {
+            Kind::Namespace => ApiResource::erase::<core::Namespace>,
+            Kind::Node => ApiResource::erase::<core::Node>,
+            Kind::CsiNode => ApiResource::erase::<storage::CSINode>,
+            Kind::CsiDriver => ApiResource::erase::<storage::CSIDriver>,
+            Kind::Lease => ApiResource::erase::<Lease>,
+            Kind::Pod => ApiResource::erase::<core::Pod>,
+            Kind::Claim => ApiResource::erase::<core::PersistentVolumeClaim>,
+            Kind::Volume => ApiResource::erase::<core::PersistentVolume>,
+            Kind::Attachment => ApiResource::erase::<storage::VolumeAttachment>,
+            Kind::Class => ApiResource::erase::<storage::StorageClass>,
+            Kind::Deployment => ApiResource::erase::<apps::Deployment>,
+            Kind::StatefulSet => ApiResource::erase::<apps::StatefulSet>,
+            Kind::PriorityClass => ApiResource::erase::<PriorityClass>,
+            Kind::Event => ApiResource::erase::<core::Event>,
+        };
+        erase(&())
+    }
+
+    /// An object without a namespace.
+    pub(crate) fn named(self, name: &str) -> Key {
+        self.within("", name)
+    }
+
+    pub(crate) fn within(self, namespace: &str, name: &str) -> Key {
+        Key { kind: self, namespace: namespace.to_owned(), name: name.to_owned() }
+    }
+
+    pub(crate) fn key_of(self, object: &DynamicObject) -> Key {
+        Key { kind: self, namespace: object.namespace().unwrap_or_default(), name: object.name_any() }
+    }
+}
+
+/// Which object.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Key {
+    pub(crate) kind: Kind,
+    pub(crate) namespace: String,
+    pub(crate) name: String,
+}
+
+#[derive(Clone)]
+pub(crate) struct Api(pub(crate) Client);
+
+impl Api {
+    fn of(&self, key: &Key) -> kube::Api<DynamicObject> {
+        match key.namespace.as_str() {
+            "" => kube::Api::all_with(self.0.clone(), &key.kind.resource()),
+            namespace => kube::Api::namespaced_with(self.0.clone(), namespace, &key.kind.resource()),
+        }
+    }
+
+    /// Kind and name are added to the body.
+    pub(crate) async fn create(&self, key: &Key, mut body: Value) -> kube::Result<()> {
+        let ApiResource { api_version, kind, .. } = key.kind.resource();
+        (body["apiVersion"], body["kind"]) = (api_version.into(), kind.into());
+        body["metadata"]["name"] = key.name.as_str().into();
+        let object = serde_json::from_value(body).map_err(kube::Error::SerdeError)?;
+        self.of(key).create(&PostParams::default(), &object).await.map(drop)
+    }
+
+    /// Creates what is not there yet.
+    pub(crate) async fn ensure(&self, key: &Key, body: Value) -> kube::Result<()> {
+        unless(409, self.create(key, body).await)
+    }
+
+    /// Patches what is there, and creates what is not.
+    pub(crate) async fn upsert(&self, key: &Key, body: Value) -> kube::Result<()> {
+        match self.patch(key, body.clone()).await {
+            Err(kube::Error::Api(status)) if status.code == 404 => self.create(key, body).await,
+            other => other,
+        }
+    }
+
+    /// A strategic merge patch, as `kubectl patch` sends.
+    pub(crate) async fn patch(&self, key: &Key, patch: Value) -> kube::Result<()> {
+        self.of(key).patch(&key.name, &PatchParams::default(), &Patch::Strategic(patch)).await.map(drop)
+    }
+
+    pub(crate) async fn patch_status(&self, key: &Key, patch: Value) -> kube::Result<()> {
+        self.of(key)
+            .patch_status(&key.name, &PatchParams::default(), &Patch::Strategic(patch))
+            .await
+            .map(drop)
+    }
+
+    pub(crate) async fn delete(&self, key: &Key, how: &DeleteParams) -> kube::Result<()> {
+        self.of(key).delete(&key.name, how).await.map(drop)
+    }
+
+    pub(crate) async fn add_finalizer(&self, key: &Key, finalizer: &str) -> kube::Result<()> {
+        self.patch(key, json!({"metadata": {"finalizers": [finalizer]}})).await
+    }
+
+    pub(crate) async fn remove_finalizer(&self, key: &Key, finalizer: &str) -> kube::Result<()> {
+        let patch = json!({"metadata": {"$deleteFromPrimitiveList/finalizers": [finalizer]}});
+        unless(404, self.patch(key, patch).await)
+    }
+}
+
+/// Takes one HTTP status for a success.
+pub(crate) fn unless(code: u16, result: kube::Result<()>) -> kube::Result<()> {
+    match result {
+        Err(kube::Error::Api(status)) if status.code == code => Ok(()),
+        other => other,
+    }
+}
+
+/// The present, as both `Time` and `MicroTime` are read.
+pub(crate) fn now() -> String {
+    format!("{:.6}", Timestamp::now())
+}
+
+/// Reading JSON as Go does: what is left out is empty.
+pub(crate) trait Json {
+    fn text(&self) -> &str;
+    fn items(&self) -> std::slice::Iter<'_, Value>;
+}
+
+impl Json for Value {
+    fn text(&self) -> &str {
+        self.as_str().unwrap_or_default()
+    }
+
+    fn items(&self) -> std::slice::Iter<'_, Value> {
+        self.as_array().map(|items| items.iter()).unwrap_or_default()
+    }
+}

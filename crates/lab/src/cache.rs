@@ -1,0 +1,145 @@
+//! Reading from the API server: one watch for each kind, shared by all who are played.
+
+use crate::api::{Api, Json, Key, Kind};
+use futures::StreamExt;
+use kube::api::{DynamicObject, ObjectMeta};
+use kube::runtime::watcher::{self, Event};
+use serde_json::Value;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+use tokio::sync::watch;
+use tokio::time::{sleep, timeout};
+
+const WATCHED: [Kind; 10] = [
+    Kind::Namespace,
+    Kind::Node,
+    Kind::Pod,
+    Kind::Claim,
+    Kind::Volume,
+    Kind::Attachment,
+    Kind::Class,
+    Kind::Deployment,
+    Kind::StatefulSet,
+    Kind::Event,
+];
+
+pub(crate) struct Object {
+    pub(crate) key: Key,
+    pub(crate) uid: String,
+    pub(crate) metadata: ObjectMeta,
+    pub(crate) spec: Value,
+    pub(crate) status: Value,
+    /// The other fields, of kinds that have no `spec`.
+    pub(crate) rest: Value,
+    /// Finer than `creationTimestamp`, which counts seconds.
+    pub(crate) first_seen: Instant,
+}
+
+impl Object {
+    pub(crate) fn name(&self) -> &str {
+        &self.key.name
+    }
+
+    pub(crate) fn terminating(&self) -> bool {
+        self.metadata.deletion_timestamp.is_some()
+    }
+
+    pub(crate) fn annotation(&self, key: &str) -> Option<&str> {
+        self.metadata.annotations.as_ref()?.get(key).map(String::as_str)
+    }
+
+    pub(crate) fn label(&self, key: &str) -> Option<&str> {
+        self.metadata.labels.as_ref()?.get(key).map(String::as_str)
+    }
+
+    pub(crate) fn has_finalizer(&self, finalizer: &str) -> bool {
+        self.metadata.finalizers.iter().flatten().any(|one| one == finalizer)
+    }
+
+    /// Null where it has none of this type.
+    pub(crate) fn condition(&self, kind: &str) -> &Value {
+        self.status["conditions"].items().find(|one| one["type"] == kind).unwrap_or(&Value::Null)
+    }
+
+    pub(crate) fn is(&self, condition: &str) -> bool {
+        self.condition(condition)["status"] == "True"
+    }
+
+    /// Of a volume: what `volumesInUse` and `volumesAttached` call it.
+    pub(crate) fn unique_name(&self) -> String {
+        let csi = &self.spec["csi"];
+        format!("kubernetes.io/csi/{}^{}", csi["driver"].text(), csi["volumeHandle"].text())
+    }
+}
+
+type Objects = BTreeMap<Key, Arc<Object>>;
+
+/// Unlike a reflector's store it keeps its objects in order, and all kinds together.
+#[derive(Clone)]
+pub(crate) struct Cache(watch::Receiver<Objects>);
+
+impl Cache {
+    /// Watches for as long as the present runtime lives.
+    pub(crate) fn start(api: &Api) -> Cache {
+        let (objects, cache) = watch::channel(Objects::new());
+        for kind in WATCHED {
+            tokio::spawn(follow(api.clone(), kind, objects.clone()));
+        }
+        Cache(cache)
+    }
+
+    pub(crate) fn get(&self, key: &Key) -> Option<Arc<Object>> {
+        self.0.borrow().get(key).cloned()
+    }
+
+    pub(crate) fn all(&self, kind: Kind) -> impl Iterator<Item = Arc<Object>> + use<> {
+        let objects = self.0.borrow();
+        let of_kind = objects.range(kind.named("")..).take_while(|(key, _)| key.kind == kind);
+        of_kind.map(|(_, object)| object.clone()).collect::<Vec<_>>().into_iter()
+    }
+
+    pub(crate) fn attachments_of<'v>(&self, volume: &'v str) -> impl Iterator<Item = Arc<Object>> + use<'v> {
+        self.all(Kind::Attachment).filter(move |one| one.spec["source"]["persistentVolumeName"] == volume)
+    }
+
+    /// Until it is worth looking again: a second, or less when something has changed; whether it has.
+    pub(crate) async fn tick(&mut self) -> bool {
+        sleep(Duration::from_millis(250)).await;
+        timeout(Duration::from_millis(750), self.0.changed()).await.is_ok()
+    }
+}
+
+async fn follow(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
+    let config = match kind {
+        Kind::Event => watcher::Config::default().fields("reason=FailedAttachVolume"),
+        _ => watcher::Config::default(),
+    };
+    let mut events = watcher::watcher(kube::Api::all_with(api.0, &kind.resource()), config).boxed();
+    let mut listed = BTreeSet::new();
+    while let Some(event) = events.next().await {
+        match event {
+            Ok(Event::Init) => listed.clear(),
+            Ok(Event::InitApply(object)) => {
+                listed.insert(kind.key_of(&object));
+                objects.send_modify(|all| put(all, kind, object));
+            }
+            Ok(Event::InitDone) => {
+                objects.send_modify(|all| all.retain(|key, _| key.kind != kind || listed.contains(key)));
+            }
+            Ok(Event::Apply(object)) => objects.send_modify(|all| put(all, kind, object)),
+            Ok(Event::Delete(object)) => objects.send_modify(|all| drop(all.remove(&kind.key_of(&object)))),
+            Err(_) => sleep(Duration::from_secs(1)).await,
+        }
+    }
+}
+
+fn put(all: &mut Objects, kind: Kind, object: DynamicObject) {
+    let key = kind.key_of(&object);
+    let DynamicObject { metadata, data: mut rest, .. } = object;
+    let uid = metadata.uid.clone().unwrap_or_default();
+    let first_seen =
+        all.get(&key).filter(|old| old.uid == uid).map_or_else(Instant::now, |old| old.first_seen);
+    let (spec, status) = (rest["spec"].take(), rest["status"].take());
+    all.insert(key.clone(), Arc::new(Object { key, uid, metadata, spec, status, rest, first_seen }));
+}

@@ -1,0 +1,181 @@
+//! The real processes, in a folder of their own. Only the API server has a port, on loopback.
+
+use crate::programs::Programs;
+use anyhow::{Context, Result, bail, ensure};
+use serde_json::json;
+use std::collections::BTreeMap;
+use std::fs::{self, DirBuilder, File};
+use std::io::Write;
+use std::net::TcpListener;
+use std::os::unix::{fs::DirBuilderExt, process::CommandExt};
+use std::path::PathBuf;
+use std::process::{Child, Command, Stdio};
+
+pub(crate) const ETCD: &str = "etcd";
+pub(crate) const API_SERVER: &str = "kube-apiserver";
+pub(crate) const CONTROLLER_MANAGER: &str = "kube-controller-manager";
+pub(crate) const SCHEDULER: &str = "kube-scheduler";
+
+/// Is told the processes that run, a line at each change. Its input ends when we do, however that
+/// happens (Ctrl-C, an abort, `kill -9`), so no signal has to be caught.
+const JANITOR: &str = r#"pids=
+while read -r line; do pids=$line; done
+[ -n "$pids" ] && kill -9 $pids && sleep 1
+rm -rf "$0""#;
+
+/// How the controllers are started. All else is the default of their version.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Flags {
+    /// They hold leases, and end when they lose them. It costs an idle cluster most of its writes.
+    pub(crate) leader_elect: bool,
+    pub(crate) disable_force_detach: bool,
+}
+
+pub(crate) struct ControlPlane {
+    pub(crate) folder: PathBuf,
+    programs: Programs,
+    flags: Flags,
+    port: u16,
+    running: BTreeMap<&'static str, Child>,
+    janitor: Child,
+}
+
+impl ControlPlane {
+    /// The folder with its keys and `admin.kubeconfig`; nothing runs yet.
+    pub(crate) fn new(programs: &Programs, flags: Flags) -> Result<ControlPlane> {
+        let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
+        let folder = std::env::temp_dir().join(format!("tsunagu-lab-{}", random::<4>()?));
+        DirBuilder::new().mode(0o700).create(&folder).with_context(|| folder.display().to_string())?;
+        let mut janitor = Command::new("sh");
+        janitor.args(["-c", JANITOR]).arg(&folder).process_group(0);
+        let janitor = janitor.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()?;
+        let plane = ControlPlane {
+            folder,
+            programs: programs.clone(),
+            flags,
+            port,
+            running: BTreeMap::new(),
+            janitor,
+        };
+
+        let keys = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()])?;
+        fs::write(plane.folder.join("tls.crt"), keys.cert.pem())?;
+        fs::write(plane.folder.join("tls.key"), keys.signing_key.serialize_pem())?;
+        let token = random::<16>()?;
+        fs::write(plane.folder.join("tokens.csv"), format!("{token},admin,admin,system:masters\n"))?;
+        plane.write_kubeconfig("admin", &token, "default")?;
+        Ok(plane)
+    }
+
+    pub(crate) fn write_kubeconfig(&self, user: &str, token: &str, namespace: &str) -> Result<PathBuf> {
+        let server = format!("https://127.0.0.1:{}", self.port);
+        let cluster =
+            json!({"server": server, "certificate-authority": self.folder.join("tls.crt").to_str()});
+        let config = json!({
+            "apiVersion": "v1",
+            "kind": "Config",
+            "clusters": [{"name": "lab", "cluster": cluster}],
+            "users": [{"name": user, "user": {"token": token}}],
+            "contexts": [{"name": "lab", "context": {"cluster": "lab", "user": user, "namespace": namespace}}],
+            "current-context": "lab",
+        });
+        let path = self.folder.join(format!("{user}.kubeconfig"));
+        fs::write(&path, format!("{config:#}\n"))?;
+        Ok(path)
+    }
+
+    /// Files and sockets are named from the folder, in which each program runs.
+    fn arguments(&self, program: &str) -> String {
+        let Flags { leader_elect, disable_force_detach } = self.flags;
+        let client = format!("--kubeconfig=admin.kubeconfig --secure-port=0 --leader-elect={leader_elect}");
+        match program {
+            ETCD => "--data-dir=etcd --unsafe-no-fsync --log-level=warn
+                --listen-client-urls=unix://client:0 --advertise-client-urls=unix://client:0
+                --listen-peer-urls=unix://peer:0"
+                .to_owned(),
+            API_SERVER => format!(
+                "--etcd-servers=unix://client:0 --bind-address=127.0.0.1 --advertise-address=127.0.0.1
+                --secure-port={} --tls-cert-file=tls.crt --tls-private-key-file=tls.key
+                --token-auth-file=tokens.csv --authorization-mode=RBAC
+                --service-account-issuer=https://kubernetes.default.svc --service-account-key-file=tls.crt
+                --service-account-signing-key-file=tls.key --disable-admission-plugins=ServiceAccount
+                --service-cluster-ip-range=10.96.0.0/16 --endpoint-reconciler-type=none",
+                self.port
+            ),
+            CONTROLLER_MANAGER => {
+                format!(
+                    "{client} --disable-force-detach-on-timeout={disable_force_detach} --flex-volume-plugin-dir=flex"
+                )
+            }
+            _ => client,
+        }
+    }
+
+    /// Starts a program; one that runs is ended first.
+    pub(crate) fn start(&mut self, program: &'static str) -> Result<()> {
+        self.running.remove(program).into_iter().for_each(end);
+        let log = File::options().create(true).append(true).open(self.log(program))?;
+        let child = Command::new(self.programs.path(program))
+            .args(self.arguments(program).split_whitespace())
+            .current_dir(&self.folder)
+            .env_clear()
+            .process_group(0)
+            .stdin(Stdio::null())
+            .stdout(log.try_clone()?)
+            .stderr(log)
+            .spawn()
+            .with_context(|| format!("cannot start {program}"))?;
+        self.running.insert(program, child);
+        self.tell_janitor()
+    }
+
+    /// A program that has ended by itself.
+    pub(crate) fn ended(&mut self) -> Option<&'static str> {
+        self.running.iter_mut().find_map(|(name, child)| child.try_wait().ok()?.map(|_| *name))
+    }
+
+    /// Fails with the last words of a program that has ended.
+    pub(crate) fn check(&mut self) -> Result<()> {
+        let Some(program) = self.ended() else { return Ok(()) };
+        let log = fs::read_to_string(self.log(program))?;
+        bail!("{program} has ended: {}", log.trim().lines().last().unwrap_or("it said nothing"))
+    }
+
+    /// Stops etcd where it stands, or lets it go on: to its clients that is a lost quorum.
+    pub(crate) fn freeze_etcd(&self, frozen: bool) -> Result<()> {
+        let pid = self.running.get(ETCD).context("etcd does not run")?.id();
+        let line = format!("kill -{} {pid}", if frozen { "STOP" } else { "CONT" });
+        ensure!(Command::new("sh").args(["-c", &line]).status()?.success(), "`{line}` failed");
+        Ok(())
+    }
+
+    fn log(&self, program: &str) -> PathBuf {
+        self.folder.join(format!("{program}.log"))
+    }
+
+    fn tell_janitor(&mut self) -> Result<()> {
+        let pids: Vec<String> = self.running.values().map(|child| child.id().to_string()).collect();
+        Ok(writeln!(self.janitor.stdin.as_ref().context("the janitor has gone")?, "{}", pids.join(" "))?)
+    }
+}
+
+impl Drop for ControlPlane {
+    fn drop(&mut self) {
+        std::mem::take(&mut self.running).into_values().for_each(end);
+        let _ = self.tell_janitor();
+        // Waiting closes its input.
+        let _ = self.janitor.wait();
+    }
+}
+
+/// Nothing of theirs is kept, so none is asked politely.
+fn end(mut child: Child) {
+    let _ = child.kill();
+    let _ = child.wait();
+}
+
+fn random<const BYTES: usize>() -> Result<String> {
+    let mut bytes = [0; BYTES];
+    getrandom::fill(&mut bytes).map_err(anyhow::Error::msg)?;
+    Ok(bytes.map(|byte| format!("{byte:02x}")).concat())
+}

@@ -1,0 +1,253 @@
+//! The control plane and the player together.
+
+use crate::api::{Api, Json, Kind};
+use crate::control_plane::{API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER};
+use crate::player::{Call, Player, Power, locked};
+use crate::programs::Programs;
+use anyhow::{Context, Result, anyhow, ensure};
+use kube::api::DeleteParams;
+use kube::config::{KubeConfigOptions, Kubeconfig};
+use serde_json::json;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output, Stdio};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
+use std::thread;
+use std::time::{Duration, Instant};
+use tokio::runtime::{self, Runtime};
+use tsunagu_model::cluster::{Driver, Limit, NodeSpec};
+use tsunagu_model::place::{Name, Zone};
+
+/// Far more than anything takes that is waited for, also on a busy machine.
+const PATIENCE: Duration = Duration::from_secs(240);
+
+/// A running cluster. Its processes and files go when it is dropped, or when this process ends in
+/// any way, so it may be kept in a `static`.
+///
+/// Its methods block and may be called from many threads, but not from asynchronous code. They fail
+/// with what `kubectl` or the API server said, or with the last line of a program that has ended.
+pub struct Lab {
+    runtime: Runtime,
+    api: Api,
+    player: OnceLock<Arc<Player>>,
+    plane: Mutex<ControlPlane>,
+    kubeconfig: PathBuf,
+    kubectl: PathBuf,
+}
+
+impl Lab {
+    /// A cluster that is ready for pods: `node-a` and `node-b` in `zone-1`, `node-c` in `zone-2`, and
+    /// these classes, of which none is the default:
+    ///
+    #[doc = concat!("```yaml\n", include_str!("classes.yaml"), "```")]
+    pub fn start(programs: &Programs) -> Result<Lab> {
+        let lab = Lab::empty(programs, Flags::default())?;
+        for (driver, _) in drivers()? {
+            lab.block_on(lab.player().add_driver(&driver))?;
+        }
+        lab.apply(include_str!("classes.yaml"))?;
+        for (node, zone) in [("node-a", "zone-1"), ("node-b", "zone-1"), ("node-c", "zone-2")] {
+            lab.add_node(node, zone)?;
+        }
+        Ok(lab)
+    }
+
+    /// Only etcd and the API server: what is written stays as it is, statuses too.
+    pub fn api_server(programs: &Programs) -> Result<Lab> {
+        Lab::serving(programs, Flags::default())
+    }
+
+    fn serving(programs: &Programs, flags: Flags) -> Result<Lab> {
+        let mut plane = ControlPlane::new(programs, flags)?;
+        plane.start(ETCD)?;
+        plane.start(API_SERVER)?;
+        let kubeconfig = plane.folder.join("admin.kubeconfig");
+        let runtime = runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
+        let api = runtime.block_on(connect(&kubeconfig))?;
+        let kubectl = programs.path("kubectl");
+        let lab =
+            Lab { runtime, api, player: OnceLock::new(), plane: Mutex::new(plane), kubeconfig, kubectl };
+        lab.until(|| Ok(lab.block_on(lab.api.patch(&Kind::Namespace.named("default"), json!({})))?))?;
+        lab.wait_for("get --raw /readyz", "ok")?;
+        Ok(lab)
+    }
+
+    /// Controllers at work, and neither nodes nor drivers.
+    pub(crate) fn empty(programs: &Programs, flags: Flags) -> Result<Lab> {
+        let lab = Lab::serving(programs, flags)?;
+        lab.plane().start(CONTROLLER_MANAGER)?;
+        lab.plane().start(SCHEDULER)?;
+        // They have no port to ask at. A pod that the one has made and the other has refused shows both at work.
+        let (probe, labels) = (Kind::Deployment.within("kube-system", "probe"), json!({"app": "probe"}));
+        let template = json!({"metadata": {"labels": labels}, "spec": {"containers": [{"name": "app", "image": "app"}]}});
+        lab.block_on(
+            lab.api
+                .create(&probe, json!({"spec": {"selector": {"matchLabels": labels}, "template": template}})),
+        )?;
+        let pods = || lab.player().cache.all(Kind::Pod);
+        lab.until(|| {
+            pods().find(|pod| !pod.condition("PodScheduled").is_null()).context("no pod is scheduled")
+        })?;
+        lab.block_on(lab.api.delete(&probe, &DeleteParams::background()))?;
+        lab.until(|| pods().next().is_none().then_some(()).context("no garbage is collected"))?;
+        Ok(lab)
+    }
+
+    /// The kubeconfig of somebody who may do everything. The programs' logs lie beside it.
+    pub fn kubeconfig(&self) -> &Path {
+        &self.kubeconfig
+    }
+
+    /// The kubeconfig of somebody with the role `edit` in one namespace, who sees no nodes, volumes,
+    /// attachments or classes. The namespace is made if it is not there. Not for [`Lab::api_server`].
+    pub fn kubeconfig_of(&self, namespace: &str) -> Result<PathBuf> {
+        self.block_on(self.api.ensure(&Kind::Namespace.named(namespace), json!({})))?;
+        let metadata = json!({"namespace": namespace, "name": "developer"});
+        let account = json!({"apiVersion": "v1", "kind": "ServiceAccount", "metadata": metadata});
+        let binding = json!({
+            "apiVersion": "rbac.authorization.k8s.io/v1", "kind": "RoleBinding", "metadata": metadata,
+            "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "edit"},
+            "subjects": [{"kind": "ServiceAccount", "namespace": namespace, "name": "developer"}],
+        });
+        self.apply(&format!("{account}\n{binding}"))?;
+        self.wait_for(
+            &format!("auth can-i list pods -n {namespace} --as system:serviceaccount:{namespace}:developer"),
+            "yes",
+        )?;
+        let token = self.kubectl(&format!("create token developer -n {namespace} --duration 240h"))?;
+        self.plane().write_kubeconfig(&format!("developer-of-{namespace}"), token.trim(), namespace)
+    }
+
+    /// Where `kubectl` is.
+    pub fn kubectl_path(&self) -> &Path {
+        &self.kubectl
+    }
+
+    /// What `kubectl` prints for the admin. The line is split at white space, and knows no quotes.
+    pub fn kubectl(&self, line: &str) -> Result<String> {
+        printed(line, self.command(line).output()?)
+    }
+
+    /// `kubectl apply` of YAML or JSON.
+    pub fn apply(&self, manifests: &str) -> Result<()> {
+        // Validation would have the API server build its OpenAPI document, which takes seconds.
+        let line = "apply --server-side --force-conflicts --validate=false -f -";
+        let mut child =
+            self.command(line).stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
+        let written = child.stdin.take().context("kubectl has no input")?.write_all(manifests.as_bytes());
+        printed(line, child.wait_with_output()?)?;
+        Ok(written?)
+    }
+
+    /// Repeats [`Lab::kubectl`] until it prints a text, for four minutes at most; all that it printed then.
+    pub fn wait_for(&self, line: &str, text: &str) -> Result<String> {
+        self.until(|| {
+            let printed = self.kubectl(line)?;
+            ensure!(printed.contains(text), "`kubectl {line}` does not print `{text}`, but\n{printed}");
+            Ok(printed)
+        })
+    }
+
+    /// One more node, with 16 cores, 16 GiB and all drivers; returns when it takes pods.
+    pub fn add_node(&self, name: &str, zone: &str) -> Result<()> {
+        let limit =
+            |(driver, told): (Driver, _)| (Limit { driver: driver.name.clone(), told, real: None }, driver);
+        let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
+        let zone = Zone::new(zone).map_err(|bad| anyhow!("`{zone}` is no name of a zone: {bad:?}"))?;
+        let spec = NodeSpec { name: named(name)?, zone: Some(zone), labels: Vec::new(), room: 16, limits };
+        self.block_on(self.player().add_node(spec, drivers))?;
+        self.until_untainted(name)
+    }
+
+    /// Silences a machine or revives it. A silent node is `NotReady` after 40 to 60 s.
+    pub fn switch(&self, node: &str, to: Power) -> Result<()> {
+        self.player().switch(node, to)
+    }
+
+    /// From now on the driver refuses a call about an object: `namespace/shop`, `pvc/data -n shop`,
+    /// `pv/old` or `node/node-a`. The answer may begin with a gRPC code: `NotFound: no such disk`.
+    pub fn fail(&self, call: Call, object: &str, answer: &str) -> Result<()> {
+        let line = format!("annotate --overwrite {object}");
+        printed(&line, self.command(&line).arg(format!("{}={answer}", call.annotation())).output()?).map(drop)
+    }
+
+    /// Takes [`Lab::fail`] back. A sidecar notices at its next try.
+    pub fn mend(&self, call: Call, object: &str) -> Result<()> {
+        self.kubectl(&format!("annotate {object} {}-", call.annotation())).map(drop)
+    }
+
+    /// Fails when one of the real programs has ended.
+    pub fn check(&self) -> Result<()> {
+        self.plane().check()
+    }
+
+    /// A new Node is tainted until the node controller has seen it.
+    pub(crate) fn until_untainted(&self, name: &str) -> Result<()> {
+        let node = || self.player().cache.get(&Kind::Node.named(name));
+        let free = || node().filter(|node| node.spec["taints"].items().len() == 0);
+        self.until(|| free().map(drop).with_context(|| format!("{name} takes no pods")))
+    }
+
+    pub(crate) fn player(&self) -> &Arc<Player> {
+        let _within = self.runtime.enter();
+        self.player.get_or_init(|| Player::start(self.api.clone()))
+    }
+
+    pub(crate) fn plane(&self) -> MutexGuard<'_, ControlPlane> {
+        locked(&self.plane)
+    }
+
+    pub(crate) fn block_on<T>(&self, future: impl Future<Output = T>) -> T {
+        self.runtime.block_on(future)
+    }
+
+    fn until<T>(&self, attempt: impl Fn() -> Result<T>) -> Result<T> {
+        let start = Instant::now();
+        loop {
+            self.check()?;
+            match attempt() {
+                Err(_) if start.elapsed() < PATIENCE => {
+                    thread::sleep(
+                        (start.elapsed() / 4).clamp(Duration::from_millis(100), Duration::from_secs(2)),
+                    );
+                }
+                last => return last.with_context(|| format!("after {} s", PATIENCE.as_secs())),
+            }
+        }
+    }
+
+    fn command(&self, line: &str) -> Command {
+        let mut kubectl = Command::new(&self.kubectl);
+        kubectl
+            .env("KUBECONFIG", &self.kubeconfig)
+            .env("KUBECACHEDIR", self.kubeconfig.with_file_name("cache"));
+        kubectl.args(line.split_whitespace());
+        kubectl
+    }
+}
+
+async fn connect(kubeconfig: &Path) -> Result<Api> {
+    let file = Kubeconfig::read_from(kubeconfig)?;
+    let mut config = kube::Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?;
+    // That of the environment does not lead to our loopback.
+    config.proxy_url = None;
+    Ok(Api(config.try_into()?))
+}
+
+fn printed(line: &str, output: Output) -> Result<String> {
+    ensure!(output.status.success(), "kubectl {line}: {}", String::from_utf8_lossy(&output.stderr).trim());
+    Ok(String::from_utf8(output.stdout)?)
+}
+
+/// Those behind `classes.yaml`, and how many volumes of each a node takes.
+fn drivers() -> Result<[(Driver, Option<u32>); 3]> {
+    Ok([
+        (Driver::disk(named("disk.csi.example")?), Some(25)),
+        (Driver::disk(named("few.csi.example")?), Some(2)),
+        (Driver::file(named("share.csi.example")?), None),
+    ])
+}
+
+pub(crate) fn named(name: &str) -> Result<Name> {
+    Name::new(name).map_err(|bad| anyhow!("`{name}` is no name: {bad:?}"))
+}

@@ -1,0 +1,223 @@
+//! What has no real part here: machines with their kubelets, and CSI drivers with their sidecars.
+//!
+//! Each reads and writes what the real one does. Of the model they take the descriptions of nodes
+//! and drivers, and no decision: a judge that asked the model would always agree with it.
+
+mod attacher;
+mod kubelet;
+mod pod_worker;
+mod provisioner;
+mod resizer;
+mod switches;
+
+pub(crate) use attacher::finalizer as attacher_finalizer;
+pub(crate) use provisioner::SELECTED_NODE;
+pub(crate) use switches::EXIT_CODE;
+pub use switches::{Call, Power};
+
+use crate::api::{Api, Json, Kind, now};
+use crate::cache::{Cache, Object};
+use anyhow::{Context, Result};
+use futures::future::BoxFuture;
+use serde_json::{Value, json};
+use std::collections::HashMap;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+use tsunagu_model::cluster::{Driver, NodeSpec, Quantity};
+
+/// How long a driver's controller takes to answer.
+const CALL: Duration = Duration::from_secs(2);
+
+pub(crate) struct Player {
+    pub(crate) api: Api,
+    pub(crate) cache: Cache,
+    truth: Mutex<Truth>,
+}
+
+/// What is so, whatever the API server knows.
+#[derive(Default)]
+struct Truth {
+    drivers: HashMap<String, Driver>,
+    machines: HashMap<String, Arc<Machine>>,
+    /// Which volume is attached to which machine.
+    disks: Vec<(String, Arc<Machine>)>,
+    /// Of each event, when it was first told and how often.
+    events: HashMap<String, (String, u32)>,
+    /// Of each of the sidecars' jobs, when it may be tried again; `None` while it runs.
+    jobs: HashMap<String, Option<Backoff>>,
+}
+
+struct Machine {
+    spec: NodeSpec,
+    /// Those whose node plugin runs there.
+    drivers: Vec<Driver>,
+    /// And how often it has lost it: a kubelet may not have looked in between.
+    power: Mutex<(Power, u32)>,
+}
+
+impl Machine {
+    fn name(&self) -> &str {
+        self.spec.name.as_str()
+    }
+
+    fn switch(&self, to: Power) {
+        let mut power = locked(&self.power);
+        *power = (to, power.1 + u32::from(to == Power::Off));
+    }
+
+    fn runs(&self, driver: &str) -> bool {
+        self.drivers.iter().any(|one| one.name.as_str() == driver)
+    }
+}
+
+/// Something that a sidecar has to do, under a name by which it is done once at a time.
+type Job = (String, BoxFuture<'static, Result<()>>);
+
+impl Player {
+    /// Plays for as long as the present runtime lives.
+    pub(crate) fn start(api: Api) -> Arc<Player> {
+        let player = Arc::new(Player { cache: Cache::start(&api), api, truth: Mutex::default() });
+        tokio::spawn(player.clone().sidecars());
+        player
+    }
+
+    pub(crate) async fn add_driver(&self, driver: &Driver) -> kube::Result<()> {
+        self.truth().drivers.insert(driver.name.to_string(), driver.clone());
+        let body = json!({"spec": {"attachRequired": driver.attach}});
+        self.api.create(&Kind::CsiDriver.named(driver.name.as_str()), body).await
+    }
+
+    /// A new machine registers. One that had its name before is gone for good.
+    pub(crate) async fn add_node(self: &Arc<Self>, spec: NodeSpec, drivers: Vec<Driver>) -> kube::Result<()> {
+        let machine = Arc::new(Machine { spec, drivers, power: Mutex::new((Power::On, 0)) });
+        kubelet::register(self, &machine).await?;
+        self.truth().machines.insert(machine.name().to_owned(), machine.clone());
+        tokio::spawn(kubelet::run(self.clone(), machine));
+        Ok(())
+    }
+
+    pub(crate) fn switch(&self, node: &str, to: Power) -> Result<()> {
+        self.machine(node).with_context(|| format!("there is no machine `{node}`"))?.switch(to);
+        Ok(())
+    }
+
+    /// Takes a disk off a machine, as the driver does, or a person at the provider's console.
+    pub(crate) fn unplug(&self, volume: &str, node: &str) {
+        self.truth().disks.retain(|(disk, machine)| disk != volume || machine.name() != node);
+    }
+
+    fn truth(&self) -> MutexGuard<'_, Truth> {
+        locked(&self.truth)
+    }
+
+    fn driver(&self, name: &Value) -> Option<Driver> {
+        self.truth().drivers.get(name.text()).cloned()
+    }
+
+    fn machine(&self, name: &str) -> Option<Arc<Machine>> {
+        self.truth().machines.get(name).cloned()
+    }
+
+    fn replaced(&self, machine: &Arc<Machine>) -> bool {
+        self.machine(machine.name()).is_none_or(|present| !Arc::ptr_eq(&present, machine))
+    }
+
+    fn holders(&self, volume: &str) -> Vec<Arc<Machine>> {
+        self.truth().disks.iter().filter(|(disk, _)| disk == volume).map(|(_, at)| at.clone()).collect()
+    }
+
+    async fn sidecars(self: Arc<Self>) {
+        let mut cache = self.cache.clone();
+        loop {
+            cache.tick().await;
+            let sidecars = [provisioner::jobs, attacher::jobs, resizer::jobs];
+            sidecars.iter().flat_map(|jobs| jobs(&self)).for_each(|job| self.begin(job));
+        }
+    }
+
+    /// Unless it runs or has just failed: the sidecars wait 1 s, 2 s, 4 s, up to 5 minutes.
+    fn begin(self: &Arc<Self>, (name, job): Job) {
+        let fresh = || Backoff::up_to(Duration::from_secs(300));
+        let due =
+            self.truth().jobs.entry(name.clone()).or_insert(Some(fresh())).take_if(|backoff| backoff.due());
+        let (Some(backoff), player) = (due, self.clone()) else { return };
+        tokio::spawn(async move {
+            // A second also after success, in which the cache hears of it.
+            let mut backoff = if job.await.is_ok() { fresh() } else { backoff };
+            backoff.step();
+            player.truth().jobs.insert(name, Some(backoff));
+        });
+    }
+
+    /// Records an event; the same again is counted. As with the real recorder, one may get lost.
+    async fn event(&self, about: &Object, source: &str, reason: &str, message: &str) {
+        let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one((&about.uid, reason, message));
+        let name = format!("{}.{hash:016x}", about.name());
+        let (first, count) = self
+            .truth()
+            .events
+            .entry(name.clone())
+            .and_modify(|told| told.1 += 1)
+            .or_insert((now(), 1))
+            .clone();
+        let namespace = about.metadata.namespace.as_deref();
+        let kind = about.key.kind.resource().kind;
+        let event = json!({
+            "involvedObject":
+                {"apiVersion": "v1", "kind": kind, "namespace": namespace, "name": about.name(), "uid": about.uid},
+            "type": if reason.contains("Failed") { "Warning" } else { "Normal" },
+            "reason": reason,
+            "message": message,
+            "source": {"component": source},
+            "reportingComponent": source,
+            "firstTimestamp": first,
+            "lastTimestamp": now(),
+            "count": count,
+        });
+        let key = Kind::Event.within(namespace.unwrap_or("default"), &name);
+        let _ =
+            if count == 1 { self.api.create(&key, event).await } else { self.api.upsert(&key, event).await };
+    }
+}
+
+/// A delay that doubles from one second on.
+struct Backoff {
+    until: Instant,
+    next: Duration,
+    longest: Duration,
+}
+
+impl Backoff {
+    fn up_to(longest: Duration) -> Backoff {
+        Backoff { until: Instant::now(), next: Duration::from_secs(1), longest }
+    }
+
+    fn due(&self) -> bool {
+        self.until <= Instant::now()
+    }
+
+    fn step(&mut self) {
+        (self.until, self.next) = (Instant::now() + self.next, self.longest.min(self.next * 2));
+    }
+}
+
+/// A driver's no, as gRPC words it.
+fn rpc(code: &str, description: &str) -> anyhow::Error {
+    anyhow::anyhow!("rpc error: code = {code} desc = {description}")
+}
+
+/// `storage` of a list of resources.
+fn size(resources: &Value) -> Option<Quantity> {
+    Quantity::parse(resources["storage"].text()).ok()
+}
+
+/// Of a claim or a volume.
+fn has_mode(object: &Object, mode: &str) -> bool {
+    object.spec["accessModes"].items().any(|one| one == mode)
+}
+
+/// No lock here is held over half a change, so one that a panic left is as good as before.
+pub(crate) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
+}
