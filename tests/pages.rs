@@ -99,10 +99,10 @@ fn the_page_shows_the_first_lesson_and_leads_to_every_other() {
 
 #[test]
 fn below_a_lesson_stand_its_rules_with_their_sources() {
-    for one in LESSONS {
+    for (at, one) in LESSONS.iter().enumerate() {
         let route = Route::Lesson { lesson: one.slug.to_owned(), state: String::new() };
         let html = html::<Page>(PageProps { lang: Lang::En, theme: "auto", route });
-        for rule in (one.rules)(Lang::En) {
+        for rule in (tsunagu_web::article::ARTICLES[at].rules)(Lang::En) {
             assert!(html.contains(&format!("<code>{}</code>", rule.slug)), "{}: {}", one.slug, rule.slug);
         }
     }

@@ -374,7 +374,7 @@ fn extra(world: &World, step: usize) -> Vec<Command> {
             Command::Signal { pod, mark: [Mark::Volume, Mark::Server][step % 2] },
         ]);
         if let Some(volume) = world.volume_ids().last() {
-            let target = [Target::Root, Target::Subdirectory, Target::Outside][step % 3];
+            let target = [Target::Root, Target::Subdirectory, Target::HostPath][step % 3];
             moves.push(Command::Bind { pod, volume, mode: Mode::ReadWrite, target });
         }
     }

@@ -253,12 +253,6 @@ fn every_fixed_text_speaks_its_language() {
         for departure in Departure::ALL {
             says_something(departure.text(lang), lang);
         }
-        for mode in AccessMode::ALL {
-            says_something(volume::mode(mode, lang), lang);
-        }
-        for policy in Reclaim::ALL {
-            says_something(volume::reclaim(policy, lang), lang);
-        }
     }
     for label in Label::ALL {
         assert!(!label.text(Lang::Ja).is_empty() && !label.text(Lang::En).is_empty(), "{label:?}");

@@ -25,8 +25,8 @@ after(async () => {
  * A browser test: `body` gets a page opened at `url` in a fresh context. It fails on any console error or warning,
  * page error, failed request or answer of 400 and up, but for those that match `expects`.
  */
-export function test(name, { url, expects, wait = true, setup, ...context }, body) {
-  nodeTest(name, { timeout: 90_000 }, async t => {
+export function test(name, { url, expects, wait = true, setup, timeout = 90_000, ...context }, body) {
+  nodeTest(name, { timeout }, async t => {
     const room = await browser.newContext({ viewport: { width: 688, height: 900 }, locale: 'ja-JP', ...context });
     t.after(() => room.close());
     const page = await room.newPage();
@@ -35,7 +35,9 @@ export function test(name, { url, expects, wait = true, setup, ...context }, bod
     const note = text => expects?.test(text) || faults.push(text);
     page.on('console', line => ['error', 'warning'].includes(line.type()) && note(`${line.type()}: ${line.text()}`));
     page.on('pageerror', error => note(`page error: ${error.message}`));
-    page.on('requestfailed', request => note(`failed: ${request.url()} ${request.failure()?.errorText}`));
+    // Whoever leaves at once leaves while the worker is still fetched.
+    const left = request => request.url().includes('why-worker') && request.failure()?.errorText === 'net::ERR_ABORTED';
+    page.on('requestfailed', request => left(request) || note(`failed: ${request.url()} ${request.failure()?.errorText}`));
     page.on('response', answer => answer.status() >= 400 && note(`${answer.status()}: ${answer.url()}`));
     await setup?.({ page });
     await page.goto(served.url + url);

@@ -74,8 +74,7 @@ test('it asks for nothing from elsewhere', plain, async ({ page }) => {
   assert.deepEqual(names.filter(name => !name.startsWith(site().url)), []);
 });
 
-// The worker's loader, which is not ours, starts the module in an old way.
-test('a lesson leads to what a terminal shows of it, with the answer', { url: '/page/?lang=en', locale: 'en', expects: /deprecated parameters/ }, async ({ page }) => {
+test('a lesson leads to what a terminal shows of it, with the answer', { url: '/page/?lang=en', locale: 'en' }, async ({ page }) => {
   const demo = lesson(page);
   await demo.on('node-b', 'attach');
   assert.equal(await demo.outcome(), 'attached-elsewhere');

@@ -21,8 +21,10 @@ const types = {
  * Cross-origin isolation is on by default: it gives the page's clock 5 us steps instead of 100.
  */
 export async function serve(mounts, { isolated = true, brotli = false } = {}) {
+  const asked = [];
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, 'http://x').pathname);
+    asked.push(path);
     const mount = mounts.find(({ at }) => path.startsWith(at));
     const headers = { 'cache-control': 'no-store', ...mount?.headers };
     if (isolated) {
@@ -42,6 +44,8 @@ export async function serve(mounts, { isolated = true, brotli = false } = {}) {
   await new Promise(done => server.listen(0, '127.0.0.1', done));
   return {
     url: `http://127.0.0.1:${server.address().port}`,
+    /** The path of each request so far. */
+    asked,
     close: () => new Promise(done => (server.close(done), server.closeAllConnections())),
   };
 }

@@ -208,7 +208,7 @@ pub(crate) fn others(id: &str, result: &Value, said: &mut Said) {
         "SYMLINK-target" => {
             say(said, "link", "ok", bench.tamper(Tamper::Link));
             bench.bind(volume);
-            let outside = bench.it().mounts[0].place == Target::Outside;
+            let outside = bench.it().mounts[0].place == Target::HostPath;
             say(said, "mounted_at", result["mounted_at"] == json!(["W/host/etc-like"]), outside);
             say(said, "umount_via_same_path", result["umount_via_same_path"] == 0, bench.umount() == "ok");
         }

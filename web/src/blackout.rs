@@ -6,7 +6,10 @@ mod losses;
 mod next;
 mod plan;
 
-use crate::lesson::{Lesson, LessonEvent, LessonProps, rules};
+pub(crate) use demo::world;
+
+use crate::article::{Article, rules};
+use crate::lesson::{Lesson, LessonEvent, LessonProps};
 use crate::parts::{Choice, ChoiceOption, Tools, Verdict};
 use demo::{Action, Demo};
 use impact::Impact;
@@ -23,11 +26,17 @@ use yew::prelude::*;
 pub const LESSON: Lesson = Lesson {
     slug: saved::LESSON,
     title: |lang| Label::Title.text(lang),
+    view: |props| html! { <Blackout ..props /> },
+    read: |body| Saved::read(body).map(|_| ()),
+};
+
+/// What the page has around it.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("blackout/thumbnail.svg"),
     question: Listing::AskBlackout,
     rules: rules!(Rule::ALL, words::rule),
     more: |lang| html! { <Losses {lang} /> },
-    view: |props| html! { <Blackout ..props /> },
-    read: |body| Saved::read(body).map(|_| ()),
 };
 
 /// The lesson.

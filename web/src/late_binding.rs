@@ -5,7 +5,8 @@ mod frame;
 mod notes;
 mod volume;
 
-use crate::lesson::{Lesson, LessonEvent, LessonProps, rules};
+use crate::article::{Article, rules};
+use crate::lesson::{Lesson, LessonEvent, LessonProps};
 use crate::parts::{Button, Icon, Shape, Tools, Verdict};
 use demo::{Action, Demo};
 use frame::Frame;
@@ -21,11 +22,17 @@ use yew::prelude::*;
 pub const LESSON: Lesson = Lesson {
     slug: guide::LESSON,
     title: |lang| Label::Title.text(lang),
+    view: |props| html! { <LateBinding ..props /> },
+    read: |body| Change::read(body).map(|_| ()),
+};
+
+/// What the page has around it.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("late_binding/thumbnail.svg"),
     question: Listing::AskLateBinding,
     rules: rules!(Rule::ALL, words::rule),
     more: |lang| html! { <Notes {lang} /> },
-    view: |props| html! { <LateBinding ..props /> },
-    read: |body| Change::read(body).map(|_| ()),
 };
 
 /// The lesson.

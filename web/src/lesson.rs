@@ -2,9 +2,8 @@
 
 use crate::{blackout, late_binding, node_death, quorum, reclaim, rule_book, volumes};
 use serde::Serialize;
-use tsunagu_model::Source;
 use tsunagu_model::permalink::{self, BadLink};
-use tsunagu_words::{Lang, Listing, bad_link, unknown_lesson};
+use tsunagu_words::{Lang, bad_link, unknown_lesson};
 use yew::prelude::*;
 
 /// A lesson, as the list of all knows it.
@@ -14,43 +13,11 @@ pub struct Lesson {
     pub slug: &'static str,
     /// What it is called.
     pub title: fn(Lang) -> &'static str,
-    /// What makes a reader open it.
-    pub question: Listing,
-    /// The rules that it shows at work.
-    pub rules: fn(Lang) -> Vec<RuleRow>,
-    /// What stands below it: what is worth knowing and does not fit on one screen.
-    pub more: fn(Lang) -> Html,
     /// Draws its component.
     pub view: fn(LessonProps) -> Html,
     /// Whether the body of a permalink can be opened.
     pub read: fn(&str) -> Result<(), BadLink>,
 }
-
-/// A rule and where it is written.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RuleRow {
-    /// Its slug.
-    pub slug: &'static str,
-    /// What it means.
-    pub meaning: &'static str,
-    /// Where it is written.
-    pub source: Source,
-}
-
-/// Makes the rows of rules that have `as_str` and `source`, with what says their meaning.
-macro_rules! rules {
-    ($all:expr, $meaning:path) => {
-        |lang| {
-            let mut rows = Vec::new();
-            for &rule in $all {
-                let (slug, meaning) = (rule.as_str(), $meaning(rule, lang));
-                rows.push(crate::lesson::RuleRow { slug, meaning, source: rule.source() });
-            }
-            rows
-        }
-    };
-}
-pub(crate) use rules;
 
 /// Every lesson, in the order in which one leads to the next.
 pub const LESSONS: &[Lesson] = &[

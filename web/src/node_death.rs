@@ -5,7 +5,8 @@ mod demo;
 mod picture;
 mod remedies;
 
-use crate::lesson::{Lesson, LessonEvent, LessonProps, rules};
+use crate::article::{Article, rules};
+use crate::lesson::{Lesson, LessonEvent, LessonProps};
 use crate::parts::{Choice, ChoiceOption, Command, Tools, Verdict};
 use combinations::Combinations;
 use demo::{Action, Answer, Demo};
@@ -26,11 +27,17 @@ use yew::prelude::*;
 pub const LESSON: Lesson = Lesson {
     slug: saved::LESSON,
     title: |lang| Label::Title.text(lang),
+    view: |props| html! { <NodeDeath ..props /> },
+    read: |body| Saved::read(body).map(|_| ()),
+};
+
+/// What the page has around it.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("node_death/thumbnail.svg"),
     question: Listing::AskNodeDeath,
     rules: rules!(&WAITS, cluster::rule),
     more: |lang| html! { <Combinations {lang} /> },
-    view: |props| html! { <NodeDeath ..props /> },
-    read: |body| Saved::read(body).map(|_| ()),
 };
 
 /// The lesson.

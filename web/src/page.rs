@@ -1,12 +1,13 @@
 //! The page around the lessons: where one is, in which language, how bright.
 
-use crate::article::article;
-use crate::lesson::{LESSONS, Lesson, LessonEvent, LessonView};
+use crate::article::{ARTICLES, Article, article};
+use crate::lesson::{LESSONS, LessonEvent, LessonView};
 use crate::parts::Terminal;
 use crate::terminal;
-use crate::why::Why;
+use crate::why::{Why, linked, preload};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
+use tsunagu_model::permalink::BadLink;
 use tsunagu_words::{Lang, Listing, bad_link, why};
 use yew::prelude::*;
 
@@ -37,6 +38,11 @@ pub enum Route {
         /// The permalink code of a lesson whose present stands in the field; empty: nothing does.
         code: String,
     },
+    /// The field with what a link to an answer holds.
+    Shared {
+        /// All that stands behind `#`.
+        fragment: String,
+    },
     /// A lesson by its name, or by a permalink code.
     Lesson {
         /// Its name; empty when the code says it.
@@ -53,6 +59,9 @@ impl Route {
         let fragment = fragment.trim_start_matches('#');
         if let Some(code) = fragment.strip_prefix("why.") {
             return Route::Why { code: code.to_owned() };
+        }
+        if fragment.starts_with("why=") {
+            return Route::Shared { fragment: fragment.to_owned() };
         }
         // What stands behind `=` is read by whoever it is for.
         match fragment.split('=').next().unwrap_or_default() {
@@ -85,7 +94,11 @@ pub fn Page(props: &PageProps) -> Html {
     use_effect_with((), {
         let route = route.clone();
         move |()| {
-            let listener = EventListener::new(&window(), "hashchange", move |_| route.set(Route::now()));
+            preload();
+            let listener = EventListener::new(&window(), "hashchange", move |_| {
+                route.set(Route::now());
+                window().scroll_to_with_x_and_y(0.0, 0.0);
+            });
             move || drop(listener)
         }
     });
@@ -102,8 +115,7 @@ pub fn Page(props: &PageProps) -> Html {
         }
     });
     let lang_now = *lang;
-    let terminal =
-        use_callback((), |code: AttrValue, ()| terminal::shown(&code).is_ok_and(|text| text.is_some()));
+    let terminal = use_callback((), |code: AttrValue, ()| terminal::shows(&code));
     let other = match lang_now {
         Lang::Ja => Lang::En,
         Lang::En => Lang::Ja,
@@ -123,7 +135,7 @@ pub fn Page(props: &PageProps) -> Html {
     };
     let lang = lang_now;
     html! {
-        <div class={classes!("page", matches!(*route, Route::Why { .. }).then_some("wide"))}>
+        <div class={classes!("page", shown(&route).is_none().then_some("wide"))}>
             <header class="banner">
                 <a class="brand" href="#">
                     <svg viewBox="0 0 36 16" aria-hidden="true"><path d="M8 8h14" /><circle cx="8" cy="8" r="7" /><circle class="open" cx="28" cy="8" r="5.8" /></svg>
@@ -143,13 +155,20 @@ pub fn Page(props: &PageProps) -> Html {
                         match &*route {
                             Route::Front => html! {
                                 <>
-                                    <h1>{ Listing::Headline.text(lang) }</h1>
-                                    <LessonView key="front" lesson={LESSONS[0].slug} {lang} {on_event} />
+                                    <div class="hero">
+                                        <hgroup>
+                                            <h1>{ Listing::Headline.text(lang) }</h1>
+                                            <p>{ Listing::Lead.text(lang) }</p>
+                                        </hgroup>
+                                        <LessonView lesson={LESSONS[0].slug} {lang} {on_event} />
+                                    </div>
                                     <h2 class="stuck">{ why::Label::Title.text(lang) }</h2>
                                     <Why key="stuck" {lang} />
                                 </>
                             },
-                            Route::Why { code } => answered(code, lang),
+                            Route::Why { code } if code.is_empty() => answered(Ok(None), lang),
+                            Route::Why { code } => answered(terminal::shown(code), lang),
+                            Route::Shared { fragment } => answered(Ok(linked(fragment)), lang),
                             Route::Lesson { lesson, state } => html! {
                                 <>
                                     <h1 class="unseen">{ for shown(&route).map(|lesson| lesson.question.text(lang)) }</h1>
@@ -162,16 +181,15 @@ pub fn Page(props: &PageProps) -> Html {
                 </ContextProvider<Terminal>>
                 <nav class="lessons" aria-label={Listing::Lessons.text(lang)}>
                     <h2>{ Listing::Lessons.text(lang) }</h2>
-                    { for LESSONS.iter().map(|lesson| card(lesson, shown(&route).is_some_and(|shown| shown.slug == lesson.slug), lang)) }
+                    { for ARTICLES.iter().map(|one| card(one, shown(&route).is_some_and(|shown| shown.lesson.slug == one.lesson.slug), lang)) }
                 </nav>
             </main>
         </div>
     }
 }
 
-/// The field, and in it what a terminal shows where a lesson was left.
-fn answered(code: &str, lang: Lang) -> Html {
-    let shown = if code.is_empty() { Ok(None) } else { terminal::shown(code) };
+/// The field, and in it the text that the address leads to.
+fn answered(shown: Result<Option<String>, BadLink>, lang: Lang) -> Html {
     let notice = shown.as_ref().err().map(|bad| bad_link(bad, lang));
     let text = shown.ok().flatten().unwrap_or_default();
     html! {
@@ -179,32 +197,34 @@ fn answered(code: &str, lang: Lang) -> Html {
             if let Some(notice) = notice {
                 <p class="notice" role="alert">{ notice }</p>
             }
-            <Why key={format!("why {code}")} {lang} focus={text.is_empty()} {text} />
+            <h1 class="unseen">{ why::Label::Title.text(lang) }</h1>
+            <Why key={text.as_str()} {lang} focus={text.is_empty()} text={text.clone()} />
         </>
     }
 }
 
 /// A lesson to go to: its question, and what it is called.
-fn card(lesson: &Lesson, current: bool, lang: Lang) -> Html {
+fn card(Article { lesson, thumbnail, question, .. }: &Article, current: bool, lang: Lang) -> Html {
     html! {
         <a key={lesson.slug} href={format!("#{}", lesson.slug)} aria-current={current.then_some("page")}>
-            <strong>{ lesson.question.text(lang) }</strong>
+            { Html::from_html_unchecked((*thumbnail).into()) }
+            <strong>{ question.text(lang) }</strong>
             <span>{ (lesson.title)(lang) }</span>
         </a>
     }
 }
 
 /// The lesson that a route leads to.
-fn shown(route: &Route) -> Option<&'static Lesson> {
+fn shown(route: &Route) -> Option<&'static Article> {
     let Route::Lesson { lesson, state } = route else { return None };
     let name = state.split('.').nth(1).unwrap_or(lesson);
-    Some(LESSONS.iter().find(|lesson| lesson.slug == name).unwrap_or(&LESSONS[0]))
+    Some(ARTICLES.iter().find(|one| one.lesson.slug == name).unwrap_or(&ARTICLES[0]))
 }
 
 fn title(route: &Route, lang: Lang) -> String {
     let title = match route {
-        Route::Why { .. } => Some(why::Label::Title.text(lang)),
-        route => shown(route).map(|lesson| (lesson.title)(lang)),
+        Route::Why { .. } | Route::Shared { .. } => Some(why::Label::Title.text(lang)),
+        route => shown(route).map(|one| (one.lesson.title)(lang)),
     };
     title.map_or("Tsunagu".to_owned(), |title| format!("{title} — Tsunagu"))
 }
@@ -224,7 +244,7 @@ mod tests {
     fn the_fragment_names_a_lesson_or_holds_a_link() {
         let lesson = |lesson: &str, state: &str| Route::Lesson { lesson: lesson.into(), state: state.into() };
         assert_eq!(Route::read(""), Route::Front);
-        assert_eq!(Route::read("#why=NAME+READY"), Route::Why { code: String::new() });
+        assert_eq!(Route::read("#why=NAME+READY"), Route::Shared { fragment: "why=NAME+READY".into() });
         assert_eq!(Route::read("#quorum"), lesson("quorum", ""));
         assert_eq!(Route::read("#v1.volumes.x"), lesson("", "v1.volumes.x"));
         assert_eq!(Route::read("#why.v1.volumes.x"), Route::Why { code: "v1.volumes.x".into() });

@@ -4,33 +4,41 @@ mod article;
 mod demo;
 mod diagram;
 mod next;
+mod picture;
 mod site;
 mod votes;
 
-use crate::lesson::{Lesson, LessonEvent, LessonProps, rules};
+pub(crate) use demo::toggle;
+pub(crate) use picture::Picture;
+
+use crate::article::{Article, rules};
+use crate::lesson::{Lesson, LessonEvent, LessonProps};
 use crate::parts::{Choice, ChoiceOption, Log, LogLine, Tools, Verdict};
 use article::Background;
 use demo::{Action, Demo, PLACEMENTS};
-use diagram::{Diagram, Thing};
 use next::Next;
-use site::{Loss, Site};
 use std::rc::Rc;
 use tsunagu_model::quorum::chapter::Text;
 use tsunagu_model::quorum::{LESSON as SLUG, Plan, Rule, World};
 use tsunagu_words::quorum::{self as words, Label};
 use tsunagu_words::{Lang, Listing, volume};
-use votes::VoteBar;
 use yew::prelude::*;
 
 /// Its entry in the list of lessons.
 pub const LESSON: Lesson = Lesson {
     slug: SLUG,
     title: |lang| Label::Title.text(lang),
+    view: |props| html! { <Quorum ..props /> },
+    read: |body| Plan::read(body).map(|_| ()),
+};
+
+/// What the page has around it.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("quorum/thumbnail.svg"),
     question: Listing::AskQuorum,
     rules: rules!(Rule::ALL, words::rule),
     more: |lang| html! { <Background {lang} /> },
-    view: |props| html! { <Quorum ..props /> },
-    read: |body| Plan::read(body).map(|_| ()),
 };
 
 /// The lesson.
@@ -52,24 +60,12 @@ pub fn Quorum(props: &LessonProps) -> Html {
     };
     let onpress = {
         let demo = demo.dispatcher();
-        Callback::from(move |Thing { domain, needs }| demo.dispatch(Action::Press(domain, needs)))
+        Callback::from(move |(domain, needs)| demo.dispatch(Action::Press(domain, needs)))
     };
     let (world, next) = (Rc::new(demo.world().clone()), demo.next());
     let lose = match next {
         Some(Next::Lose(domain)) => Some(domain),
         _ => None,
-    };
-    let line = |thing: &Thing| {
-        html! { <Loss world={world.clone()} thing={thing.clone()} next={lose == Some(thing.domain)} onpress={onpress.clone()} /> }
-    };
-    let diagram = Diagram::of(world.placement());
-    let group = |group: &diagram::Group| {
-        html! {
-            <>
-                <Site {lang} world={world.clone()} group={group.clone()} next={lose} onpress={onpress.clone()} />
-                if let Some(thing) = &group.line { <div class="line">{ line(thing) }</div> }
-            </>
-        }
     };
     let place = |text| PLACEMENTS.iter().position(|&one| one == text);
     let options = PLACEMENTS
@@ -113,11 +109,7 @@ pub fn Quorum(props: &LessonProps) -> Html {
                     Callback::from(move |at: usize| demo.dispatch(Action::Choose(PLACEMENTS[at])))
                 }}
             />
-            <div class="sites">{ for diagram.groups.iter().map(group) }</div>
-            if !diagram.rest.is_empty() {
-                <div class="line around">{ for diagram.rest.iter().map(line) }</div>
-            }
-            <VoteBar {lang} votes={world.votes()} />
+            <Picture {lang} world={world.clone()} next={lose} {onpress} />
             <Verdict refused={world.leader().is_none() || demo.outcome() != "ok"} {tone} {sentence} {reason} />
             <Log {lang} lines={log(&demo, lang)} />
         </section>

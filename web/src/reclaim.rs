@@ -3,7 +3,8 @@
 mod demo;
 mod volume;
 
-use crate::lesson::{Lesson, LessonEvent, LessonProps, rules};
+use crate::article::{Article, rules};
+use crate::lesson::{Lesson, LessonEvent, LessonProps};
 use crate::parts::{Button, Choice, ChoiceOption, Icon, Shape, Tools, Verdict};
 use demo::{Action, Demo, Next};
 use tsunagu_model::cluster::reclaim::{self as link, FIRST, Press};
@@ -18,11 +19,17 @@ use yew::prelude::*;
 pub const LESSON: Lesson = Lesson {
     slug: link::LESSON,
     title: |lang| Label::Title.text(lang),
+    view: |props| html! { <ReclaimLesson ..props /> },
+    read: |body| link::read(body).map(|_| ()),
+};
+
+/// What the page has around it.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("reclaim/thumbnail.svg"),
     question: Listing::AskReclaim,
     rules: rules!(&[Rule::ClaimInUse, Rule::VolumeBound, Rule::VolumeTaken], tsunagu_words::cluster::rule),
     more: |_| Html::default(),
-    view: |props| html! { <ReclaimLesson ..props /> },
-    read: |body| link::read(body).map(|_| ()),
 };
 
 /// The lesson.

@@ -5,8 +5,8 @@ mod demo;
 mod next;
 mod volumes;
 
-use crate::article::list;
-use crate::lesson::{Lesson, LessonEvent, LessonProps, RuleRow};
+use crate::article::{Article, RuleRow, list};
+use crate::lesson::{Lesson, LessonEvent, LessonProps};
 use crate::parts::{Tools, Verdict};
 use claim::ClaimCard;
 use demo::{Action, Demo};
@@ -21,11 +21,17 @@ use yew::prelude::*;
 pub const LESSON: Lesson = Lesson {
     slug: link::LESSON,
     title: |lang| Label::Title.text(lang),
+    view: |props| html! { <RuleBook ..props /> },
+    read: |body| link::read(body).map(|_| ()),
+};
+
+/// What the page has around it.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("rule_book/thumbnail.svg"),
     question: Listing::AskRuleBook,
     rules,
     more: |lang| list(Label::Later.text(lang), Later::ALL.iter().map(|one| one.text(lang))),
-    view: |props| html! { <RuleBook ..props /> },
-    read: |body| link::read(body).map(|_| ()),
 };
 
 fn rules(lang: Lang) -> Vec<RuleRow> {

@@ -7,14 +7,15 @@ use tsunagu_model::cluster::small::{Outage, Remedy};
 use tsunagu_model::cluster::static_provisioning::Request;
 use tsunagu_model::cluster::{Command, Event, World, reclaim, rule_book, saved, translated};
 use tsunagu_model::permalink::{self, BadLink};
+use tsunagu_model::sandbox::{self, Containers, Removal, guide};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::chapter::{self, Press};
 use tsunagu_model::volume::script::Script;
-use tsunagu_model::{Model, Timeline, quorum};
+use tsunagu_model::{Model, Timeline, blackout, quorum};
 use tsunagu_why::kubectl::Kubectl;
 
 /// What is seen where a permalink code leads. There is nothing while the lesson still asks its reader, where no pod and no
-/// claim is left or was ever accepted, and of a lesson whose cluster no terminal shows.
+/// claim is left or was ever accepted.
 ///
 /// # Errors
 /// When the code cannot be read.
@@ -25,9 +26,20 @@ pub fn shown(code: &str) -> Result<Option<String>, BadLink> {
         saved::LESSON => node_death(body),
         rule_book::LESSON => rule_book(body),
         reclaim::LESSON => reclaim(body),
-        quorum::LESSON => quorum(body).map(Some),
+        quorum::LESSON => quorum::Plan::read(body).map(|(plan, done)| Some(etcdctl(plan.replay(done).now()))),
+        blackout::saved::LESSON => blackout(body),
+        guide::LESSON => {
+            guide::Change::read(body).map(|change| Some(sandboxes(guide::Run::new(change).end())))
+        }
         _ => Ok(None),
     }
+}
+
+/// Whether [`shown`] has a text. It is asked after each press, so what always has one is not played.
+#[must_use]
+pub fn shows(code: &str) -> bool {
+    matches!(permalink::decode(code), Ok((quorum::LESSON | blackout::saved::LESSON | guide::LESSON, _)))
+        || shown(code).is_ok_and(|text| text.is_some())
 }
 
 /// The objects around the volumes, and more of what is not well.
@@ -110,17 +122,64 @@ fn reclaim(body: &str) -> Result<Option<String>, BadLink> {
     Ok(kubectl(&world, &history))
 }
 
+/// Just before what was lost returns. Without a leader `kubectl` gets no answer, and only etcd can be asked.
+fn blackout(body: &str) -> Result<Option<String>, BadLink> {
+    let saved = blackout::saved::Saved::read(body)?;
+    let world = crate::blackout::world(saved.asked(saved.presses.len()));
+    let Some(answer) = world.answer() else { return Ok(kubectl(&world.at_work().cluster, &[])) };
+    let dark = &answer.dark;
+    if dark.quorum.leader().is_none() {
+        return Ok(Some(etcdctl(&dark.quorum)));
+    }
+    let history = answer.moments.iter().filter_map(|moment| match &moment.event {
+        blackout::ModelEvent::Cluster(event) if moment.at < dark.at => Some(event.clone()),
+        _ => None,
+    });
+    Ok(kubectl(&dark.cluster, &history.collect::<Vec<_>>()))
+}
+
+/// The volume is mounted past Kubernetes, so `kubectl` knows only the pods: files may be lost while all looks well.
+fn sandboxes(world: &sandbox::World) -> String {
+    let mut text = format!("$ kubectl get pods -o wide\n{:16}READY   {:20}NODE\n", "NAME", "STATUS");
+    let mut log = String::new();
+    for (id, pod) in world.pod_ids().zip(world.pods()).filter(|(_, pod)| !pod.gone) {
+        let name = world.pod_name(id).as_str();
+        let status = match pod.containers {
+            _ if pod.deleting => "Terminating",
+            Containers::Unscheduled => "Pending",
+            Containers::Starting => "ContainerCreating",
+            Containers::Running => "Running",
+            Containers::Stopped => "Completed",
+        };
+        let ready = u8::from(pod.containers == Containers::Running);
+        let node = pod.node.map_or("<none>", |node| world.nodes()[node.index()].name.as_str());
+        let _ = writeln!(text, "{name:16}{ready}/1     {status:20}{node}");
+        if pod.removal == Removal::Stuck {
+            let _ = writeln!(
+                log,
+                "\n$ journalctl -u kubelet\nUnmountVolume.TearDown failed for volume \"workspace\" pod \"{name}\" (UID: \"{}\") : unlinkat user_data: device or resource busy",
+                id.index()
+            );
+        }
+    }
+    let _ = writeln!(text, "\n$ kubectl get nodes\n{:16}{:28}ROLES", "NAME", "STATUS");
+    for node in world.nodes() {
+        let status = if node.cordoned { "Ready,SchedulingDisabled" } else { "Ready" };
+        let _ = writeln!(text, "{:16}{status:28}<none>", node.name.as_str());
+    }
+    text + &log + "\n$ "
+}
+
 /// Every member is asked by its own address: the list of them all needs a majority.
-fn quorum(body: &str) -> Result<String, BadLink> {
-    let (plan, done) = quorum::Plan::read(body)?;
-    let timeline = plan.replay(done);
-    let world = timeline.now();
+fn etcdctl(world: &quorum::World) -> String {
     let (placement, reach) = (world.placement(), world.reach());
     let (up, learners) = (placement.up(world.failed()), placement.learners());
     let (mut addresses, mut silent, mut rows) = (Vec::new(), String::new(), String::new());
     for id in placement.present().iter() {
         let Some(member) = placement.member(id) else { continue };
-        let address = format!("https://{}:2379", member.name);
+        // A pasted member may have a port of its own.
+        let address =
+            format!("https://{}{}", member.name, if member.name.contains(':') { "" } else { ":2379" });
         if up.has(id) {
             let led = world.leader().is_some_and(|leader| leader == id || reach.of(id).has(leader));
             let error = if led { "" } else { "etcdserver: no leader" };
@@ -139,7 +198,7 @@ fn quorum(body: &str) -> Result<String, BadLink> {
         }
         addresses.push(address);
     }
-    Ok(format!("$ etcdctl endpoint status --endpoints={}\n{silent}{rows}", addresses.join(",")))
+    format!("$ etcdctl endpoint status --endpoints={}\n{silent}{rows}", addresses.join(","))
 }
 
 /// Why something waits where a code leads, as the field answers. The tests of the lessons ask it wherever their guide leads.
@@ -174,6 +233,17 @@ mod tests {
             assert_eq!(written(body), Some(Cause::NoMatchingVolume), "{body}");
         }
         assert_eq!(cause(&permalink::encode(reclaim::LESSON, "Delete.cpp")), Some(Cause::ClaimMissing));
+    }
+
+    #[test]
+    fn a_blackout_and_a_sandbox_are_answered_as_their_lessons_say() {
+        let night = |body| cause(&permalink::encode(blackout::saved::LESSON, body));
+        assert_eq!(night("two-sites.hv-a"), Some(Cause::QuorumLost));
+        assert_eq!(night("three-sites.site-a"), Some(Cause::NodeDead));
+        for change in guide::Change::all() {
+            assert!(cause(&change.link()).is_some_and(|cause| cause != Cause::Unknown), "{change:?}");
+        }
+        assert_eq!(cause(&guide::Change::None.link()), Some(Cause::Healthy));
     }
 
     #[test]

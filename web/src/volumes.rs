@@ -1,38 +1,41 @@
 //! The chapter's demo: one claim, its disk, and two nodes that want it.
 
 mod demo;
+mod log;
 mod next;
 mod picture;
 mod settings;
 mod story;
 mod verdict;
 
-use crate::article::list;
-use crate::lesson::{Lesson, LessonEvent, LessonProps, rules};
-use crate::parts::{Log, LogLine, Tools, Verdict};
+use crate::article::{Article, list, rules};
+use crate::lesson::{Lesson, LessonEvent, LessonProps};
+use crate::parts::{Log, Tools, Verdict};
 use demo::{Action, Demo};
+use log::use_log;
 use next::Next;
 use picture::Picture;
 use settings::SettingsRows;
 use story::Story;
-use tsunagu_model::Timeline;
 use tsunagu_model::permalink::BadLink;
+use tsunagu_model::volume::Rule;
 use tsunagu_model::volume::chapter;
 use tsunagu_model::volume::script::Script;
-use tsunagu_model::volume::{Given, Rule, World};
+use tsunagu_words::Listing;
 use tsunagu_words::volume::{self as words, Departure, Label};
-use tsunagu_words::{Lang, Listing};
 use yew::prelude::*;
 
 /// Its entry in the list of lessons.
-pub const LESSON: Lesson = Lesson {
-    slug: chapter::LESSON,
-    title: |lang| Label::Title.text(lang),
+pub const LESSON: Lesson =
+    Lesson { slug: chapter::LESSON, title: |lang| Label::Title.text(lang), view, read };
+
+/// What the page has around it.
+pub const ARTICLE: Article = Article {
+    lesson: LESSON,
+    thumbnail: include_str!("volumes/thumbnail.svg"),
     question: Listing::AskVolumes,
     rules: rules!(Rule::ALL, words::rule),
     more: |lang| list(Listing::Differs.text(lang), Departure::ALL.iter().map(|one| one.text(lang))),
-    view,
-    read,
 };
 
 /// A link may also hold a whole story, with nodes and claims of its own.
@@ -64,21 +67,17 @@ pub fn Volumes(props: &LessonProps) -> Html {
             }
         }
     });
-    let dispatch = |action: Action| {
-        let demo = demo.dispatcher();
-        Callback::from(move |()| demo.dispatch(action))
-    };
+    // The same callbacks each time, so that a press draws only the parts that it changes.
+    let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
+    let callbacks = use_memo(dispatch, |dispatch| {
+        let history =
+            [Action::Undo, Action::Redo, Action::Reset].map(|action| dispatch.reform(move |()| action));
+        (dispatch.reform(Action::Press), dispatch.reform(Action::Choose), history)
+    });
+    let (on_press, onchoose, [onundo, onredo, onreset]) = (*callbacks).clone();
+    let lines = use_log(&demo.timeline, lang);
     let next = demo.next();
-    let picture = Picture {
-        timeline: &demo.timeline,
-        claim: demo.claim(),
-        next,
-        on_press: {
-            let demo = demo.dispatcher();
-            Callback::from(move |press| demo.dispatch(Action::Press(press)))
-        },
-        lang,
-    };
+    let picture = Picture { timeline: &demo.timeline, claim: demo.claim(), next, on_press, lang };
     let volume = demo.volume();
     let (refused, words::Verdict { tone, sentence, reason }) = verdict::verdict(&demo, lang);
     html! {
@@ -97,9 +96,9 @@ pub fn Volumes(props: &LessonProps) -> Html {
                     {full}
                     code={demo.link()}
                     next={next == Some(Next::Reset)}
-                    onundo={dispatch(Action::Undo)}
-                    onredo={dispatch(Action::Redo)}
-                    onreset={dispatch(Action::Reset)}
+                    {onundo}
+                    {onredo}
+                    {onreset}
                 />
             </header>
             <SettingsRows
@@ -108,30 +107,11 @@ pub fn Volumes(props: &LessonProps) -> Html {
                 next={match next { Some(Next::Choose(settings)) => Some(settings), _ => None }}
                 claim={demo.world().claim(demo.claim()).map(|claim| claim.spec.name.to_string()).unwrap_or_default()}
                 badge={words::badge(demo.world(), demo.claim(), lang)}
-                onchoose={{
-                    let demo = demo.dispatcher();
-                    Callback::from(move |settings| demo.dispatch(Action::Choose(settings)))
-                }}
+                {onchoose}
             />
             { picture.draw() }
             <Verdict {refused} {tone} {sentence} {reason} />
-            <Log {lang} lines={log(&demo.timeline, lang)} />
+            <Log {lang} {lines} />
         </section>
     }
-}
-
-/// What happened, the newest first. How the world began is the last line.
-fn log(timeline: &Timeline<World, Given>, lang: Lang) -> Vec<LogLine> {
-    let world = timeline.now();
-    let start = timeline.start().opening();
-    let mut lines = vec![LogLine { step: 0, text: words::events(world, &start, lang).into(), outcome: "ok" }];
-    for (at, step) in timeline.past().iter().enumerate() {
-        let text = match &step.outcome {
-            Ok(events) => words::events(world, events, lang),
-            Err(refusal) => words::refusal(world, refusal, lang),
-        };
-        lines.push(LogLine { step: at + 1, text: text.into(), outcome: step.slug() });
-    }
-    lines.reverse();
-    lines
 }

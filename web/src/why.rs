@@ -1,26 +1,35 @@
 //! A field for what `kubectl` or `etcdctl` said, and beside it what waits, for what, and until when.
 
 mod answer;
+mod evidence;
 mod examples;
 mod field;
 mod happen;
+mod input;
 mod judge;
 mod link;
+mod members;
 mod ticket;
+mod worker;
 
-pub use judge::{Judge, Judged};
+pub(crate) use answer::AnswerView;
+pub use judge::respond;
+pub(crate) use link::linked;
+pub(crate) use worker::preload;
 
-use answer::AnswerView;
-use examples::EXAMPLES;
-use field::{Field, Mark};
-use gloo::events::EventListener;
-use gloo::utils::window;
+use crate::article::code;
+use evidence::Evidence;
+use examples::Examples;
+use field::Field;
+use input::Input;
+use judge::{Judged, Question};
+use link::Share;
+use members::Members;
 use std::rc::Rc;
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use yew::platform::spawn_local;
 use yew::prelude::*;
-use yew_agent::oneshot::{OneshotProvider, use_oneshot_runner};
 
 /// What [`Why`] is given.
 #[derive(Clone, PartialEq, Properties)]
@@ -30,108 +39,105 @@ pub struct WhyProps {
     /// Whether the field is what the reader came for: it then has the focus.
     #[prop_or_default]
     pub focus: bool,
-    /// What stands in the field at first.
+    /// What stands in the field at first; empty: what the reader left in it.
     #[prop_or_default]
     pub text: AttrValue,
 }
 
-/// The field and its answer.
+/// The field and its answer. A document that has shown it can make no request any more.
 #[component]
-pub fn Why(props: &WhyProps) -> Html {
-    html! {
-        <OneshotProvider<Judge> path="why-worker.js">
-            <Paste ..props.clone() />
-        </OneshotProvider<Judge>>
-    }
-}
-
-#[component]
-fn Paste(WhyProps { lang, focus, text: first }: &WhyProps) -> Html {
+pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let lang = *lang;
-    let judge = use_oneshot_runner::<Judge>();
-    let text = use_state(|| first.clone());
-    let answers = use_state(|| None::<Rc<Judged>>);
+    let input = use_state(|| None::<Rc<Input>>);
+    let example = use_state(|| text.clone());
     // Of several objects that wait one is looked at, and of its causes one is pointed at.
-    let shown = use_state(|| 0);
-    let pointed = use_state(|| None::<usize>);
-    let newest = use_mut_ref(|| 0_u32);
-    use_effect_with((text.clone(), lang), {
-        let answers = answers.clone();
-        move |(text, lang)| {
-            let turn = newest.replace_with(|turn| *turn + 1) + 1;
-            if text.trim().is_empty() {
-                answers.set(None);
-                return;
-            }
-            let asked = (text.to_string(), lang.tag().to_owned());
-            spawn_local(async move {
-                let said = judge.run(asked).await;
-                // Whoever types on is not shown the answer to what stood there before.
-                if *newest.borrow() == turn {
-                    answers.set(Some(Rc::new(said)));
-                }
-            });
-        }
-    });
-    // Whoever followed a link finds its text in the field.
-    use_effect_with((), {
-        let text = text.clone();
-        move |()| {
-            let open = move || link::text().into_iter().for_each(|held| text.set(held.into()));
-            open();
-            let listener = EventListener::new(&window(), "hashchange", move |_| open());
-            move || drop(listener)
-        }
-    });
-    let ontext = {
-        let (text, shown, pointed) = (text.clone(), shown.clone(), pointed.clone());
-        Callback::from(move |new| {
+    let shown = use_state_eq(|| 0);
+    let pointed = use_state_eq(|| None::<usize>);
+    let (reply, busy) = use_judge((*input).clone(), lang, *shown);
+    let oninput = use_callback((), {
+        let (input, example, shown, pointed) =
+            (input.setter(), example.setter(), shown.setter(), pointed.setter());
+        move |new, ()| {
+            example.set(AttrValue::default());
             shown.set(0);
             pointed.set(None);
-            text.set(new);
-        })
-    };
-    let answer =
-        answers.as_ref().and_then(|all| all.answers.answers.get(*shown).or(all.answers.answers.first()));
-    let marks: Vec<Mark> = answer.map(|answer| field::marks(&answer.because)).unwrap_or_default();
-    let point = Callback::from({
-        let pointed = pointed.clone();
-        move |at| pointed.set(at)
+            input.set(new);
+        }
     });
-    html! {
-        <section class={classes!("why", text.is_empty().then_some("empty"))} aria-label={Label::Title.text(lang)} data-why="">
-            <Field {lang} {focus} text={(*text).clone()} {marks} pointed={*pointed} onpoint={point.clone()} ontext={ontext.clone()} />
-            <div class="answers" aria-live="polite" aria-busy={(answers.is_none() && !text.is_empty()).to_string()}>
-                if text.is_empty() {
-                    <div class="examples">
-                        <span>{ Label::Examples.text(lang) }</span>
-                        { for EXAMPLES.iter().map(|(label, example)| html! {
-                            <button type="button" key={label.text(Lang::En)} onclick={ontext.reform(|_: MouseEvent| AttrValue::Static(example))}>
-                                { label.text(lang) }
-                            </button>
+    let onpoint = use_callback(pointed.setter(), |at, pointed| pointed.set(at));
+    let judged = reply.clone().flatten().filter(|_| input.is_some());
+    let marks = judged.as_ref().map(|judged| field::marks(judged)).unwrap_or_default();
+    let answered = |input: &Rc<Input>, judged: &Judged| {
+        let Some(answer) = judged.answer() else {
+            return html! { <p class="nothing">{ code(Label::Nothing.text(lang)) }</p> };
+        };
+        let all = &judged.answers;
+        let figure = judged.quorum.clone().map(|code| html! { <Members {lang} {code} ends={answer.ends} /> });
+        html! {
+            <>
+                if all.answers.len() > 1 {
+                    <nav class="objects" aria-label={Label::Objects.text(lang)}>
+                        { for all.answers.iter().enumerate().map(|(at, one)| {
+                            let shown = shown.setter();
+                            let current = (at == judged.shown).then_some("true");
+                            html! { <button type="button" aria-current={current} onclick={move |_| shown.set(at)}>{ &one.object }</button> }
                         }) }
-                    </div>
-                } else if let Some(Judged { answers: all, pictures, links }) = answers.as_deref() {
-                    if all.answers.len() > 1 {
-                        <nav class="objects">
-                            { for all.answers.iter().enumerate().map(|(at, one)| {
-                                let shown = shown.clone();
-                                let current = (at == *shown).then_some("true");
-                                html! {
-                                    <button type="button" key={at} aria-current={current} onclick={move |_| shown.set(at)}>{ &one.object }</button>
-                                }
-                            }) }
-                        </nav>
+                    </nav>
+                }
+                <AnswerView {lang} answer={answer.clone()} pictures={judged.pictures.clone()} {figure} ask={all.ask.clone()} pointed={*pointed} onpoint={&onpoint}>
+                    if judged.understood {
+                        <Share {lang} {input} shown={judged.shown} />
                     }
-                    if let Some(answer) = answer {
-                        <AnswerView key={answer.object.clone()} {lang} answer={answer.clone()} pictures={pictures.get(*shown).cloned().flatten()} link={links.get(*shown).cloned().flatten()} ask={all.ask.clone()} pointed={*pointed} onpoint={point} />
-                    } else {
-                        <p class="nothing">{ Label::Nothing.text(lang) }</p>
+                </AnswerView>
+            </>
+        }
+    };
+    html! {
+        <section class={classes!("why", input.is_none().then_some("empty"))} aria-label={Label::Title.text(lang)} data-why="">
+            <div class="paste">
+                <Field {lang} {focus} text={(*example).clone()} input={(*input).clone()} {marks} pointed={*pointed} onpoint={&onpoint} {oninput} />
+                if let Some(judged) = &judged {
+                    <Evidence {lang} quotes={judged.quotes.clone()} pointed={*pointed} onpoint={&onpoint} />
+                }
+            </div>
+            <p class="unseen" role="status">
+                { for judged.as_deref().and_then(Judged::answer).map(|one| format!("{} {}", one.sentence, one.outlook)) }
+            </p>
+            <div class="answers" aria-busy={busy.to_string()}>
+                {
+                    match (&*input, &reply) {
+                        (None, _) => html! { <Examples {lang} onchoose={move |text| example.set(text)} /> },
+                        (Some(input), Some(Some(judged))) => answered(input, judged),
+                        (_, Some(None)) => html! { <p class="notice" role="alert">{ code(Label::Failed.text(lang)) }</p> },
+                        (_, None) => html! { <p class="nothing">{ Label::Reading.text(lang) }</p> },
                     }
-                } else {
-                    <p class="nothing">{ Label::Reading.text(lang) }</p>
                 }
             </div>
         </section>
     }
+}
+
+/// The worker's last reply, in which `None` is a failure; and whether a newer one is still to come.
+/// It is asked one thing at a time, so what is typed meanwhile is read once.
+#[hook]
+fn use_judge(input: Option<Rc<Input>>, lang: Lang, shown: usize) -> (Option<Option<Rc<Judged>>>, bool) {
+    let wanted = input.map(|input| (input, Question::Answer { lang: lang.tag().into(), shown }));
+    let last = use_state(|| (None, None));
+    let running = use_mut_ref(|| false);
+    let busy = last.0 != wanted;
+    let reply = last.1.clone();
+    use_effect_with((), |()| worker::start());
+    use_effect(move || {
+        if busy && !running.replace(true) {
+            spawn_local(async move {
+                let reply = match &wanted {
+                    Some((input, question)) => Some(worker::ask(input, question).await.map(Rc::new)),
+                    None => None,
+                };
+                running.replace(false);
+                last.set((wanted, reply));
+            });
+        }
+    });
+    (reply, busy)
 }

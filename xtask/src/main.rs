@@ -72,5 +72,7 @@ fn bench() -> Result<()> {
     run("cargo bench --package tsunagu-model --bench volume")?;
     embed()?;
     tools::set_up_browser()?;
-    run("node tests/bench.mjs")
+    run("node tests/bench.mjs")?;
+    build()?;
+    run("node tests/bench-why.mjs")
 }

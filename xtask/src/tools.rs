@@ -68,23 +68,24 @@ pub(crate) fn set_up_target(target: &str) -> Result<()> {
     run(&format!("rustup target add {target}"))
 }
 
-/// What the tests in `tests/browser` need: npm packages, Chromium, its driver and a Japanese font.
+/// What the tests in `tests/browser` need: npm packages, Chromium, its driver, Firefox and a Japanese font.
 pub(crate) fn set_up_browser() -> Result<()> {
     let node = says("node --version").context("Node 20 or later is missing")?;
     let major = node.trim_start_matches('v').split('.').next().and_then(|major| major.parse().ok());
     ensure!(major.is_some_and(|major: u32| major >= 20), "Node {node} is too old: 20 or later is needed");
-    if !root().join("tests/node_modules").exists() {
+    if !root().join("tests/node_modules/puppeteer-core").exists() {
         run("npm ci --prefix tests --no-audit --no-fund")?;
     }
     let browser = env::var_os("TSUNAGU_CHROMIUM").is_some() || says("chromium --version").is_some();
-    if browser && says("chromedriver --version").is_some() {
+    let firefox = env::var_os("TSUNAGU_FIREFOX").is_some() || says("firefox-esr --version").is_some();
+    if browser && firefox && says("chromedriver --version").is_some() {
         return Ok(());
     }
     if says("id -u").as_deref() != Some("0") || says("apt-get --version").is_none() {
-        bail!("Chromium or chromedriver is missing: install both, in one version");
+        bail!("install Chromium, chromedriver of the same version, and firefox-esr (or set TSUNAGU_FIREFOX)");
     }
     run("apt-get update --quiet")?;
-    run("apt-get install --yes --quiet chromium chromium-driver fonts-noto-cjk")
+    run("apt-get install --yes --quiet chromium chromium-driver firefox-esr fonts-noto-cjk")
 }
 
 pub(crate) fn root() -> &'static Path {

@@ -20,9 +20,11 @@ mod world;
 mod yaml;
 
 pub use lines::Lines;
-pub use picture::{NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures};
+pub use picture::{
+    Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures, quorum_link,
+};
 pub use reader::read;
-pub use reduced::reduced;
+pub use reduced::{Names, reduced};
 pub use situation::Situation;
 
 mod answer;

@@ -426,26 +426,33 @@ impl Message {
             .map(|(_, value)| value.as_str())
     }
 
-    /// The same message in the words of its form, with the names that were filled in; `None` where
-    /// something else than names was.
-    pub(crate) fn restated(&self) -> Option<String> {
+    /// What stands in a restated message for free text.
+    pub(crate) const LEFT_OUT: &str = "(details left out)";
+
+    /// The same message in the words of its form. `fill` is given each place's name and what stood there;
+    /// of an error only the words stay by which its [`Fault`] is known.
+    pub(crate) fn restated(&self, fill: &dyn Fn(&str, &str) -> String) -> Option<String> {
         let small = self.text.to_ascii_lowercase();
-        let form =
-            forms().find(|form| form.what == self.what && fit(form.form, &small, &self.text).is_some())?;
-        let mut parts = form.form.split('{');
-        let mut text = parts.next()?.to_owned();
-        for part in parts {
-            let (name, words) = part.split_once('}')?;
-            let filled = if name == "_" { " " } else { self.get(name)? };
-            let is_name =
-                |word: &str| word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-./".contains(&byte));
-            if name != "_" && !filled.split(", ").all(is_name) {
-                return None;
+        let restate = |form: &'static str, error: &str| {
+            let filled = fit(form, &small, &self.text)?;
+            let spelled = |words: &str| small.find(words).map_or("", |at| &self.text[at..at + words.len()]);
+            let mut parts = form.split('{');
+            let mut text = spelled(parts.next()?).to_owned();
+            for (part, (name, value)) in parts.zip(filled) {
+                text += &match name {
+                    "_" if value.trim().is_empty() => value,
+                    "_" => " … ".into(),
+                    "error" => format!(" : {error} {}", Message::LEFT_OUT),
+                    _ => fill(name, &value),
+                };
+                text += spelled(part.split_once('}')?.1);
             }
-            text += filled;
-            text += words;
-        }
-        Some(text)
+            Some(text.split_whitespace().collect::<Vec<_>>().join(" "))
+        };
+        let fault =
+            FAULTS.iter().filter(|form| form.what == self.fault).find_map(|form| restate(form.form, ""));
+        let fault = fault.unwrap_or_default();
+        forms().filter(|form| form.what == self.what).find_map(|form| restate(form.form, &fault))
     }
 
     /// What the failing side said itself, without what stands around it.

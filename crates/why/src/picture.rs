@@ -1,18 +1,25 @@
 //! The part of a cluster that an answer is about, for somebody who draws it: as it is now, and as the
 //! model says that it is after each way out.
 
+mod quorum;
+mod sketch;
+
+pub use quorum::quorum_link;
+
 use crate::answer::{Cause, Ends, SaidAnswer};
 use crate::judge::workload;
 use crate::message::What;
 use crate::situation::{self, Attachment, Claim, Fact, Kind, Meta, Node, Pod, Situation, Volume, fact, text};
 use crate::world::{command, named, world};
 use serde::{Deserialize, Serialize};
+use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, Forecast, PodId, PodPhase, When, WorkloadKind, World};
+use tsunagu_model::time::Millis;
 
 /// Nodes, with the disk that a pod waits for and the pods that use it or want it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Picture {
-    /// The one where the pod waits is the last.
+    /// The one that has the disk now is the first.
     pub nodes: Vec<NodePicture>,
 }
 
@@ -38,6 +45,10 @@ pub enum NodeState {
     Silent,
     /// It is no longer in the cluster.
     Gone,
+    /// No node was chosen yet: this is where the pod waits for one.
+    Unscheduled,
+    /// No node, but where disks are made, and lie while no node has them.
+    Storage,
 }
 
 /// A pod in a [`Picture`].
@@ -65,16 +76,36 @@ pub enum PodState {
 pub struct Pictures {
     /// As it is.
     pub now: Picture,
-    /// After each of the answer's ways out. Of some the model cannot tell.
-    pub after: Vec<Option<Picture>>,
+    /// What becomes of it if nobody acts; empty where it does not end, or nobody can tell.
+    pub itself: Vec<Frame>,
+    /// The same after each of the answer's ways out.
+    pub ways: Vec<Vec<Frame>>,
+}
+
+/// How it looks from a moment on. In the last of a row the wait is over.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Frame {
+    /// Seconds from now.
+    pub at: u64,
+    /// What is seen.
+    pub picture: Picture,
 }
 
 /// What a node is called in the model whose name was not seen.
 const ELSEWHERE: &str = "not-seen";
 
-/// The pictures of an answer. There are some where a pod waits for a disk that another node has.
+/// At how many moments a way out is looked at.
+const LOOKS: u64 = 60;
+
+/// The pictures of an answer. There are none where no disk is on its way to a pod: all is well, storage
+/// is not the cause, a claim grows, a finalizer stays.
 #[must_use]
 pub fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
+    played(seen, answer).or_else(|| sketch::pictures(seen, answer))
+}
+
+/// Where another node has the disk, the model plays what comes.
+fn played(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
     if !matches!(answer.cause, Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait) {
         return None;
     }
@@ -82,7 +113,7 @@ pub fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
     let forecast = Forecast::new(&world(&part)?).ok()?;
     let pod = named(&forecast, part.pods.iter().next()?)?;
     let world = forecast.world();
-    let mut now = draw(world, &forecast, pod)?;
+    let mut now = draw(world, &forecast)?;
     if answer.ends == Ends::Unknown {
         now.nodes.iter_mut().for_each(|node| node.state = NodeState::Well);
     }
@@ -98,19 +129,45 @@ pub fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
             }
             lines => lines.iter().map(|line| command(world, line)).collect::<Option<_>>()?,
         };
-        draw(&forecast.outcome(pod, &commands)?, &forecast, pod)
+        frames(&forecast, pod, &commands)
     };
-    let after = answer.ways.iter().map(|way| after(&way.commands).filter(|_| ends == answer.ends));
-    Some(Pictures { after: after.collect(), now })
+    let agrees = ends == answer.ends;
+    let ways =
+        answer.ways.iter().map(|way| agrees.then(|| after(&way.commands)).flatten().unwrap_or_default());
+    let itself = (agrees && ends == Ends::Itself).then(|| frames(&forecast, pod, &[])).flatten();
+    Some(Pictures { ways: ways.collect(), itself: itself.unwrap_or_default(), now })
+}
+
+/// Each picture that differs from the one before, until the wait is over.
+fn frames(forecast: &Forecast, pod: PodId, commands: &[Command]) -> Option<Vec<Frame>> {
+    let end = forecast.outcome(pod, commands)?;
+    let mut world = forecast.world().clone();
+    let last = (end.now() - world.now()).0.div_ceil(1000).max(1);
+    commands.iter().try_for_each(|command| world.apply(command).map(drop)).ok()?;
+    let step = last.div_ceil(LOOKS);
+    let mut frames = Vec::new();
+    for at in (step..last).step_by(step as usize) {
+        world.apply(&Command::Advance(Millis::secs(step))).ok()?;
+        frames.push(Frame { at, picture: draw(&world, forecast)? });
+    }
+    frames.dedup_by(|later, earlier| later.picture == earlier.picture);
+    frames.push(Frame { at: last, picture: draw(&end, forecast)? });
+    Some(frames)
+}
+
+/// The object of a kind that is nearest to the first cause, but for one.
+fn about<'a>(answer: &'a SaidAnswer, kind: &str, not: &str) -> Option<&'a str> {
+    let objects = answer.because.iter().rev().flat_map(|because| &because.objects);
+    objects.filter_map(|object| object.strip_prefix(kind)).find(|name| !["", "?", not].contains(name))
+}
+
+/// Whether a pod has yet to start.
+fn waits(pod: &Pod) -> bool {
+    !matches!(text(&pod.status), Some("Running" | "Terminating" | "Completed" | "Unknown" | "NodeLost"))
 }
 
 /// What the answer rests on: the pod that waits, which is the first; who has the disk; both nodes.
 fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
-    let about = |kind: &'static str, not: &str| {
-        let objects = answer.because.iter().rev().flat_map(|because| &because.objects);
-        let mut names = objects.filter_map(|object| object.strip_prefix(kind));
-        names.find(|name| !name.is_empty() && *name != not)
-    };
     let pod = seen.pods.get("", answer.object.strip_prefix("pod/")?)?;
     let space = &pod.meta.namespace;
     let here = text(&pod.node).filter(|node| !node.is_empty())?;
@@ -124,7 +181,7 @@ fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
 
     let users =
         event.and_then(|event| event.message.get("pods")).and_then(|pods| pods.split([',', ' ']).next());
-    let holder = about("pod/", &pod.meta.name).or_else(|| users?.rsplit('/').next());
+    let holder = about(answer, "pod/", &pod.meta.name).or_else(|| users?.rsplit('/').next());
     let holder = holder.and_then(|name| match seen.pods.get(space, name) {
         Some(pod) => Some(pod.clone()),
         None if seen.lists(Kind::Pod) => None,
@@ -134,7 +191,13 @@ fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
     let said =
         event.is_some_and(|event| matches!(event.message.what, What::UsedByPods | What::AttachedElsewhere));
     let elsewhere = || (said && answer.cause != Cause::NodeDead).then_some(ELSEWHERE);
-    let there = its_node.or_else(|| about("node/", here)).or_else(elsewhere)?.to_owned();
+    // A pod on a dead node has the disk itself; the one that replaces it needs some other node.
+    let stranded = answer.cause == Cause::NodeDead && !waits(pod);
+    let (there, here) = match stranded {
+        true => (here.to_owned(), ELSEWHERE),
+        false => (its_node.or_else(|| about(answer, "node/", here)).or_else(elsewhere)?.to_owned(), here),
+    };
+    let holder = holder.filter(|_| !stranded);
     if there == here {
         return None;
     }
@@ -154,7 +217,7 @@ fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
         pod.owner = pod.owner.take().or_else(|| fact(owner(&pod)?, 0));
         *part.pods.entry(space, &seen.meta.name, 0) = pod;
     };
-    place(pod, here, "ContainerCreating");
+    place(pod, if stranded { &there } else { here }, "ContainerCreating");
     if let Some(holder) = &holder {
         place(holder, &there, "Running");
     }
@@ -195,12 +258,12 @@ fn owner(pod: &Pod) -> Option<String> {
 }
 
 /// Draws a world that came of the one in which the pod waits.
-fn draw(world: &World, forecast: &Forecast, waits: PodId) -> Option<Picture> {
+fn draw(world: &World, forecast: &Forecast) -> Option<Picture> {
     let (volume, disk) = world.volumes().next()?;
     let label = world.claim(disk.claim?)?.spec.name.to_string();
     let before = forecast.world();
     let known = before.pods().count();
-    let here = before.pod(waits)?.on()?;
+    let first = before.attachments_of(volume).next()?.node;
     let nodes = world.nodes().filter_map(|(id, node)| {
         let attached = world.attachments_of(volume).any(|one| one.node == id && one.attached);
         let state = match node.ready() {
@@ -227,9 +290,9 @@ fn draw(world: &World, forecast: &Forecast, waits: PodId) -> Option<Picture> {
         let there = state != NodeState::Gone || attached || !pods.is_empty();
         let name = Some(node.spec.name.as_str()).filter(|name| *name != ELSEWHERE).unwrap_or_default().into();
         let disk = attached.then(|| label.clone());
-        there.then_some((id == here, NodePicture { name, state, disk, pods }))
+        there.then_some((id != first, NodePicture { name, state, disk, pods }))
     });
     let mut nodes: Vec<_> = nodes.collect();
-    nodes.sort_by_key(|(here, _)| *here);
+    nodes.sort_by_key(|(later, _)| *later);
     Some(Picture { nodes: nodes.into_iter().map(|(_, node)| node).collect() })
 }

@@ -3,7 +3,10 @@
 
 mod common;
 
-use tsunagu_why::{NodePicture, Picture, Pictures, PodState, answer, pictures, read, reduced};
+use tsunagu_why::{
+    Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, answer, pictures, quorum_link, read,
+    reduced,
+};
 use tsunagu_words::Lang;
 
 fn drawn(text: &str) -> Vec<Pictures> {
@@ -47,11 +50,13 @@ fn a_dead_node_keeps_the_disk_until_somebody_acts() {
         told(&all[0].now),
         ["node-d [disk-1] web-bcd557559-l9pxq?", "node-a [] web-bcd557559-9fbjc waits"]
     );
-    let after: Vec<_> = all[0].after.iter().map(|after| told(after.as_ref().unwrap())).collect();
+    let after: Vec<_> = all[0].ways.iter().map(|way| told(&way.last().unwrap().picture)).collect();
     // Started again it ends the old pod; without it nobody knows whether that still runs.
     assert_eq!(after[0], ["node-d []", "node-a [disk-1] web-bcd557559-9fbjc"]);
     assert_eq!(after[1], ["node-d [] web-bcd557559-l9pxq?", "node-a [disk-1] web-bcd557559-9fbjc"]);
-    assert_eq!(after.len(), 3);
+    // Deleted by force, the pod leaves its disk where it is for six minutes.
+    let leaves = all[0].ways[2].iter().find(|frame| frame.picture.nodes[0].disk.is_none()).unwrap();
+    assert!((360..420).contains(&leaves.at), "{}", leaves.at);
 }
 
 #[test]
@@ -59,7 +64,7 @@ fn what_only_an_event_tells_is_drawn_without_a_node_s_name() {
     let events = &DEAD[DEAD.find("Events:").unwrap()..];
     let all = drawn(events);
     assert_eq!(told(&all[0].now), [" [disk-1] web-bcd557559-l9pxq?", "node-a [] web-bcd557559-9fbjc waits"]);
-    assert!(all[0].after.iter().all(Option::is_none));
+    assert!(all[0].ways.iter().all(Vec::is_empty));
 }
 
 #[test]
@@ -70,16 +75,15 @@ fn nothing_is_drawn_that_the_paste_does_not_name() {
             for pictures in drawn(&text) {
                 let at = format!("{}/{form}: {pictures:?}", case.name);
                 let now = &pictures.now.nodes;
-                assert!(now.len() == 2 && now[0].disk.is_some() && now[1].disk.is_none(), "{at}");
-                assert!(now[1].pods.iter().any(|pod| pod.state == PodState::Waits), "{at}");
-                for node in pictures.after.iter().flatten().chain([&pictures.now]).flat_map(|one| &one.nodes)
-                {
+                assert!(now.iter().filter(|node| node.disk.is_some()).count() <= 1, "{at}");
+                let ends = || pictures.ways.iter().filter_map(|way| Some(&way.last()?.picture));
+                for node in ends().chain([&pictures.now]).flat_map(|one| &one.nodes) {
                     let pods = node.pods.iter().map(|pod| pod.name.trim_end_matches('…'));
                     let names = pods.chain(node.disk.as_deref()).chain([node.name.as_str()]);
                     names.for_each(|name| assert!(text.contains(name), "{name} in {at}"));
                 }
                 // Nobody is told to do something after which the disk is used by nobody.
-                for after in pictures.after.iter().flatten() {
+                for after in ends() {
                     let uses = |node: &NodePicture| {
                         node.disk.is_some() && node.pods.iter().any(|pod| pod.state == PodState::Uses)
                     };
@@ -90,35 +94,78 @@ fn nothing_is_drawn_that_the_paste_does_not_name() {
             }
         }
     }
-    assert!(seen > 30 && moved > 25, "{seen} situations are drawn, {moved} ways out");
+    assert!(seen > 150 && moved > 80, "{seen} situations are drawn, {moved} ways out");
+}
+
+#[test]
+fn each_cause_has_the_disk_where_it_is() {
+    let cases = common::cases();
+    let of = |name: &str| {
+        let case = cases.iter().find(|case| case.name.starts_with(name)).unwrap();
+        drawn(&case.forms()[0].1).swap_remove(0)
+    };
+    let now =
+        |name| of(name).now.nodes.iter().map(|node| (node.state, node.disk.is_some())).collect::<Vec<_>>();
+    assert_eq!(now("42-class"), [(NodeState::Storage, false), (NodeState::Unscheduled, false)]);
+    assert_eq!(now("14-zone"), [(NodeState::Storage, true), (NodeState::Unscheduled, false)]);
+    assert_eq!(now("64-attach"), [(NodeState::Storage, true), (NodeState::Well, false)]);
+    assert_eq!(now("66-mount"), [(NodeState::Well, true)]);
+    assert_eq!(now("24-node-dead"), [(NodeState::Silent, true), (NodeState::Well, false)]);
+    assert!(of("24-node-dead").ways.iter().all(|way| !way.is_empty()));
+}
+
+#[test]
+fn members_of_etcd_are_drawn_only_as_the_answer_has_them() {
+    let votes = |text: &str| {
+        let seen = read(text);
+        let code = quorum_link(&seen, &answer(&seen, Lang::En).answers[0])?;
+        let (_, body) = tsunagu_model::permalink::decode(&code).unwrap();
+        let (plan, done) = tsunagu_model::quorum::Plan::read(body).unwrap();
+        let votes = plan.replay(done).now().votes();
+        Some((votes.together.len(), votes.all))
+    };
+    let down = |name| {
+        format!("Failed to get the status of endpoint https://{name}:2379 (context deadline exceeded)\n")
+    };
+    let row = |name, leads, error| {
+        format!("https://{name}:2379, {name}, 3.5.21, 20 kB, {leads}, false, 2, 4, 4, {error}\n")
+    };
+    let alone = row("a", false, "etcdserver: no leader");
+    assert_eq!(votes(&(down("b") + &down("c") + &alone)), Some((1, 3)));
+    assert_eq!(votes(&(row("b", true, "") + &row("c", false, "") + &alone)), Some((2, 3)));
+    assert_eq!(votes(&alone), None, "how many there are was not seen");
 }
 
 #[test]
 fn a_link_holds_what_the_answer_rests_on_and_no_text_of_the_paste() {
-    let secret =
-        format!("{DEAD}\npassword: hunter2\n  Warning  Failed  1m  kubelet  token hunter2 was refused\n");
-    let seen = read(&secret);
-    let all = answer(&seen, Lang::En);
-    let text = reduced(&seen, &all.answers[0], Lang::En).unwrap();
-    assert!(!text.contains("hunter2"), "{text}");
-    let again = answer(&read(&text), Lang::En);
-    assert_eq!(again.answers[0].sentence, all.answers[0].sentence);
-    assert_eq!(again.answers[0].ways, all.answers[0].ways);
+    let refused = "Warning  FailedMount  9m  kubelet  MountVolume.SetUp failed for volume \"v\" : token hunter2 was refused\n";
+    for paste in [format!("{DEAD}\npassword: hunter2\n"), refused.to_owned()] {
+        let seen = read(&paste);
+        let all = answer(&seen, Lang::En);
+        let text = reduced(&seen, &all.answers[0], Names::Kept).unwrap();
+        assert!(!text.contains("hunter2"), "{text}");
+        assert_eq!(answer(&read(&text), Lang::En).answers[0].ways, all.answers[0].ways, "{text}");
+    }
 }
 
 #[test]
-fn most_waits_for_another_node_s_disk_fit_into_a_link() {
-    use tsunagu_why::Cause::{ForceDetachWait, HeldByRunningPod, NodeDead};
-    let (mut linked, mut all) = (0, 0);
+fn nearly_every_answer_fits_into_a_link_that_has_none_of_its_names() {
+    let (mut missed, mut all) = (Vec::new(), 0);
     for case in common::cases() {
-        for (_, text, _) in case.forms() {
+        for (form, text, _) in case.forms() {
+            // Pods, claims, nodes, classes and zones of the recorded cluster, marked.
+            let own = ["web", "db", "node-a", "node-b", "node-d", "dsik", "zone-1", "data-"];
+            let text = own.iter().fold(text, |text, name| text.replace(name, &format!("qy{}", &name[2..])));
             let seen = read(&text);
-            let first = answer(&seen, Lang::Ja).answers.swap_remove(0);
-            if matches!(first.cause, HeldByRunningPod | NodeDead | ForceDetachWait) {
-                all += 1;
-                linked += usize::from(reduced(&seen, &first, Lang::Ja).is_some());
+            let answers = answer(&seen, Lang::Ja).answers;
+            let Some(first) = answers.first().filter(|one| one.cause != Cause::Unknown) else { continue };
+            all += 1;
+            match reduced(&seen, first, Names::Replaced) {
+                Some(link) => assert!(!link.contains("qy") && link.len() < 4000, "{}: {link}", case.name),
+                None => missed.push(format!("{}/{form} {:?}", case.name, first.cause)),
             }
         }
     }
-    assert!(linked * 2 > all, "{linked} of {all}");
+    println!("{} of {all} have no link: {missed:#?}", missed.len());
+    assert!(missed.len() * 10 < all);
 }

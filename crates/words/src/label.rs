@@ -6,7 +6,6 @@ texts! {
     /// A text that names no object of a world.
     #[allow(missing_docs, reason = "the two languages are the documentation")]
     pub enum Label {
-        Demo: "デモ", "Demo";
         Reset: "リセット", "Reset";
         Undo: "元に戻す", "Undo";
         Redo: "やり直す", "Redo";
@@ -16,7 +15,6 @@ texts! {
         CopyByHand: "ここからコピー", "Copy from here";
         Terminal: "ターミナルではこう見える", "As a terminal shows it";
         Log: "記録", "Log";
-        Source: "出典", "Source";
     }
 }
 
@@ -27,6 +25,9 @@ texts! {
         Headline:
             "ReadWriteOnce は、「Pod 一つだけ」ではない。",
             "ReadWriteOnce does not mean one pod.";
+        Lead:
+            "ディスクが Pod に届くまでを、Kubernetes の本物の規則で動かす。枠の光るボタンから押してみよう。",
+            "See how a disk reaches a pod, by the real rules of Kubernetes. Then break it.";
         Lessons: "一つの問いに、一つの画面", "One question each, one screen each";
         Language: "日本語", "English";
         ThemeAuto: "自動", "Auto";
@@ -61,8 +62,5 @@ texts! {
         AskReclaim:
             "kubectl delete pvc を打った。データはまだあるか。同じ名前で作り直せば、戻るか。",
             "You ran kubectl delete pvc. Is the data still there, and does a new claim of that name get it back?";
-        AskOwnCase:
-            "自分のクラスターで起きていること。何を待っていて、いつ終わるか。",
-            "What happens in your own cluster: what does it wait for, and when does that end?";
     }
 }

@@ -93,7 +93,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
         Event::Mounted { mount, .. } => match mount.place {
             Target::Subdirectory => Happened::Mounted,
             Target::Root => Happened::MountedOver,
-            Target::Outside => Happened::MountedOutside,
+            Target::HostPath => Happened::MountedOnHost,
         },
         Event::AlreadyMounted { .. } => Happened::AlreadyMounted,
         Event::Chowned { files: 0, .. } => Happened::Chowned,
@@ -423,7 +423,7 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
         (None, Some(pod)) => match pod.agent {
             Agent::Working(Cwd::Volume(..)) if pod.hung => Stands::Hanging,
             Agent::Working(Cwd::Volume(..)) => Stands::Working,
-            _ if mounted && pod.told => Stands::Told,
+            _ if mounted && pod.told => Stands::Signalled,
             _ if mounted => Stands::Mounted,
             _ if pending.is_some_and(|volume| volume.phase == VolumePhase::Pending) => Stands::Pending,
             _ if pod.finalizer => Stands::Protected,

@@ -10,11 +10,11 @@ use crate::texts::texts;
 use crate::{Lang, Tone};
 pub use label::{Label, StoryLabel};
 use named::Named;
-use sentences::{Changed, Happened, Means, Reason, Refused, Who};
+use sentences::{Changed, Happened, Punctuation, Reason, Refused, Who};
 use state::State;
 use tsunagu_model::Step;
 use tsunagu_model::place::{Name, Zone};
-use tsunagu_model::volume::{AccessMode, Actor, ClaimId, Event, Reclaim, Refusal, Rule, World};
+use tsunagu_model::volume::{Actor, ClaimId, Event, Refusal, Rule, World};
 
 /// What happened.
 #[must_use]
@@ -91,7 +91,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
 /// What one command brought about, in one line.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
-    told(events.len(), Means::Next.text(lang), Happened::More.text(lang), &|at| {
+    told(events.len(), Punctuation::Next.text(lang), Happened::More.text(lang), &|at| {
         event(world, &events[at], lang)
     })
 }
@@ -197,7 +197,7 @@ impl Verdict {
     /// The sentence and its reason, one after the other.
     #[must_use]
     pub fn whole(&self, lang: Lang) -> String {
-        let space = if self.reason.is_empty() { "" } else { Means::Space.text(lang) };
+        let space = if self.reason.is_empty() { "" } else { Punctuation::Space.text(lang) };
         [&self.sentence, space, &self.reason].concat()
     }
 }
@@ -220,7 +220,7 @@ pub fn changed(
 ) -> Verdict {
     let (sentence, reason) = match steps.map(|(before, after)| (&before.outcome, &after.outcome)) {
         None => (Changed::Same, String::new()),
-        Some((Err(_), Ok(now))) => (Changed::Allowed, events(world, now, lang) + Means::End.text(lang)),
+        Some((Err(_), Ok(now))) => (Changed::Allowed, events(world, now, lang) + Punctuation::End.text(lang)),
         Some((Ok(_), Err(now))) => (Changed::Refused, refusal(world, now, lang)),
         Some((_, Err(now))) => (Changed::OtherRule, refusal(world, now, lang)),
         Some((_, Ok(_))) => (Changed::Same, String::new()),
@@ -234,28 +234,6 @@ pub fn changed(
 pub fn badge(world: &World, claim: ClaimId, lang: Lang) -> String {
     let state = State::of(world, claim);
     state.tell(state.badge, lang)
-}
-
-/// What a mode allows, in a few words.
-#[must_use]
-pub fn mode(mode: AccessMode, lang: Lang) -> &'static str {
-    let means = match mode {
-        AccessMode::ReadWriteOnce => Means::ReadWriteOnce,
-        AccessMode::ReadOnlyMany => Means::ReadOnlyMany,
-        AccessMode::ReadWriteMany => Means::ReadWriteMany,
-        AccessMode::ReadWriteOncePod => Means::ReadWriteOncePod,
-    };
-    means.text(lang)
-}
-
-/// What a reclaim policy does, in a few words.
-#[must_use]
-pub fn reclaim(reclaim: Reclaim, lang: Lang) -> &'static str {
-    let means = match reclaim {
-        Reclaim::Delete => Means::Delete,
-        Reclaim::Retain => Means::Retain,
-    };
-    means.text(lang)
 }
 
 texts! {

@@ -9,8 +9,8 @@ texts! {
     pub enum Label {
         Title: "Pod が動かないとき", "Is one of yours stuck?";
         Short: "なぜ動かない？", "Why stuck?";
-        Field: "kubectl の出力", "What kubectl says";
-        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼る。", "Paste it as it is: kubectl describe pod, events, YAML, logs.";
+        Field: "kubectl や etcdctl の出力", "What kubectl or etcdctl says";
+        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップする。", "Paste it as it is: kubectl describe pod, events, YAML, logs. Or drop a file.";
         Private: "このページの中だけで読む。どこにも送らない。", "Stays in this page. Nothing is sent.";
         Clear: "消す", "Clear";
         Examples: "例で試す：", "Or try one:";
@@ -18,23 +18,44 @@ texts! {
         Nothing:
             "原因が分かる行が見つからない。`kubectl describe pod` の出力を、Events まで貼ってほしい。",
             "There is no line in this that says what waits. Paste what `kubectl describe pod` prints, down to Events.";
-        WaysOut: "抜け道。害の小さい順", "Ways out, least harm first";
+        Failed:
+            "読み取れなかった。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してほしい。",
+            "This could not be read here. Reload the page, or give it to `tsunagu why` in a terminal.";
+        Remove: "取り除く", "Remove";
+        Objects: "待っているもの", "What waits";
+        Evidence: "根拠になった行", "The lines that count";
+        WaysOut: "できること（影響の小さい順）", "Ways out, least harm first";
         Now: "今のようす", "How it is now";
         SeeIt: "動かして見る", "See it happen";
         Elsewhere: "別のノード", "another node";
+        SomeNode: "ノード", "a node";
+        Unscheduled: "ノードは未定", "no node yet";
+        Storage: "ストレージ", "storage";
+        Time: "時間", "Time";
+        Runs: "動く", "runs";
+        ForEver: "何もしなければ、このまま", "stays so if nobody acts";
+        IfAllRun: "起動済みのメンバーがすべて応答していれば：", "If every started member answers:";
+        InLesson: "このメンバー構成で、止めたり戻したりしてみる", "Try stopping and starting these members";
         Silent: "応答なし", "silent";
         Gone: "削除済み", "deleted";
         NotSeen: "まだ見えていないこと", "Not seen yet";
-        PasteNext: "実行して、出力を続けて貼る。", "Run it, and paste what it prints below the rest.";
-        Copy: "コピー", "Copy";
+        PasteNext: "実行して、出力をこのページに貼る。前の内容に足される。", "Run it, and paste what it prints here: it adds to the rest.";
         Copied: "コピーした", "Copied";
         Ticket: "チケット用にコピー", "Copy for the ticket";
-        Link: "リンクをコピー", "Copy a link";
-        LinkHolds: "リンクに入るのは名前と状態だけ。貼ったテキストは入らない。", "The link holds names and states, not the text that you pasted.";
-        Risk: "危険", "Risk";
-        MultiAttach: "Multi-Attach error", "Multi-Attach error";
+        Link: "リンク", "Link";
+        CopyLink: "リンクをコピー", "Copy the link";
+        Replace: "名前を置き換える", "Replace the names";
+        NoLink:
+            "名前と状態だけでは同じ答えにならないので、リンクは作れない。チケット用のコピーを使ってほしい。",
+            "Names and states alone do not give this answer, so there is no link. Copy it for the ticket instead.";
+        LinkHolds: "リンクに入るのは、下のオブジェクトと状態だけ。貼ったテキストは入らない。", "The link holds only these objects and states, never the text that you pasted.";
+        Risk: "注意", "Risk";
+        MultiAttach: "更新で Multi-Attach error", "Multi-Attach error in a rollout";
         FirstConsumer: "WaitForFirstConsumer", "WaitForFirstConsumer";
         DeadNode: "ノードが NotReady", "A node is NotReady";
+        Pending: "PVC が Pending のまま", "A claim stays Pending";
+        Zone: "ディスクが別のゾーンにある", "The disk is in another zone";
+        Terminating: "PVC が Terminating のまま", "A claim stays Terminating";
         Etcd: "etcd にリーダーがいない", "etcd without a leader";
     }
 }
@@ -47,5 +68,28 @@ pub fn within(seconds: u64, lang: Lang) -> String {
         (Lang::Ja, _) => format!("{} 分以内", seconds.div_ceil(60)),
         (Lang::En, 0..=90) => format!("within {seconds} s"),
         (Lang::En, _) => format!("within {} min", seconds.div_ceil(60)),
+    }
+}
+
+/// A moment on a time line, so many seconds from now.
+#[must_use]
+pub fn later(seconds: u64, lang: Lang) -> String {
+    match (lang, seconds / 60, seconds % 60) {
+        (Lang::Ja, 0, 0) => "今".into(),
+        (Lang::Ja, 0, seconds) => format!("{seconds} 秒後"),
+        (Lang::Ja, minutes, seconds) => format!("{minutes} 分 {seconds} 秒後"),
+        (Lang::En, 0, 0) => "now".into(),
+        (Lang::En, 0, seconds) => format!("after {seconds} s"),
+        (Lang::En, minutes, seconds) => format!("after {minutes} min {seconds} s"),
+    }
+}
+
+/// Stands for a text of so many bytes that the field does not show it.
+#[must_use]
+pub fn attached(bytes: f64, lang: Lang) -> String {
+    let size = (bytes / 1e6).max(0.1);
+    match lang {
+        Lang::Ja => format!("{size:.1} MB のテキスト。長いので表示は省くが、すべて読む。"),
+        Lang::En => format!("{size:.1} MB of text: too long to show, but all of it is read."),
     }
 }

@@ -1,8 +1,12 @@
-//! The worker in which pastes are read.
+//! The module of the worker in which pastes are read; `why/worker.js` calls it.
 
-use tsunagu_web::why::Judge;
-use yew_agent::Registrable;
+use wasm_bindgen::prelude::*;
 
-fn main() {
-    Judge::registrar().register();
+/// See [`tsunagu_web::why::respond`].
+#[wasm_bindgen]
+#[must_use]
+pub fn respond(question: &str, text: &[u8], attached: usize) -> Option<String> {
+    tsunagu_web::why::respond(question, text, attached)
 }
+
+fn main() {}

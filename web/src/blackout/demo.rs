@@ -61,13 +61,7 @@ impl Demo {
     }
 
     fn at(saved: Saved, done: usize) -> Demo {
-        let Asked { example, lost, lasts } = saved.asked(done);
-        let mut world = example.world();
-        if let Some(lost) = lost.and_then(|at| u8::try_from(at).ok()) {
-            let question = Question { lost: Domains::one(DomainId::numbered(lost)), lasts: lasts.time() };
-            // It is a domain of this cluster, so it can be lost.
-            let _ = world.apply(&Command::Lose(question));
-        }
+        let world = world(saved.asked(done));
         Demo { before: world.at_work(), saved, done, world }
     }
 
@@ -112,6 +106,17 @@ impl Demo {
     pub(super) fn outcome(&self) -> &'static str {
         self.answer().map_or("ok", |answer| answer.outcome().as_str())
     }
+}
+
+/// The cluster, with the answer to what is asked.
+pub(crate) fn world(Asked { example, lost, lasts }: Asked) -> World {
+    let mut world = example.world();
+    if let Some(lost) = lost.and_then(|at| u8::try_from(at).ok()) {
+        let question = Question { lost: Domains::one(DomainId::numbered(lost)), lasts: lasts.time() };
+        // It is a domain of this cluster, so it can be lost.
+        let _ = world.apply(&Command::Lose(question));
+    }
+    world
 }
 
 #[cfg(test)]

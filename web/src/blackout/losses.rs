@@ -1,3 +1,4 @@
+use crate::article::code;
 use tsunagu_model::Model;
 use tsunagu_model::blackout::saved::Lasts;
 use tsunagu_model::blackout::{Command, Example, Question};
@@ -57,16 +58,4 @@ pub(super) fn Losses(LossesProps { lang }: &LossesProps) -> Html {
             </table>
         </>
     }
-}
-
-/// What stands between backticks is a command.
-fn code(text: &str) -> Html {
-    let piece = |(at, piece): (usize, &str)| {
-        if at % 2 == 1 {
-            html! { <code>{ piece }</code> }
-        } else {
-            html! { { piece } }
-        }
-    };
-    text.split('`').enumerate().map(piece).collect()
 }

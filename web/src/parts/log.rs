@@ -3,7 +3,7 @@ use tsunagu_words::{Label, Lang};
 use yew::prelude::*;
 
 /// One line of a [`Log`].
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LogLine {
     /// Which step it was; 0 is how the world began.
     pub step: usize,
@@ -25,16 +25,18 @@ pub struct LogProps {
 /// What happened, the newest on top; the rest can be scrolled to.
 #[component]
 pub fn Log(LogProps { lang, lines }: &LogProps) -> Html {
-    let line = |LogLine { step, text, outcome }: &LogLine| {
-        let shape = if *outcome == "ok" { Shape::Check } else { Shape::Cross };
-        html! {
-            <li key={*step} data-step={step.to_string()} data-outcome={*outcome}><Icon {shape} />{ text }</li>
-        }
-    };
+    let line = |line: &LogLine| html! { <Line key={line.step} ..line.clone() /> };
     html! {
         // It scrolls, so the keyboard must reach it.
         <div class="log" data-role="log" role="log" aria-label={Label::Log.text(*lang)} tabindex="0">
             <ol reversed=true>{ for lines.iter().map(line) }</ol>
         </div>
     }
+}
+
+/// A component, so that it is drawn once.
+#[component]
+fn Line(LogLine { step, text, outcome }: &LogLine) -> Html {
+    let shape = if *outcome == "ok" { Shape::Check } else { Shape::Cross };
+    html! { <li data-step={step.to_string()} data-outcome={*outcome}><Icon {shape} />{ text }</li> }
 }

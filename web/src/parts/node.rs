@@ -54,7 +54,7 @@ pub fn NodeCard(props: &NodeCardProps) -> Html {
         }
     };
     html! {
-        <section class="node" aria-label={name} data-node={name} data-attached={volume.is_some().to_string()} data-zone={zone}>
+        <section class="node" role="group" aria-label={name} data-node={name} data-attached={volume.is_some().to_string()} data-zone={zone}>
             <header><b>{ name }</b><span>{ zone.clone() }</span>
                 if let Some(trouble) = trouble {
                     <em>{ trouble }</em>

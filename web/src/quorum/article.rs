@@ -44,6 +44,7 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
     };
     html! {
         <>
+            <p><a href="#why">{ Label::OwnMembers.text(lang) }</a></p>
             <h2>{ Label::Compared.text(lang) }</h2>
             <table>
                 <thead>

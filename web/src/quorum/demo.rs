@@ -26,6 +26,12 @@ pub(super) enum Action {
     Reset,
 }
 
+/// What a press on a domain asks for.
+pub(crate) fn toggle(domain: DomainId, needs: &Needs, failed: Domains) -> Command {
+    let missing = needs.missing(failed);
+    if missing.is_empty() { Command::Fail(Domains::one(domain)) } else { Command::Repair(missing) }
+}
+
 /// A placement, and what happened to it.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
@@ -43,11 +49,7 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Press(domain, needs) => {
-                let missing = needs.missing(demo.world().failed());
-                let lost = Domains::one(domain);
-                demo.apply(if missing.is_empty() { Command::Fail(lost) } else { Command::Repair(missing) });
-            }
+            Action::Press(domain, needs) => demo.apply(toggle(domain, &needs, demo.world().failed())),
             Action::Choose(text) if demo.picture() == Some(text) => return Rc::new(demo),
             Action::Choose(text) => {
                 let before = demo.picture().map(|before| (before, demo.world().clone()));

@@ -46,9 +46,14 @@ impl Diagram {
     #[must_use]
     pub(super) fn of(placement: &Placement) -> Diagram {
         let sites = placement.of_kind(Kind::Site);
-        let homes = if sites.is_empty() { placement.of_kind(Kind::Host) } else { sites };
         let needs = |id: MemberId| placement.member(id).map(|member| &member.needs);
         let bound = |id, domain| needs(id).is_some_and(|needs| needs.bound_to(domain));
+        let shared = |&host: &DomainId| placement.present().iter().filter(|&id| bound(id, host)).count() > 1;
+        let homes = if sites.is_empty() {
+            placement.of_kind(Kind::Host).iter().filter(shared).collect()
+        } else {
+            sites
+        };
         let home = |id| homes.iter().find(|&domain| bound(id, domain));
         let present = placement.present();
         let mut left = placement.domain_ids();

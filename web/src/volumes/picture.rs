@@ -47,7 +47,7 @@ impl<S: Start<World>> Picture<'_, S> {
         let note = self.idle(press).map(|events| AttrValue::from(words::events(world, events, self.lang)));
         let next = self.next == Some(Next::Press(press));
         html! {
-            <Button {action} {note} {next} onpress={self.on_press.reform(move |()| press)}>{ label.text(self.lang) }</Button>
+            <PressButton {action} {note} {next} {press} onpress={&self.on_press} label={label.text(self.lang)} />
         }
     }
 
@@ -83,6 +83,23 @@ impl<S: Start<World>> Picture<'_, S> {
         };
         (Press::of(&step.command) == Some(press) && events.iter().all(idle)).then_some(events)
     }
+}
+
+#[derive(PartialEq, Properties)]
+struct PressButtonProps {
+    action: &'static str,
+    label: &'static str,
+    note: Option<AttrValue>,
+    next: bool,
+    press: Press,
+    onpress: Callback<Press>,
+}
+
+/// Presses can be compared and closures cannot: this is drawn anew only when it looks different.
+#[component]
+fn PressButton(props: &PressButtonProps) -> Html {
+    let PressButtonProps { action, label, next, press, .. } = *props;
+    html! { <Button {action} note={&props.note} {next} onpress={props.onpress.reform(move |()| press)}>{ label }</Button> }
 }
 
 /// The pods of a node that see the volume, and those never seen to stop.

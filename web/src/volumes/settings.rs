@@ -28,6 +28,15 @@ pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
     let chosen = settings.chosen();
     let next = next.map(Settings::chosen);
     // `at` is the place in `Settings::CHOICES`.
+    let callbacks = use_memo((chosen, onchoose.clone()), |_| {
+        [0, 1, 2].map(|at: usize| {
+            onchoose.reform(move |option| {
+                let mut chosen = chosen;
+                chosen[at] = option;
+                Settings::choose(chosen).unwrap_or_default()
+            })
+        })
+    });
     let choice = |at: usize,
                   control: &'static str,
                   legend: Label,
@@ -36,11 +45,7 @@ pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
         let options = options
             .map(|&value| ChoiceOption { value: value.into(), label: label(value, *lang).into() })
             .collect::<Vec<_>>();
-        let onchoose = onchoose.reform(move |option| {
-            let mut chosen = chosen;
-            chosen[at] = option;
-            Settings::choose(chosen).unwrap_or_default()
-        });
+        let onchoose = &callbacks[at];
         let next = next.map(|next| next[at]).filter(|&option| option != chosen[at]);
         html! { <Choice {control} legend={legend.text(*lang)} {options} chosen={chosen[at]} {onchoose} {next} /> }
     };

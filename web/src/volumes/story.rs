@@ -1,7 +1,8 @@
 //! A story that came with a link: nodes, claims and steps of its own, and what should be seen. It can be gone on with.
 
+use super::LESSON;
+use super::log::use_log;
 use super::picture::Picture;
-use super::{LESSON, log};
 use crate::lesson::{LessonEvent, LessonProps};
 use crate::parts::{Choice, ChoiceOption, Icon, Log, Shape, Tools, Verdict};
 use std::rc::Rc;
@@ -94,6 +95,7 @@ fn touched(timeline: &Timeline<World, Given>) -> ClaimId {
 pub(super) fn Story(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let story = use_reducer(|| Playback::open(&state));
+    let lines = use_log(&story.timeline, lang);
     let outcome = story.timeline.last().map_or("ok", Step::slug);
     let untouched = use_mut_ref(|| true);
     use_effect_with((story.timeline.past().len(), outcome), move |&(step, outcome)| {
@@ -162,7 +164,7 @@ pub(super) fn Story(props: &LessonProps) -> Html {
             }
             { picture.draw() }
             <Verdict refused={outcome != "ok"} tone={verdict.tone} sentence={verdict.sentence} reason={verdict.reason} />
-            <Log {lang} lines={log(&story.timeline, lang)} />
+            <Log {lang} {lines} />
             { expected(&story, lang) }
         </section>
     }

@@ -1,8 +1,8 @@
 use super::happen::Happen;
-use super::{link, ticket};
+use super::ticket;
 use crate::clipboard;
-use crate::parts::{Icon, Shape};
-use tsunagu_why::{Ends, Picture, Pictures, SaidAnswer, SaidAsk, SaidBecause, SaidWay};
+use crate::parts::{Command, Icon, Shape};
+use tsunagu_why::{Ends, Pictures, SaidAnswer, SaidAsk, SaidBecause, SaidWay};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 use yew::platform::spawn_local;
@@ -10,31 +10,40 @@ use yew::prelude::*;
 
 /// What an [`AnswerView`] is given.
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct AnswerViewProps {
+pub(crate) struct AnswerViewProps {
     /// The language.
-    pub(super) lang: Lang,
+    pub(crate) lang: Lang,
     /// The answer.
-    pub(super) answer: SaidAnswer,
+    pub(crate) answer: SaidAnswer,
     /// What can be drawn of it.
-    pub(super) pictures: Option<Pictures>,
-    /// What a link to it holds.
-    pub(super) link: Option<String>,
+    #[prop_or_default]
+    pub(crate) pictures: Option<Pictures>,
+    /// A picture of another kind.
+    #[prop_or_default]
+    pub(crate) figure: Option<Html>,
+    /// What stands beside the button for the ticket.
+    #[prop_or_default]
+    pub(crate) children: Html,
     /// What was not seen, and the command that would show it.
-    pub(super) ask: Vec<SaidAsk>,
+    #[prop_or_default]
+    pub(crate) ask: Vec<SaidAsk>,
     /// The cause that is pointed at.
-    pub(super) pointed: Option<usize>,
+    #[prop_or_default]
+    pub(crate) pointed: Option<usize>,
     /// Hears which cause is pointed at.
-    pub(super) onpoint: Callback<Option<usize>>,
+    #[prop_or_default]
+    pub(crate) onpoint: Callback<Option<usize>>,
 }
 
 /// What waits and whether that ends, why, and what can be done.
 #[component]
-pub(super) fn AnswerView(props: &AnswerViewProps) -> Html {
-    let AnswerViewProps { lang, answer, pictures, link, ask, pointed, onpoint } = props;
+pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
+    let AnswerViewProps { lang, answer, pictures, figure, children, ask, pointed, onpoint } = props;
     let lang = *lang;
     let shape = match answer.ends {
         Ends::Never => Shape::Cross,
-        Ends::Itself | Ends::Healthy => Shape::Check,
+        Ends::Itself => Shape::Clock,
+        Ends::Healthy => Shape::Check,
         Ends::Unknown => Shape::Question,
     };
     let cause = |(at, because): (usize, &SaidBecause)| {
@@ -48,25 +57,31 @@ pub(super) fn AnswerView(props: &AnswerViewProps) -> Html {
                     onpointerenter={point(Some(at)).reform(|_: PointerEvent| ())}
                     onfocus={point(Some(at)).reform(|_: FocusEvent| ())}
                 >
-                    { &because.sentence }
+                    <span class="number">{ at + 1 }</span><span>{ &because.sentence }</span>
                 </button>
             </li>
         }
     };
+    let frames = pictures.iter().flat_map(|all| all.ways.iter().flatten().chain(&all.itself));
+    let span = frames.map(|frame| frame.at).max().unwrap_or(0);
     let way = |(at, way): (usize, &SaidWay)| {
-        let becomes = pictures.as_ref().and_then(|all| Some((all.now.clone(), all.after.get(at)?.clone()?)));
-        html! { <WayOut key={way.sentence.clone()} {lang} way={way.clone()} {becomes} /> }
+        let happen = pictures.as_ref().and_then(|all| {
+            let frames = all.ways.get(at).filter(|frames| !frames.is_empty())?.clone();
+            Some(html! { <Happen {lang} now={all.now.clone()} {frames} {span} play=true /> })
+        });
+        html! { <WayOut key={format!("{at} {}", way.sentence)} {lang} way={way.clone()} {happen} /> }
     };
     html! {
-        <article class="answer" data-ends={format!("{:?}", answer.ends).to_lowercase()}>
+        <article class="answer" data-object={answer.object.clone()} data-ends={slug(answer.ends)} data-cause={slug(answer.cause)}>
             <h2 data-role="verdict">
                 <Icon {shape} />
                 <span>{ &answer.sentence }{ " " }<em>{ &answer.outlook }</em></span>
             </h2>
             <ol class="causes">{ for answer.because.iter().enumerate().map(cause) }</ol>
             if let Some(pictures) = pictures {
-                <Happen {lang} now={pictures.now.clone()} />
+                <Happen {lang} now={pictures.now.clone()} frames={pictures.itself.clone()} never={answer.ends == Ends::Never} {span} />
             }
+            { figure.clone() }
             if !answer.ways.is_empty() {
                 <h3>{ Label::WaysOut.text(lang) }</h3>
                 <ul class="ways">{ for answer.ways.iter().enumerate().map(way) }</ul>
@@ -74,32 +89,34 @@ pub(super) fn AnswerView(props: &AnswerViewProps) -> Html {
             if !ask.is_empty() {
                 <h3>{ Label::NotSeen.text(lang) }</h3>
                 <ul class="asks">
-                    { for ask.iter().map(|ask| html! { <li key={ask.command.clone()}>{ &ask.settles }<Command {lang} text={ask.command.clone()} /></li> }) }
+                    { for ask.iter().map(|ask| html! { <li key={ask.command.clone()}>{ &ask.settles }<Command {lang} line={ask.command.clone()} /></li> }) }
                 </ul>
-                <p class="next">{ Label::PasteNext.text(lang) }</p>
+                <p>{ Label::PasteNext.text(lang) }</p>
             }
             <div class="share">
-                <Copy {lang} label={Label::Ticket} text={ticket::markdown(answer, ask, lang)} />
-                if let Some(address) = link.as_deref().and_then(link::to) {
-                    <Copy {lang} label={Label::Link} text={address} />
-                    <p class="private">{ Label::LinkHolds.text(lang) }</p>
-                }
+                <CopyButton {lang} action="ticket" label={Label::Ticket} text={ticket::markdown(answer, ask, lang)} />
+                { children.clone() }
             </div>
         </article>
     }
+}
+
+/// As `tsunagu why --json` has it.
+fn slug(value: impl serde::Serialize) -> String {
+    serde_json::to_string(&value).unwrap_or_default().replace('"', "")
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct WayOutProps {
     lang: Lang,
     way: SaidWay,
-    /// Now and then.
-    becomes: Option<(Picture, Picture)>,
+    /// What comes of it, drawn.
+    happen: Option<Html>,
 }
 
 /// Something that can be done, and what comes of it.
 #[component]
-fn WayOut(WayOutProps { lang, way, becomes }: &WayOutProps) -> Html {
+fn WayOut(WayOutProps { lang, way, happen }: &WayOutProps) -> Html {
     let lang = *lang;
     let open = use_state(|| false);
     let onclick = {
@@ -108,56 +125,54 @@ fn WayOut(WayOutProps { lang, way, becomes }: &WayOutProps) -> Html {
     };
     html! {
         <li>
-            <span class="after">{ way.after.map(|[_, latest]| within(latest, lang)) }</span>
-            <div>
-                <strong>{ &way.sentence }</strong>
-                if let Some(risk) = &way.risk {
-                    <p><Icon shape={Shape::Question} />{ risk }</p>
+            <strong>{ &way.sentence }</strong>
+            if let Some(risk) = &way.risk {
+                <p class="risk"><b>{ Label::Risk.text(lang) }{ ": " }</b><span>{ risk }</span></p>
+            }
+            { for way.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
+            if let Some([_, latest]) = way.after {
+                <span class="after"><Icon shape={Shape::Clock} />{ within(latest, lang) }</span>
+            }
+            if let Some(happen) = happen {
+                <button type="button" class="see" data-action="see" aria-expanded={open.to_string()} {onclick}>
+                    <Icon shape={Shape::Play} />{ Label::SeeIt.text(lang) }
+                </button>
+                if *open {
+                    { happen.clone() }
                 }
-                { for way.commands.iter().map(|text| html! { <Command {lang} text={text.clone()} /> }) }
-                if let Some((now, after)) = becomes {
-                    <button type="button" class="see" aria-expanded={open.to_string()} {onclick}>
-                        <Icon shape={Shape::Play} />{ Label::SeeIt.text(lang) }
-                    </button>
-                    if *open {
-                        <Happen {lang} now={now.clone()} after={after.clone()} />
-                    }
-                }
-            </div>
+            }
         </li>
     }
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct CommandProps {
-    lang: Lang,
-    text: String,
+pub(super) struct CopyButtonProps {
+    pub(super) lang: Lang,
+    pub(super) action: &'static str,
+    pub(super) label: Label,
+    pub(super) text: AttrValue,
 }
 
-/// A command to copy.
+/// Copies a text, and says when it did. Without a clipboard it shows the text.
 #[component]
-fn Command(CommandProps { lang, text }: &CommandProps) -> Html {
-    html! { <span class="command"><code>{ text }</code><Copy lang={*lang} label={Label::Copy} text={text.clone()} /></span> }
-}
-
-#[derive(Clone, PartialEq, Properties)]
-struct CopyProps {
-    lang: Lang,
-    label: Label,
-    text: String,
-}
-
-/// Copies a text, and says when it did.
-#[component]
-fn Copy(CopyProps { lang, label, text }: &CopyProps) -> Html {
-    let done = use_state(|| false);
+pub(super) fn CopyButton(CopyButtonProps { lang, action, label, text }: &CopyButtonProps) -> Html {
+    let tried = use_state(|| None::<(bool, AttrValue)>);
+    let done = tried.as_ref().filter(|(_, old)| old == text).map(|(done, _)| *done);
     let onclick = {
-        let (done, text) = (done.clone(), text.clone());
+        let text = text.clone();
         Callback::from(move |_: MouseEvent| {
-            let (done, text) = (done.clone(), text.clone());
-            spawn_local(async move { done.set(clipboard::write(&text).await) });
+            let (tried, text) = (tried.clone(), text.clone());
+            spawn_local(async move { tried.set(Some((clipboard::write(&text).await, text))) });
         })
     };
-    let label = if *done { Label::Copied } else { *label };
-    html! { <button type="button" class="copy" {onclick}>{ label.text(*lang) }</button> }
+    let (shape, label) =
+        if done == Some(true) { (Shape::Check, Label::Copied) } else { (Shape::Copy, *label) };
+    html! {
+        <>
+            <button type="button" data-action={*action} {onclick}><Icon {shape} />{ label.text(*lang) }</button>
+            if done == Some(false) {
+                <textarea readonly=true value={text} aria-label={tsunagu_words::Label::CopyByHand.text(*lang)} />
+            }
+        </>
+    }
 }

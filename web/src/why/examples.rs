@@ -1,10 +1,37 @@
 //! What a real cluster printed, for readers who have nothing to paste.
 
+use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
+use yew::prelude::*;
 
-pub(super) const EXAMPLES: [(Label, &str); 4] = [
+pub(super) const EXAMPLES: [(Label, &str); 7] = [
     (Label::MultiAttach, include_str!("examples/multi-attach.txt")),
-    (Label::FirstConsumer, include_str!("examples/first-consumer.txt")),
     (Label::DeadNode, include_str!("examples/dead-node.txt")),
+    (Label::FirstConsumer, include_str!("examples/first-consumer.txt")),
+    (Label::Pending, include_str!("examples/claim-pending.txt")),
+    (Label::Zone, include_str!("examples/zone-conflict.txt")),
+    (Label::Terminating, include_str!("examples/claim-terminating.txt")),
     (Label::Etcd, include_str!("examples/etcd-no-leader.txt")),
 ];
+
+/// What [`Examples`] are given.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct ExamplesProps {
+    /// The language.
+    pub(super) lang: Lang,
+    /// Hears the text of the one that is pressed.
+    pub(super) onchoose: Callback<AttrValue>,
+}
+
+/// Each is one press.
+#[component]
+pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html {
+    html! {
+        <div class="examples">
+            <span>{ Label::Examples.text(*lang) }</span>
+            { for EXAMPLES.map(|(label, text)| html! {
+                <button type="button" onclick={onchoose.reform(move |_| text.into())}>{ label.text(*lang) }</button>
+            }) }
+        </div>
+    }
+}

@@ -1,60 +1,124 @@
 use crate::parts::{Barrier, NodeCard, Wire};
+use gloo::utils::window;
 use std::time::Duration;
-use tsunagu_why::{NodePicture, NodeState, Picture, PodState};
+use tsunagu_why::{Frame, NodePicture, NodeState, Picture, PodPicture, PodState};
 use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_words::why::{Label, later};
+use web_sys::HtmlInputElement;
 use yew::platform::{spawn_local, time::sleep};
 use yew::prelude::*;
 
-/// How long one sees how it is before it changes.
-const LOOK: Duration = Duration::from_millis(700);
+/// How long each picture is seen while it plays.
+const LOOK: Duration = Duration::from_millis(800);
 
 /// What a [`Happen`] is given.
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct HappenProps {
+pub(crate) struct HappenProps {
     /// The language.
-    pub(super) lang: Lang,
+    pub(crate) lang: Lang,
     /// How it is now.
-    pub(super) now: Picture,
+    pub(crate) now: Picture,
     /// How it becomes.
     #[prop_or_default]
-    pub(super) after: Option<Picture>,
+    pub(crate) frames: Vec<Frame>,
+    /// Whether it stays as it is for ever.
+    #[prop_or_default]
+    pub(crate) never: bool,
+    /// The seconds that the time line has room for at least, so that several have one scale.
+    #[prop_or_default]
+    pub(crate) span: u64,
+    /// Whether it plays when it appears.
+    #[prop_or_default]
+    pub(crate) play: bool,
 }
 
-/// The reader's own nodes, disk and pods: as they are, and then as they become.
+/// The reader's own nodes, disk and pods, on a time line along which one can move.
 #[component]
-pub(super) fn Happen(HappenProps { lang, now, after }: &HappenProps) -> Html {
-    let begun = use_state(|| false);
-    use_effect_with((), {
-        let begun = begun.clone();
-        move |()| {
+pub(crate) fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps) -> Html {
+    let lang = *lang;
+    let time = use_state(|| 0);
+    let touched = use_mut_ref(|| false);
+    use_effect_with((*play, frames.iter().map(|frame| frame.at).collect::<Vec<_>>()), {
+        let (time, touched) = (time.setter(), touched.clone());
+        move |(play, moments)| {
+            let calm = window()
+                .match_media("(prefers-reduced-motion)")
+                .ok()
+                .flatten()
+                .is_some_and(|query| query.matches());
+            let moments = if *play { moments.clone() } else { Vec::new() };
             spawn_local(async move {
-                sleep(LOOK).await;
-                begun.set(true);
+                for at in moments {
+                    if !calm {
+                        sleep(LOOK).await;
+                    }
+                    if !*touched.borrow() {
+                        time.set(at);
+                    }
+                }
             });
         }
     });
-    let picture = after.as_ref().filter(|_| *begun).unwrap_or(now);
-    let waits = |node: &NodePicture| node.pods.iter().any(|pod| pod.state == PodState::Waits);
-    let node = |node: &NodePicture| {
-        let name = if node.name.is_empty() { Label::Elsewhere.text(*lang) } else { &node.name };
-        let trouble = match node.state {
-            NodeState::Well => None,
-            NodeState::Silent => Some(Label::Silent.text(*lang)),
-            NodeState::Gone => Some(Label::Gone.text(*lang)),
-        };
-        html! {
-            <NodeCard key={name} lang={*lang} name={name.to_owned()} {trouble} volume={node.disk.clone()} pods={node.pods.clone()} />
+    let picture = frames.iter().rfind(|frame| frame.at <= *time).map_or(now, |frame| &frame.picture);
+    let waits =
+        |node: &NodePicture| node.disk.is_none() && node.pods.iter().any(|pod| pod.state == PodState::Waits);
+    let cut = matches!(&picture.nodes[..], [from, to] if waits(to) && (*never || from.disk.is_some()));
+    let oninput = {
+        let time = time.setter();
+        move |event: InputEvent| {
+            touched.replace(true);
+            time.set(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64);
         }
     };
+    let line = frames.last().map(|end| {
+        // The last quarter shows what comes after the longest wait.
+        let whole = end.at.max(*span) * 4 / 3 + 1;
+        let place = |at: u64| format!("{}%", at * 100 / whole);
+        html! {
+            <>
+                <div class="time">
+                    <svg aria-hidden="true">
+                        <rect class="runs" width="100%" height="100%" />
+                        <rect class="waits" width={place(end.at)} height="100%" />
+                        <text x="98%" y="17">{ Label::Runs.text(lang) }</text>
+                    </svg>
+                    <input type="range" min="0" max={whole.to_string()} value={time.to_string()} aria-label={Label::Time.text(lang)} aria-valuetext={later(*time, lang)} {oninput} />
+                </div>
+                <p class="scale"><strong>{ later(*time, lang) }</strong></p>
+            </>
+        }
+    });
     html! {
-        <div class="happen" role="group" aria-label={if after.is_some() { Label::SeeIt } else { Label::Now }.text(*lang)}>
+        <div class="happen" role="group" aria-label={if *play { Label::SeeIt } else { Label::Now }.text(lang)}>
             <div class="nodes">
-                { for picture.nodes.iter().map(node) }
-                if picture.nodes.iter().any(waits) {
+                { for picture.nodes.iter().enumerate().map(|(at, one)| node(one, at, picture, lang)) }
+                if cut {
                     <Wire key="wire" barrier={Barrier::Mode} />
                 }
             </div>
+            if *never {
+                <p class="time never"><span>{ Label::ForEver.text(lang) }</span><b aria-hidden="true">{ "∞" }</b></p>
+            }
+            { line }
         </div>
     }
+}
+
+/// What the paste does not name is called by its kind.
+fn node(node: &NodePicture, at: usize, picture: &Picture, lang: Lang) -> Html {
+    let or = |name: &str, kind: &str| if name.is_empty() { kind } else { name }.to_owned();
+    let (kind, trouble) = match node.state {
+        NodeState::Well if picture.nodes.iter().any(|other| !other.name.is_empty()) => {
+            (Label::Elsewhere, None)
+        }
+        NodeState::Well => (Label::SomeNode, None),
+        NodeState::Silent => (Label::SomeNode, Some(Label::Silent.text(lang))),
+        NodeState::Gone => (Label::SomeNode, Some(Label::Gone.text(lang))),
+        NodeState::Unscheduled => (Label::Unscheduled, None),
+        NodeState::Storage => (Label::Storage, None),
+    };
+    let pods: Vec<_> =
+        node.pods.iter().map(|pod| PodPicture { name: or(&pod.name, "Pod"), ..*pod }).collect();
+    let volume = node.disk.as_ref().map(|disk| or(disk, "PV"));
+    html! { <NodeCard key={at} {lang} name={or(&node.name, kind.text(lang))} {trouble} {volume} {pods} /> }
 }

@@ -1,32 +1,84 @@
 //! Reading a paste and answering, in a worker of its own: a long one must not stop the typing.
 
 use serde::{Deserialize, Serialize};
-use tsunagu_why::{Answers, Pictures};
+use std::borrow::Cow;
+use tsunagu_why::{Answers, Names, Pictures, SaidAnswer};
 use tsunagu_words::Lang;
-use yew_agent::prelude::*;
 
-/// Of more answers nobody looks at the pictures.
-const DRAWN: usize = 20;
+/// How many lines of a cause are quoted, and how many letters of each.
+const QUOTED: (usize, usize) = (3, 400);
+
+/// What the worker is asked of a text. `shown` counts its answers from 0.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub(super) enum Question {
+    /// For a [`Judged`] in the language with this tag.
+    Answer { lang: String, shown: usize },
+    /// For what a link holds, if there can be one.
+    Link { shown: usize, replace: bool },
+}
 
 /// What came of a paste.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct Judged {
-    /// The answers.
-    pub answers: Answers,
-    /// What can be drawn of the first of them.
-    pub pictures: Vec<Option<Pictures>>,
-    /// What a link to each of them holds.
-    pub links: Vec<Option<String>>,
+pub(super) struct Judged {
+    pub(super) answers: Answers,
+    /// Whether anything in it was understood.
+    pub(super) understood: bool,
+    /// How many lines are attached, and so come before the field's first.
+    pub(super) attached: u32,
+    /// The answer that the rest is about.
+    pub(super) shown: usize,
+    pub(super) pictures: Option<Pictures>,
+    /// Members of etcd, as a permalink code of the lesson `quorum`.
+    pub(super) quorum: Option<String>,
+    /// For each cause, the lines that it rests on.
+    pub(super) quotes: Vec<Vec<String>>,
 }
 
-/// Answers a text in a language, which is named by its tag.
-#[oneshot]
-pub async fn Judge((text, lang): (String, String)) -> Judged {
-    let lang = Lang::from_tag(&lang);
+impl Judged {
+    pub(super) fn answer(&self) -> Option<&SaidAnswer> {
+        self.answers.answers.get(self.shown)
+    }
+}
+
+/// Replies in JSON to a question in JSON about a text, of which the first `attached` bytes are not in the field.
+#[must_use]
+pub fn respond(question: &str, bytes: &[u8], attached: usize) -> Option<String> {
+    // The check is several times quicker than the repair.
+    let text = str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed);
     let seen = tsunagu_why::read(&text);
-    let answers = tsunagu_why::answer(&seen, lang);
-    let first = || answers.answers.iter().take(DRAWN);
-    let pictures = first().map(|answer| tsunagu_why::pictures(&seen, answer)).collect();
-    let links = first().map(|answer| tsunagu_why::reduced(&seen, answer, lang)).collect();
-    Judged { answers, pictures, links }
+    match serde_json::from_str(question).ok()? {
+        Question::Answer { lang, shown } => {
+            let answers = tsunagu_why::answer(&seen, Lang::from_tag(&lang));
+            let answer = answers.answers.get(shown);
+            serde_json::to_string(&Judged {
+                understood: !seen.is_empty(),
+                attached: bytes.get(..attached)?.iter().filter(|&&byte| byte == b'\n').count() as u32,
+                shown,
+                pictures: answer.and_then(|answer| tsunagu_why::pictures(&seen, answer)),
+                quorum: answer.and_then(|answer| tsunagu_why::quorum_link(&seen, answer)),
+                quotes: answer.map(|answer| quotes(&text, answer)).unwrap_or_default(),
+                answers,
+            })
+        }
+        Question::Link { shown, replace } => {
+            let answers = tsunagu_why::answer(&seen, Lang::En).answers;
+            let names = if replace { Names::Replaced } else { Names::Kept };
+            serde_json::to_string(&tsunagu_why::reduced(&seen, answers.get(shown)?, names)?)
+        }
+    }
+    .ok()
+}
+
+fn quotes(text: &str, answer: &SaidAnswer) -> Vec<Vec<String>> {
+    let lines: Vec<&str> = text.lines().collect();
+    let quote = |number: u32| {
+        Some(lines.get((number as usize).checked_sub(1)?)?.trim().chars().take(QUOTED.1).collect())
+    };
+    let causes = answer.because.iter().map(|because| {
+        let mut numbers: Vec<u32> =
+            because.lines.iter().flat_map(|&(first, last)| first..=last).take(QUOTED.0).collect();
+        numbers.dedup();
+        numbers.into_iter().filter_map(quote).collect()
+    });
+    causes.collect()
 }

@@ -317,7 +317,7 @@ impl Pod {
 
     /// The mounts below the emptyDir, where a removal goes.
     pub(super) fn top_inside(&self) -> Option<Mount> {
-        self.mounts.iter().rev().find(|mount| mount.place != Target::Outside).copied()
+        self.mounts.iter().rev().find(|mount| mount.place != Target::HostPath).copied()
     }
 }
 

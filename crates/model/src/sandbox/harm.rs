@@ -126,7 +126,7 @@ impl World {
         if pod.mounts.len() > 1 {
             harms.push(Harm::Stacked(id));
         }
-        if pod.mounts.iter().any(|mount| mount.place == Target::Outside) {
+        if pod.mounts.iter().any(|mount| mount.place == Target::HostPath) {
             harms.push(Harm::Astray(id));
         }
         if lives && pod.told && pod.agent == Agent::Working(Cwd::Directory) {

@@ -86,7 +86,7 @@ impl World {
         self.guard(Rule::MountOnRoot, target == Target::Root, about(), events)?;
         let follows = target == Target::Subdirectory;
         let foreign = matches!(pod.mount_point, MountPoint::Link | MountPoint::Agent);
-        let astray = target == Target::Outside || follows && foreign && pod.mounts.is_empty();
+        let astray = target == Target::HostPath || follows && foreign && pod.mounts.is_empty();
         self.guard(Rule::MountPointOutside, astray, about(), events)?;
         self.guard(Rule::UnfitTemplate, !self.fit(pod), about(), events)?;
         // The `.ready` of a first session is never taken away: it would wake the agent too early.
@@ -95,7 +95,7 @@ impl World {
         self.guard(Rule::VolumeHasLiveWriter, rival.is_some(), About { other: rival, ..about() }, events)?;
 
         let linked = follows && pod.mount_point == MountPoint::Link;
-        let place = if linked { Target::Outside } else { target };
+        let place = if linked { Target::HostPath } else { target };
         let mount = Mount { volume, mode, place };
         let again = pod.mounts.iter().any(|other| other.volume == volume && other.place == place);
         if again && self.storage.access == Access::Nfs {

@@ -40,7 +40,7 @@ impl World {
         let reaches = |mount: &&Mount| match mount.place {
             Target::Subdirectory => true,
             Target::Root => template.runtime == Runtime::Runc,
-            Target::Outside => false,
+            Target::HostPath => false,
         };
         let seen =
             if self.propagates(pod) && !pod.blind { pod.mounts.iter().rev().find(reaches) } else { None };

@@ -301,12 +301,12 @@ pub enum Target {
     /// The emptyDir itself.
     Root,
     /// A path that leads out of the emptyDir, with `..` in it.
-    Outside,
+    HostPath,
 }
 
 impl Target {
     /// All of them.
-    pub const ALL: [Target; 3] = [Target::Subdirectory, Target::Root, Target::Outside];
+    pub const ALL: [Target; 3] = [Target::Subdirectory, Target::Root, Target::HostPath];
 
     /// The word for it, as stories write it.
     #[must_use]
@@ -314,7 +314,7 @@ impl Target {
         match self {
             Target::Subdirectory => "subdirectory",
             Target::Root => "root",
-            Target::Outside => "outside",
+            Target::HostPath => "outside",
         }
     }
 }

@@ -140,7 +140,7 @@ pub struct Mount {
     pub volume: VolumeId,
     /// How.
     pub mode: Mode,
-    /// Where it really is; `Outside` when a path or a link led out of the emptyDir.
+    /// Where it really is; `HostPath` when a path or a link led out of the emptyDir.
     pub place: Target,
 }
 

@@ -16,6 +16,7 @@ texts! {
         Learner: "学習者", "learner";
         NeverStarted: "未起動", "not started";
         Votes: "票", "Votes";
+        OwnMembers: "自分の etcdctl member list を貼って、この図で見る", "Paste your own etcdctl member list, and see it in this picture";
         Compared: "置き場所を比べる", "Placements compared";
         NeededOfAll: "必要な票", "Votes needed";
         SmallestCut: "止まるのは", "What stops it";

@@ -71,7 +71,7 @@ texts! {
         MountedOver:
             "{volume} を {pod} の emptyDir に重ねてマウントした",
             "{volume} was mounted over the emptyDir of {pod}";
-        MountedOutside:
+        MountedOnHost:
             "{volume} を、{pod} の emptyDir の外にマウントした",
             "{volume} was mounted outside the emptyDir of {pod}";
         AlreadyMounted: "{volume} はもうマウントされている", "{volume} is mounted already";
@@ -422,7 +422,7 @@ texts! {
         Mounted:
             "{volume} は {pod} にマウントされた。エージェントはまだ知らない。",
             "{volume} is mounted for {pod}, and the agent does not know yet.";
-        Told: "{pod} に .ready を書いた。エージェントはこれから起きる。", ".ready is written for {pod}; the agent is about to wake.";
+        Signalled: "{pod} に .ready を書いた。エージェントはこれから起きる。", ".ready is written for {pod}; the agent is about to wake.";
         Working: "{pod} が {volume} で働いている。", "{pod} works in {volume}.";
         Hanging: "{pod} は {volume} への書き込みで止まっている。", "{pod} hangs in a write to {volume}.";
         EndsMounted:

@@ -286,17 +286,7 @@ texts! {
 
 texts! {
     /// What a choice means, and what joins the pieces of a sentence.
-    pub(crate) enum Means {
-        ReadWriteOnce:
-            "ノード 1 台、その上の Pod は何個でも",
-            "one node, any number of pods on it";
-        ReadOnlyMany:
-            "何台のノードでも。書き込みを防ぐのは Kubernetes ではない",
-            "any number of nodes; it is not Kubernetes that keeps them from writing";
-        ReadWriteMany: "何台のノードでも", "any number of nodes";
-        ReadWriteOncePod: "クラスタ全体で Pod 1 個", "one pod in the whole cluster";
-        Delete: "実体も中身も消す", "the volume goes, with its contents";
-        Retain: "実体を中身ごと残す", "the volume stays, with its contents";
+    pub(crate) enum Punctuation {
         /// Between two sentences.
         Space: "", " ";
         Comma: "、", ", ";

@@ -1,6 +1,6 @@
 //! How things stand with a claim: the sentence, and the facts that it needs.
 
-use super::sentences::{Because, Means, Stands};
+use super::sentences::{Because, Punctuation, Stands};
 use crate::fill::{fill, fill_in, list};
 use crate::{Lang, Tone};
 use tsunagu_model::place::Zone;
@@ -93,7 +93,7 @@ impl<'w> State<'w> {
 
     fn fill(&self, template: &str, lang: Lang) -> String {
         let Some(of) = &self.facts else { return fill(template, &[("claim", self.claim)]) };
-        let named = |names: &[&str]| list(names, Means::Comma.text(lang), Means::And.text(lang));
+        let named = |names: &[&str]| list(names, Punctuation::Comma.text(lang), Punctuation::And.text(lang));
         // Names up to three pods, counts more.
         let pods = |names: &[&str]| {
             // (On several nodes pods may share a name.)

@@ -1,0 +1,70 @@
+//! The members of etcd in a paste, as a state of the lesson `quorum`.
+
+use crate::answer::{Cause, Ends, SaidAnswer};
+use crate::situation::Situation;
+use tsunagu_model::quorum::{
+    self, Command, Domain, DomainId, Domains, Kind, Link, Member, MemberId, Needs, Numbered, Placement, Plan,
+    Process, Settings,
+};
+use tsunagu_model::time::Millis;
+
+/// The permalink code of the reader's members, each on a machine of its own, with those lost that do not
+/// answer. Of a member list alone all run that were ever started. `None` where the members that were
+/// seen do not lead to the answer.
+#[must_use]
+pub fn quorum_link(seen: &Situation, answer: &SaidAnswer) -> Option<String> {
+    let etcd = &seen.etcd;
+    let count = etcd.members.len().max(etcd.endpoints.len());
+    if answer.object != "etcd" || answer.cause == Cause::MemberMismatch || count >= Domains::MOST {
+        return None;
+    }
+    let host = |at: usize| DomainId::numbered(at as u8);
+    let member = |at, name: &str, learner: bool| {
+        (if learner { Member::learner } else { Member::voter })(name, Needs::all([host(at)]))
+    };
+    let (mut members, mut lost) = (Vec::new(), Domains::EMPTY);
+    for (at, one) in etcd.endpoints.iter().enumerate() {
+        let name = one.address.rsplit("//").next()?.trim_end_matches(":2379");
+        members.push(member(at, name, one.learner));
+        lost = if one.up { lost } else { lost.with(host(at)) };
+    }
+    // One that was never started has no endpoint.
+    for one in etcd
+        .members
+        .iter()
+        .filter(|one| etcd.endpoints.is_empty() || !one.started)
+        .take(count - members.len())
+    {
+        let process = if one.started { Process::Started } else { Process::Unstarted };
+        members.push(Member { process, ..member(members.len(), &one.name, one.learner) });
+    }
+    let whole = !etcd.members.is_empty() || etcd.asked > 0 || count > 2;
+    if !whole || members.len() < count.max(etcd.asked) {
+        return None;
+    }
+    let mut domains: Vec<_> =
+        members.iter().map(|one| Domain { name: one.name.clone(), kind: Kind::Host }).collect();
+    // Where a majority answers, whoever knows of no leader does not reach the others.
+    let up = etcd.endpoints.iter().filter(|one| one.up && !one.learner).count();
+    let enough = up >= quorum::quorum(members.iter().filter(|one| one.role == quorum::Role::Voter).count());
+    let apart = |at: usize| enough && etcd.endpoints.get(at).is_some_and(|one| one.leaderless);
+    let id = |at: usize| MemberId::numbered(at as u8);
+    let pairs = (0..count).flat_map(|b| (0..b).map(move |a| (a, b))).filter(|&(a, b)| apart(a) || apart(b));
+    let link = |(a, b)| Link {
+        ends: quorum::Ends::Members(id(a), id(b)),
+        needs: Needs::all([host(count)]),
+        round_trip: Millis(1),
+    };
+    let links: Vec<Link> = pairs.map(link).collect();
+    if !links.is_empty() {
+        domains.push(Domain { name: "network".into(), kind: Kind::Link });
+        lost = lost.with(host(count));
+    }
+    let leader = etcd.endpoints.iter().position(|one| one.leads).map(id);
+    let plan = Plan::new(Placement::new(domains, members, links).ok()?, Settings::default(), leader).ok()?;
+    let done = (!lost.is_empty()).then_some(Command::Fail(lost));
+    let code = plan.link(&done);
+    let writes = plan.replay(done).now().leader().is_some();
+    let agrees = if writes { answer.cause != Cause::QuorumLost } else { answer.ends == Ends::Never };
+    agrees.then_some(code)
+}

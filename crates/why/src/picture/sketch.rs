@@ -1,0 +1,120 @@
+//! Pictures of waits that the model cannot play from a paste: a driver that refuses, a class that is not
+//! there. They show what the answer says, and nothing between now and its end.
+
+use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, about, waits};
+use crate::answer::{Cause, Ends, SaidAnswer};
+use crate::message::What;
+use crate::situation::{Kind, Pod, Situation, text};
+
+/// Where the disk is.
+#[derive(Clone, Copy, PartialEq)]
+enum Disk {
+    Nowhere,
+    Storage,
+    OtherNode,
+    OwnNode,
+}
+
+pub(super) fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
+    let subject = |kind| answer.object.strip_prefix(kind).or_else(|| about(answer, kind, ""));
+    let pod = subject("pod/").and_then(|name| seen.pods.get("", name.trim_end_matches('?')));
+    let name = pod.map_or("", |pod| pod.meta.name.as_str());
+    let here = pod.and_then(|pod| text(&pod.node)).unwrap_or_default();
+    let events = || seen.events.iter().rev().filter(|event| event.kind == Kind::Pod && event.name == name);
+    let mounted = || Some(pod?.claims.as_ref()?.first()?.value.as_str());
+    let claim = subject("pvc/").filter(|name| *name != "?").or_else(mounted);
+    let volume = claim.and_then(|name| text(&seen.claims.get("", name)?.volume));
+    let told = || events().find_map(|event| event.message.get("volume"));
+    let label = claim.or_else(|| subject("pv/")).or_else(told).unwrap_or_default();
+    let attachments = seen.attachments.iter().filter(|one| one.attached.as_ref().is_some_and(|is| is.value));
+    let mut attached = attachments.filter(|one| volume.is_some() && text(&one.volume) == volume);
+    let attached = attached.find_map(|one| text(&one.node));
+    let waiting = pod.is_some_and(waits) && answer.cause != Cause::InUseProtection;
+    let disk = match answer.cause {
+        Cause::WaitsForFirstConsumer
+        | Cause::NoClass
+        | Cause::ClassUnknown
+        | Cause::ProvisionerSilent
+        | Cause::ProvisioningFailed
+        | Cause::NoMatchingVolume
+        | Cause::NodeNameSet
+        | Cause::ClaimMissing
+        | Cause::ClaimLost => Disk::Nowhere,
+        Cause::ReleasedPv => Disk::Storage,
+        Cause::MountFailed => Disk::OwnNode,
+        Cause::InUseProtection if pod.is_some_and(|pod| text(&pod.status) == Some("Running")) => {
+            Disk::OwnNode
+        }
+        // An event alone does not say whether the pod waits, or is itself on that node.
+        Cause::NodeDead if pod?.status.is_none() && about(answer, "pod/", name).is_none() => return None,
+        Cause::HeldByRunningPod
+        | Cause::NodeDead
+        | Cause::ForceDetachWait
+        | Cause::DetachFailed
+        | Cause::Rwop => {
+            if waiting {
+                Disk::OtherNode
+            } else {
+                pod.and(claim).map(|_| Disk::OwnNode)?
+            }
+        }
+        Cause::ZoneConflict
+        | Cause::AttachFailed
+        | Cause::TooManyVolumes
+        | Cause::DriverMissing
+        | Cause::SlowButNormal => match attached {
+            _ if volume == Some("") => Disk::Nowhere,
+            Some(node) if node == here => Disk::OwnNode,
+            Some(_) => Disk::OtherNode,
+            None if events().any(|event| event.message.what == What::Attached) => Disk::OwnNode,
+            None if answer.cause == Cause::SlowButNormal => return None,
+            None => Disk::Storage,
+        },
+        _ => return None,
+    };
+    let silent = answer.cause == Cause::NodeDead && answer.ends != Ends::Unknown;
+    let (holder, holds) =
+        if silent { (NodeState::Silent, PodState::Unconfirmed) } else { (NodeState::Well, PodState::Uses) };
+    let card = |node: &str, state, disk: Option<&str>, pod: Option<(&str, PodState)>| NodePicture {
+        name: node.into(),
+        state,
+        disk: disk.map(Into::into),
+        pods: pod.into_iter().map(|(name, state)| PodPicture { name: name.into(), state }).collect(),
+    };
+    let unplaced = pod.is_none_or(|pod: &Pod| text(&pod.node) == Some(""));
+    let own = |disk| {
+        let state = match here {
+            "" if unplaced => NodeState::Unscheduled,
+            _ if waiting => NodeState::Well,
+            _ => holder,
+        };
+        card(here, state, disk, pod.map(|_| (name, if waiting { PodState::Waits } else { holds })))
+    };
+    let nodes = match disk {
+        Disk::Nowhere => vec![card("", NodeState::Storage, None, None), own(None)],
+        Disk::Storage => vec![card("", NodeState::Storage, subject("pv/").or(Some(label)), None), own(None)],
+        Disk::OwnNode => vec![own(Some(label))],
+        Disk::OtherNode => {
+            let other = about(answer, "pod/", name);
+            let its = other.and_then(|other| text(&seen.pods.get("", other)?.node));
+            let there = its.or(attached).or_else(|| about(answer, "node/", here)).unwrap_or_default();
+            vec![card(there, holder, Some(label), other.map(|other| (other, holds))), own(None)]
+        }
+    };
+    // Where two pods want one disk, a way out may be that this one gives up.
+    let runs = waiting && !matches!(answer.cause, Cause::HeldByRunningPod | Cause::Rwop);
+    let moves = matches!(answer.cause, Cause::ZoneConflict | Cause::TooManyVolumes | Cause::NodeNameSet);
+    let end = |after: Option<[u64; 2]>| {
+        let node =
+            card(if moves { "" } else { here }, NodeState::Well, Some(label), Some((name, PodState::Uses)));
+        let storage =
+            matches!(disk, Disk::Nowhere | Disk::Storage).then(|| card("", NodeState::Storage, None, None));
+        let picture = Picture { nodes: storage.into_iter().chain([node]).collect() };
+        Vec::from_iter(after.filter(|_| runs).map(|[_, at]| Frame { at, picture }))
+    };
+    Some(Pictures {
+        now: Picture { nodes },
+        itself: end(answer.within),
+        ways: answer.ways.iter().map(|way| end(way.after)).collect(),
+    })
+}

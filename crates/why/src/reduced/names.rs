@@ -1,0 +1,121 @@
+//! Other names for the same things.
+
+use std::cell::RefCell;
+
+/// What a reduced situation calls its objects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Names {
+    /// What the paste calls them.
+    Kept,
+    /// Something else, from which the real names cannot be worked out.
+    Replaced,
+}
+
+/// Words of Kubernetes in names and keys. Answers hang on them, and they are the same in every cluster.
+const COMMON: &str = "kubernetes k8s io beta csi pv pvc node nodes default scheduler topology zone region \
+    hostname no provisioner protection external attacher volume finalizer out of service nodeshutdown \
+    unreachable not ready unschedulable role control plane NoSchedule NoExecute http https one";
+
+/// What the scheduler's plugins say of nodes (pkg/scheduler/framework/plugins).
+const SCHEDULER: &str = "node(s) node nodes pod pods pod's didn't did not no match had has have were is are in \
+    to the that due of with and or by for one more another same name mode access already in-use using \
+    affinity anti-affinity affinity/selector selector rules topology spread constraints volume volumes \
+    persistent persistentvolume's persistentvolumeclaim persistentvolumeclaims pvc(s) pv(s) conflict available \
+    unavailable zone find found bind bound unbound immediate non-existent exceed max count readwriteoncepod \
+    enough free storage ready unschedulable untolerated taint taints taint(s) tolerate insufficient cpu memory \
+    too many ports requested satisfy existing novolumezoneconflict maxvolumecount";
+
+const TREES: [&str; 16] = [
+    "ash", "birch", "cedar", "elm", "fir", "ginkgo", "hazel", "ivy", "larch", "maple", "oak", "pine",
+    "rowan", "spruce", "teak", "yew",
+];
+
+/// The letters of which controllers make the ends of names (apimachinery, pkg/util/rand).
+const GENERATED: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
+
+/// Replaces word by word, so that `data-web-0` still belongs to `web-0`. A word's replacement
+/// hangs only on how many came before it.
+pub(super) struct Dictionary {
+    names: Names,
+    words: RefCell<Vec<String>>,
+}
+
+impl Dictionary {
+    pub(super) fn new(names: Names) -> Dictionary {
+        Dictionary { names, words: RefCell::default() }
+    }
+
+    /// A name, an address, a label or a list of them.
+    pub(super) fn of(&self, name: &str) -> String {
+        if self.names == Names::Kept {
+            return name.to_owned();
+        }
+        let apart = |letter: char| !letter.is_alphanumeric();
+        // One small number is an ordinal; several may be an address.
+        let numbers = name.split(apart).filter(|word| word.parse::<u32>().is_ok()).count();
+        let piece = |piece: &str| {
+            let (word, gap) = piece.split_at(piece.trim_end_matches(apart).len());
+            let ordinal = numbers == 1 && word.parse::<u8>().is_ok();
+            let stays = word.is_empty() || ordinal || COMMON.split(' ').any(|common| common == word);
+            if stays { piece.to_owned() } else { self.word(word) + gap }
+        };
+        name.split_inclusive(apart).map(piece).collect()
+    }
+
+    fn word(&self, word: &str) -> String {
+        let mut words = self.words.borrow_mut();
+        let at = words.iter().position(|known| known == word).unwrap_or_else(|| {
+            words.push(word.to_owned());
+            words.len() - 1
+        });
+        if matches!(word.len(), 5 | 8..=10) && word.bytes().all(|byte| GENERATED.contains(&byte)) {
+            // That it was generated tells of a Deployment.
+            let base = GENERATED.len();
+            let letter =
+                |place: usize| GENERATED[(at / base.pow(place as u32 % 3) + 7 * place) % base] as char;
+            return (0..word.len()).map(letter).collect();
+        }
+        match at / TREES.len() {
+            _ if word.bytes().all(|byte| byte.is_ascii_hexdigit()) && word.contains(char::is_numeric) => {
+                // Above every ordinal.
+                (256 + at).to_string()
+            }
+            0 => TREES[at].to_owned(),
+            round => format!("{}{round}", TREES[at % TREES.len()]),
+        }
+    }
+
+    /// What may stand in a place of a message's form instead of what stood there.
+    pub(super) fn filled(&self, place: &str, text: &str) -> String {
+        let first = |text: &str| text.split_whitespace().next().unwrap_or_default().to_owned();
+        match place {
+            "reasons" => self.reasons(text),
+            "free" | "total" | "count" => {
+                text.rsplit(|letter: char| !letter.is_ascii_digit()).take(1).collect()
+            }
+            "step" | "kind" => first(text),
+            "node" if text == "one node" => text.to_owned(),
+            // A name at the end of a form has all that follows it.
+            _ => {
+                let names = text.split_whitespace().take_while(|word| word.ends_with(',')).count() + 1;
+                text.split_whitespace().take(names).map(|name| self.of(name)).collect::<Vec<_>>().join(" ")
+            }
+        }
+    }
+
+    /// The scheduler's own words, its numbers, and taints.
+    fn reasons(&self, text: &str) -> String {
+        let end = ["preemption:", "no new claims"].iter().filter_map(|words| text.find(words)).min();
+        let word = |word: &str| {
+            let (bare, mark) = word.split_at(word.trim_end_matches([',', '.']).len());
+            if bare.parse::<u16>().is_ok() || SCHEDULER.split(' ').any(|own| own.eq_ignore_ascii_case(bare)) {
+                word.to_owned()
+            } else if word.contains(['{', '}']) {
+                self.of(word)
+            } else {
+                format!("…{mark}")
+            }
+        };
+        text[..end.unwrap_or(text.len())].split_whitespace().map(word).collect::<Vec<_>>().join(" ")
+    }
+}

@@ -1,0 +1,342 @@
+//! Facts as rows of `kubectl get` and lines of `kubectl describe`. What was not seen has no column and no line.
+
+use super::names::Dictionary;
+use crate::answer::SaidAnswer;
+use crate::kubectl::{age, table};
+use crate::message::Message;
+use crate::situation::{self, Kind, Meta, Object, Situation, Table, When, text};
+use tsunagu_model::time::Millis;
+
+/// How many objects of a kind are looked at, those of the answer first.
+const MOST: usize = 30;
+
+type Cell = (&'static str, Option<String>);
+
+/// Something that can be left out.
+pub(super) struct Item {
+    /// Whether the answer names it.
+    pub(super) needed: bool,
+    output: Output,
+}
+
+enum Output {
+    Row { kind: Kind, name: String, head: Vec<&'static str>, cells: Vec<String> },
+    Text(String),
+}
+
+/// Rows with the same columns are one table.
+pub(super) fn print(seen: &Situation, items: &[Item]) -> String {
+    let together = |a: &Item, b: &Item| match (&a.output, &b.output) {
+        (Output::Row { head: a, .. }, Output::Row { head: b, .. }) => a == b,
+        _ => false,
+    };
+    let output = |items: &[Item]| match &items[0].output {
+        Output::Text(text) => text.clone(),
+        Output::Row { kind, head, .. } => {
+            let rows = items.iter().filter_map(|item| match &item.output {
+                Output::Row { name, cells, .. } => Some((name.as_str(), cells)),
+                Output::Text(_) => None,
+            });
+            let (names, rows): (Vec<_>, Vec<_>) = rows.unzip();
+            let which = if seen.lists(*kind) || *kind == Kind::Event { "-A".into() } else { names.join(" ") };
+            format!("$ kubectl get {} {which}\n{}", kind.short(), table(head, rows, "  "))
+        }
+    };
+    // A prompt says that no event was cut off.
+    let end = if seen.all_followed || !seen.followed.is_empty() { "\n$\n" } else { "" };
+    items.chunk_by(together).map(output).collect::<Vec<_>>().join("\n") + end
+}
+
+/// All that may have to do with an answer.
+pub(super) fn items(seen: &Situation, answer: &SaidAnswer, names: &Dictionary) -> Vec<Item> {
+    if answer.object == "etcd" {
+        return vec![Item { needed: true, output: Output::Text(etcd(&seen.etcd, names)) }];
+    }
+    let objects = answer.because.iter().flat_map(|because| &because.objects).chain([&answer.object]);
+    let named: Vec<_> = objects.filter_map(|object| object.split_once('/')).collect();
+    let mut near: Vec<&str> = named.iter().map(|(_, name)| *name).collect();
+    for pod in near.clone().into_iter().filter_map(|name| seen.pods.get("", name)) {
+        near.extend(pod.claims.iter().flatten().map(|claim| claim.value.as_str()).chain(text(&pod.node)));
+    }
+    for claim in near.clone().into_iter().filter_map(|name| seen.claims.get("", name)) {
+        near.extend(text(&claim.volume).into_iter().chain(text(&claim.class)));
+    }
+    for one in seen.attachments.iter() {
+        if text(&one.volume).is_some_and(|volume| near.contains(&volume)) {
+            near.push(&one.meta.name);
+        }
+    }
+    let mut out = Printer { names, named, near, items: Vec::new() };
+    out.each(&seen.pods, Printer::pod);
+    out.each(&seen.claims, Printer::claim);
+    out.each(&seen.volumes, Printer::volume);
+    out.each(&seen.nodes, Printer::node);
+    out.each(&seen.classes, Printer::class);
+    out.each(&seen.attachments, Printer::attachment);
+    for kind in seen.listed.iter().filter(|kind| !matches!(kind, Kind::Other | Kind::Event)) {
+        if !out.items.iter().any(|item| matches!(item.output, Output::Row { kind: of, .. } if of == *kind)) {
+            out.text(format!("$ kubectl get {} -A\nNo resources found\n", kind.short()));
+        }
+    }
+    out.items.sort_by_key(|item| matches!(item.output, Output::Text(_)));
+    out.events(seen, answer);
+    out.items
+}
+
+struct Printer<'s> {
+    names: &'s Dictionary,
+    /// Kind and name of what the answer names.
+    named: Vec<(&'s str, &'s str)>,
+    /// Their names, and those of what they refer to.
+    near: Vec<&'s str>,
+    items: Vec<Item>,
+}
+
+impl Printer<'_> {
+    fn each<T: Object>(&mut self, table: &Table<T>, print: fn(&mut Self, &T)) {
+        let mut all: Vec<&T> = table.iter().filter(|one| !one.meta().name.is_empty()).collect();
+        all.sort_by_key(|one| !self.near.contains(&one.meta().name.as_str()));
+        all.into_iter().take(MOST).for_each(|one| print(self, one));
+    }
+
+    fn name(&self, name: Option<&str>) -> Option<String> {
+        state(name.map(|name| self.names.of(name)).as_deref())
+    }
+
+    /// One below the other, as `describe` has labels.
+    fn list(&self, all: impl Iterator<Item = String>) -> Option<String> {
+        state(Some(&all.map(|one| self.names.of(&one)).collect::<Vec<_>>().join("\n    ")))
+    }
+
+    fn message(&self, message: &Message) -> Option<String> {
+        message.restated(&|place, text| self.names.filled(place, text))
+    }
+
+    fn text(&mut self, text: String) {
+        self.items.push(Item { needed: false, output: Output::Text(text) });
+    }
+
+    fn namespace(&self, namespace: &str) -> Option<String> {
+        (!namespace.is_empty()).then(|| self.names.of(namespace))
+    }
+
+    /// An object that only an event names has no first cell, and no row.
+    fn row(&mut self, kind: Kind, meta: &Meta, suffix: &str, cells: &[Cell]) {
+        if cells[0].1.is_none() {
+            return;
+        }
+        let name = self.names.of(&meta.name);
+        let first =
+            [("NAMESPACE", self.namespace(&meta.namespace)), ("NAME", Some(format!("{name}{suffix}")))];
+        let all = first.into_iter().chain(cells.iter().cloned()).chain([("AGE", Some(ago(meta.made)))]);
+        let (head, cells) = all.filter_map(|(column, cell)| Some((column, cell?))).unzip();
+        let needed = self.named.contains(&(kind.short(), &meta.name));
+        self.items.push(Item { needed, output: Output::Row { kind, name, head, cells } });
+    }
+
+    fn describe(&mut self, kind: Kind, meta: &Meta, entries: &[Cell]) {
+        let name = self.names.of(&meta.name);
+        let command = format!("$ kubectl describe {} {name}\n", kind.short());
+        let first = [
+            ("Name", Some(name)),
+            ("Namespace", self.namespace(&meta.namespace)),
+            (
+                "Status",
+                meta.deleted.as_ref().map(|since| format!("Terminating (lasts {})", ago(since.value))),
+            ),
+            (
+                "Finalizers",
+                meta.finalizers.as_ref().map(|all| format!("[{}]", self.names.of(&all.value.join(" ")))),
+            ),
+        ];
+        let lines = first
+            .iter()
+            .chain(entries)
+            .filter_map(|(key, value)| Some(format!("{key}: {}\n", value.as_ref()?)));
+        self.text(command + &lines.collect::<String>());
+    }
+
+    fn pod(&mut self, pod: &situation::Pod) {
+        let ready = pod.ready.as_ref().map_or("<unknown>", |ready| if ready.value { "1/1" } else { "0/1" });
+        let node = self.name(text(&pod.node));
+        let cells =
+            [("STATUS", state(text(&pod.status))), ("READY", Some(ready.into())), ("NODE", node.clone())];
+        self.row(Kind::Pod, &pod.meta, "", &cells);
+        let owner = text(&pod.owner).and_then(|owner| owner.split_once('/'));
+        let claim =
+            |claim: &situation::Fact<String>| format!("\n  ClaimName: {}", self.names.of(&claim.value));
+        let selector = pod.selector.iter().map(|one| format!("{}={}", one.value.0, one.value.1));
+        let entries = [
+            ("Node", node),
+            ("Controlled By", owner.map(|(kind, name)| format!("{kind}/{}", self.names.of(name)))),
+            ("Conditions", pod.cut_off.as_ref().map(|_| "\n  Ready False\n  ContainersReady True".into())),
+            ("Volumes", pod.claims.as_ref().map(|all| all.iter().map(claim).collect())),
+            ("Node-Selectors", self.list(selector).filter(|_| !pod.selector.is_empty())),
+            ("Scheduling Gates", pod.gates.as_ref().map(|all| self.names.of(&all.value.join(", ")))),
+        ];
+        self.describe(Kind::Pod, &pod.meta, &entries);
+    }
+
+    fn claim(&mut self, claim: &situation::Claim) {
+        let cells = [
+            ("STATUS", state(text(&claim.status))),
+            ("VOLUME", self.name(text(&claim.volume))),
+            ("CAPACITY", state(text(&claim.capacity))),
+            ("ACCESS MODES", state(text(&claim.modes))),
+            ("STORAGECLASS", self.name(text(&claim.class))),
+            ("VOLUMEMODE", state(text(&claim.volume_mode))),
+        ];
+        self.row(Kind::Pvc, &claim.meta, "", &cells);
+        let entries = [
+            (
+                "Annotations",
+                self.name(text(&claim.selected_node))
+                    .map(|node| format!("volume.kubernetes.io/selected-node: {node}")),
+            ),
+            ("Access Modes", state(text(&claim.modes))),
+            ("Used By", claim.used_by.as_ref().and_then(|all| self.list(all.value.iter().cloned()))),
+        ];
+        self.describe(Kind::Pvc, &claim.meta, &entries);
+    }
+
+    fn volume(&mut self, volume: &situation::Volume) {
+        let (modes, reclaim) = (state(text(&volume.modes)), state(text(&volume.reclaim)));
+        let cells = [
+            ("STATUS", state(text(&volume.status))),
+            ("CAPACITY", state(text(&volume.capacity))),
+            ("ACCESS MODES", modes.clone()),
+            ("RECLAIM POLICY", reclaim.clone()),
+            ("CLAIM", self.name(text(&volume.claim))),
+            ("STORAGECLASS", self.name(text(&volume.class))),
+            ("VOLUMEMODE", state(text(&volume.volume_mode))),
+        ];
+        self.row(Kind::Pv, &volume.meta, "", &cells);
+        let term = |(at, (key, values)): (usize, &(String, Vec<String>))| {
+            let values: Vec<String> = values.iter().map(|value| self.names.of(value)).collect();
+            format!("\n  Term {at}: {} in [{}]", self.names.of(key), values.join(", "))
+        };
+        let terms = volume.places.as_ref().map(|all| all.value.iter().enumerate().map(term).collect());
+        let entries = [("Access Modes", modes), ("Reclaim Policy", reclaim), ("Node Affinity", terms)];
+        self.describe(Kind::Pv, &volume.meta, &entries);
+    }
+
+    fn node(&mut self, node: &situation::Node) {
+        let roles = state(Some("<unknown>"));
+        self.row(
+            Kind::Node,
+            &node.meta,
+            "",
+            &[("STATUS", state(text(&node.status))), ("ROLES", roles.clone())],
+        );
+        let places =
+            node.labels.iter().filter(|(key, _)| key.contains("topology") || key.ends_with("hostname"));
+        let entries = [
+            ("Roles", roles),
+            ("Labels", self.list(places.map(|(key, value)| format!("{key}={value}")))),
+            (
+                "Taints",
+                node.taints.as_ref().and_then(|all| self.list(all.iter().map(|one| one.value.clone()))),
+            ),
+        ];
+        self.describe(Kind::Node, &node.meta, &entries);
+    }
+
+    fn class(&mut self, class: &situation::Class) {
+        let cells = [
+            ("PROVISIONER", self.name(text(&class.provisioner))),
+            ("VOLUMEBINDINGMODE", state(text(&class.binding))),
+            ("ALLOWVOLUMEEXPANSION", class.grows.map(|grows| grows.to_string())),
+        ];
+        self.row(
+            Kind::StorageClass,
+            &class.meta,
+            if class.default == Some(true) { " (default)" } else { "" },
+            &cells,
+        );
+    }
+
+    fn attachment(&mut self, one: &situation::Attachment) {
+        let cells = [
+            ("ATTACHER", self.name(text(&one.driver))),
+            ("PV", self.name(text(&one.volume))),
+            ("NODE", self.name(text(&one.node))),
+            ("ATTACHED", one.attached.as_ref().map(|there| there.value.to_string())),
+        ];
+        self.row(Kind::VolumeAttachment, &one.meta, "", &cells);
+        let error = |_| format!("\n  Message: {}", Message::LEFT_OUT);
+        let entries = [
+            ("Attacher", self.name(text(&one.driver))),
+            ("Attach Error", text(&one.attach_error).map(error)),
+            ("Detach Error", text(&one.detach_error).map(error)),
+        ];
+        self.describe(Kind::VolumeAttachment, &one.meta, &entries);
+    }
+
+    fn events(&mut self, seen: &Situation, answer: &SaidAnswer) {
+        let rests = |event: &situation::Event| {
+            let mut all = answer.because.iter().flat_map(|because| &because.lines);
+            all.any(|lines| lines.0 <= event.lines.1 && event.lines.0 <= lines.1)
+        };
+        let mut events: Vec<_> = seen.events.iter().rev().collect();
+        events.sort_by_cached_key(|event| (!rests(event), !self.near.contains(&event.name.as_str())));
+        events.truncate(2 * MOST);
+        events.sort_by_key(|event| event.lines);
+        for event in events {
+            let Some(message) = self.message(&event.message) else { continue };
+            let reason = if event.reason.is_empty() { "Unknown" } else { &event.reason };
+            let cells = [
+                ("NAMESPACE", self.namespace(&event.namespace)),
+                ("LAST SEEN", Some(ago(event.last))),
+                ("FIRST SEEN", Some(ago(event.first))),
+                ("TYPE", Some(if reason.contains("Failed") { "Warning" } else { "Normal" }.into())),
+                ("REASON", Some(reason.into())),
+                ("OBJECT", Some(format!("{}/{}", event.kind.short(), self.names.of(&event.name)))),
+                ("MESSAGE", Some(message)),
+            ];
+            let (head, cells) = cells.into_iter().filter_map(|(column, cell)| Some((column, cell?))).unzip();
+            let output = Output::Row { kind: Kind::Event, name: String::new(), head, cells };
+            self.items.push(Item { needed: false, output });
+        }
+    }
+}
+
+/// Ids, versions and sizes were not kept, and are zero.
+fn etcd(etcd: &crate::etcd::Etcd, names: &Dictionary) -> String {
+    let mut text = String::new();
+    if !etcd.members.is_empty() {
+        text += "$ etcdctl member list\n";
+    }
+    for (member, id) in etcd.members.iter().zip(1..) {
+        let (name, learner) = (names.of(&member.name), member.learner);
+        text += &match member.started {
+            true => format!("{id:x}, started, {name}, https://{name}:2380, https://{name}:2379, {learner}\n"),
+            false => format!("{name}, unstarted, , https://{name}:2380, , {learner}\n"),
+        };
+    }
+    if !etcd.endpoints.is_empty() {
+        text += "\n$ etcdctl endpoint status\n";
+    }
+    for one in etcd.endpoints.iter().filter(|one| !one.up) {
+        text += &format!("Failed to get the status of endpoint {} (no answer)\n", names.of(&one.address));
+    }
+    for (one, id) in etcd.endpoints.iter().filter(|one| one.up).zip(1..) {
+        let (address, error) =
+            (names.of(&one.address), if one.leaderless { "etcdserver: no leader" } else { "" });
+        text += &match one.writes {
+            true => format!("{address} is healthy: successfully committed proposal\n"),
+            false => {
+                format!("{address}, {id:x}, 0.0.0, 0 B, {}, {}, 0, 0, 0, {error}\n", one.leads, one.learner)
+            }
+        };
+    }
+    text.trim_start().to_owned()
+}
+
+/// A cell as it is; an empty one says so.
+fn state(word: Option<&str>) -> Option<String> {
+    word.map(|word| if word.is_empty() { "<none>" } else { word }.to_owned())
+}
+
+fn ago(when: When) -> String {
+    when.ago.map_or("<unknown>".to_owned(), |ago| age(Millis::secs(ago)))
+}

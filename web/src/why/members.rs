@@ -1,0 +1,45 @@
+use crate::quorum::Picture;
+use gloo::utils::window;
+use std::rc::Rc;
+use tsunagu_model::permalink;
+use tsunagu_model::quorum::Plan;
+use tsunagu_why::Ends;
+use tsunagu_words::Lang;
+use tsunagu_words::why::Label;
+use yew::prelude::*;
+
+/// What [`Members`] are given.
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct MembersProps {
+    /// The language.
+    pub(super) lang: Lang,
+    /// A permalink code of the lesson `quorum`.
+    pub(super) code: AttrValue,
+    /// What the answer says of them.
+    pub(super) ends: Ends,
+}
+
+/// The reader's members of etcd in the lesson's picture. A press goes on in the lesson.
+#[component]
+pub(super) fn Members(MembersProps { lang, code, ends }: &MembersProps) -> Html {
+    let Ok((plan, done)) = permalink::decode(code).and_then(|(_, body)| Plan::read(body)) else {
+        return Html::default();
+    };
+    let world = Rc::new(plan.clone().replay(done.clone()).now().clone());
+    let failed = world.failed();
+    let onpress = move |(domain, needs)| {
+        let press = crate::quorum::toggle(domain, &needs, failed);
+        let _ = window().location().set_hash(&plan.link(done.iter().chain([&press])));
+    };
+    html! {
+        <div class="shown members">
+            <div class="lesson quorum">
+                if *ends == Ends::Unknown {
+                    <p>{ Label::IfAllRun.text(*lang) }</p>
+                }
+                <Picture lang={*lang} {world} {onpress} />
+                <a href={format!("#{code}")} data-action="lesson">{ Label::InLesson.text(*lang) }</a>
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,79 @@
+//! The page's side of the worker, and why nothing that is pasted can leave.
+//!
+//! All that the worker needs is fetched first. Then the document gets a content policy that allows no request,
+//! not even to its own server. Only then is the worker made, from a blob: one from an address would not inherit
+//! the policy. (Which is why this is not `yew-agent`: its workers fetch their own module.)
+
+use super::examples::EXAMPLES;
+use super::input::Input;
+use super::judge::{Judged, Question};
+use gloo::utils::{document, head, window};
+use js_sys::{Array, Promise};
+use serde::de::DeserializeOwned;
+use wasm_bindgen::prelude::*;
+use wasm_bindgen_futures::{JsFuture, future_to_promise};
+use web_sys::{
+    Blob, BlobPropertyBag, MessageChannel, MessageEvent, RequestCache, RequestInit, Response, Url, Worker,
+};
+use yew::platform::spawn_local;
+
+const POLICY: &str = "default-src 'none'; script-src 'wasm-unsafe-eval'; worker-src blob:; \
+    style-src 'unsafe-inline'; img-src data:; form-action 'none'; base-uri 'none'";
+
+thread_local! {
+    static FILES: Promise = Promise::all(&["why-worker.js", "why-worker_bg.wasm"].map(fetch).iter().collect::<Array>());
+    static WORKER: Promise = future_to_promise(spawn());
+}
+
+/// Fetches the worker's files, so that the field works when the network has gone.
+pub(crate) fn preload() {
+    // A failure is told when somebody pastes.
+    spawn_local(async { drop(JsFuture::from(FILES.with(Promise::clone)).await) });
+}
+
+/// Has an example answered, so that the first paste does not wait for the browser's compiler.
+pub(super) fn start() {
+    spawn_local(async {
+        let input = Input { attached: Vec::new(), typed: EXAMPLES[0].1.into() };
+        ask::<Judged>(&input, &Question::Answer { lang: String::new(), shown: 0 }).await;
+    });
+}
+
+/// `None`: the worker could not be loaded, or could not read so much.
+pub(super) async fn ask<T: DeserializeOwned>(input: &Input, question: &Question) -> Option<T> {
+    let worker: Worker = JsFuture::from(WORKER.with(Promise::clone)).await.ok()?.unchecked_into();
+    let channel = MessageChannel::new().ok()?;
+    let reply = Promise::new(&mut |done, _| channel.port1().set_onmessage(Some(&done)));
+    let attached: Array = input.attached.iter().collect();
+    let message = Array::of3(&serde_json::to_string(question).ok()?.into(), &attached, &input.typed);
+    worker.post_message_with_transfer(&message, &Array::of1(&channel.port2())).ok()?;
+    let reply: MessageEvent = JsFuture::from(reply).await.ok()?.unchecked_into();
+    channel.port1().close();
+    serde_json::from_str(&reply.data().as_string()?).ok()
+}
+
+fn fetch(name: &'static str) -> Promise {
+    future_to_promise(async move {
+        // Its name has no hash, and it must be of the same build as the page.
+        let fresh = RequestInit::new();
+        fresh.set_cache(RequestCache::NoCache);
+        let response: Response =
+            JsFuture::from(window().fetch_with_str_and_init(name, &fresh)).await?.unchecked_into();
+        if response.ok() { JsFuture::from(response.array_buffer()?).await } else { Err(name.into()) }
+    })
+}
+
+async fn spawn() -> Result<JsValue, JsValue> {
+    let files: Array = JsFuture::from(FILES.with(Promise::clone)).await?.unchecked_into();
+    let policy = document().create_element("meta")?;
+    policy.set_attribute("http-equiv", "Content-Security-Policy")?;
+    policy.set_attribute("content", POLICY)?;
+    head().append_child(&policy)?;
+    let script = BlobPropertyBag::new();
+    script.set_type("text/javascript");
+    let parts = Array::of2(&files.get(0), &include_str!("worker.js").into());
+    let script = Blob::new_with_blob_sequence_and_options(&parts, &script)?;
+    let worker = Worker::new(&Url::create_object_url_with_blob(&script)?)?;
+    worker.post_message(&files.get(1))?;
+    Ok(worker.into())
+}
