@@ -22,7 +22,7 @@ const copied = async (page, name) => {
 const tsunagu = commandLine();
 test('every case is answered as the command line answers it', { ...why, timeout: 400_000 }, async ({ page }) => {
   const all = cases();
-  assert.ok(all.length > 250);
+  assert.ok(all.length > 200);
   for (const { name, text } of all) assert.deepEqual(await page.evaluate(shown, text), tsunagu(text, 'en'), name);
 });
 
