@@ -53,12 +53,12 @@ const [times, gaps] = await paste(Array(3).fill(long(101_000)));
 row('10 MB, answer', times, 2000);
 row('10 MB, longest frame', gaps, 100);
 row('10,000 lines, answer', (await paste([long(10_000)]))[0]);
+await page.locator('.long .window').click();
 const keys = [];
 for (const key of 'kubectl get') keys.push(Math.max(...(await frames(() => page.keyboard.press(key)))));
 row('10,000 lines, longest frame a key', keys, 50);
-await page.locator('#why-field').hover();
 row('10,000 lines, frames of scrolling', await frames(async () => {
-  for (let turn = 0; turn < 60; turn++) await page.mouse.wheel(0, -400);
+  for (let turn = 0; turn < 60; turn++) await page.mouse.wheel(0, 400);
 }), 20);
 await browser.close();
 await site.close();

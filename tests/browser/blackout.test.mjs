@@ -46,7 +46,7 @@ for (const lang of ['ja', 'en']) for (const width of [688, 360]) {
           await button.click();
           const state = `${example}, ${await button.getAttribute('data-domain')}, ${lasts}`;
           const { height } = await root(page).boundingBox();
-          assert.ok(height <= (width === 688 ? 640 : 1060), `${height} px: ${state}`);
+          assert.ok(height <= (width === 688 ? 640 : 900), `${height} px: ${state}`);
           assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `scrolls sideways: ${state}`);
         }
       }

@@ -144,6 +144,5 @@ nodeTest('all that a lesson loads is at most 350 kB in brotli', () => {
   const sizes = files.map(file => brotliCompressSync(readFileSync(`${embed}/${file}`)).length);
   const sum = sizes.reduce((sum, size) => sum + size);
   console.log(`${Math.round(sum / 1000)} kB`);
-  // Of 1,024 bytes: paths of the machine that builds are in the module, so its last bytes are not ours.
-  assert.ok(sum <= 350 * 1024, `${files.map((file, at) => `${file} ${sizes[at]}`)}`);
+  assert.ok(sum <= 350_000, `${files.map((file, at) => `${file} ${sizes[at]}`)}`);
 });

@@ -8,7 +8,7 @@ const volume = (page, name) => root(page).locator(`[data-volume="${name}"]`);
 const verdict = page => root(page).locator('[data-role="verdict"]').innerText();
 const outcomes = page => root(page).locator('[data-volume]').evaluateAll(all => all.map(one => one.dataset.outcome));
 
-staysLow('rule-book', { wide: 680, narrow: 980 });
+staysLow('rule-book', { wide: 680, narrow: 860 });
 
 test('a guess is pressed, and every volume says its yes or no', { url: '/page/#rule-book', locale: 'en' }, async ({ page }) => {
   assert.deepEqual(new Set(await outcomes(page)), new Set(['unseen']), 'nothing is given away');

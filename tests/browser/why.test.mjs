@@ -46,7 +46,7 @@ test('each example is one press, and has a picture', why, async ({ page }) => {
     await page.locator('.happen, .members').waitFor();
     await action(page, 'clear').click();
   }
-  assert.deepEqual(causes, ['held-by-running-pod', 'node-dead', 'waits-for-first-consumer', 'class-unknown', 'zone-conflict', 'in-use-protection', 'quorum-lost']);
+  assert.deepEqual(causes, ['held-by-running-pod', 'node-dead', 'waits-for-first-consumer', 'class-unknown', 'zone-conflict', 'in-use-protection', 'quorum-lost', 'node-dead']);
 });
 
 test('what says nothing is told what to paste; links to own-case lead here', { ...why, url: '/page/#own-case' }, async ({ page }) => {
@@ -54,7 +54,7 @@ test('what says nothing is told what to paste; links to own-case lead here', { .
   assert.match(await page.locator('.answers').innerText(), /kubectl (describe|get)/);
 });
 
-test('files are dropped; a long one is read without standing in the field', why, async ({ page }) => {
+test('files are dropped, a long one and a short one', why, async ({ page }) => {
   const [noise, rest] = [long(30_000).replace(dead, ''), dead];
   await page.evaluate(texts => {
     const dataTransfer = new DataTransfer();
@@ -64,11 +64,22 @@ test('files are dropped; a long one is read without standing in the field', why,
   await page.locator('[data-cause="node-dead"]').waitFor();
   assert.equal(await field(page).inputValue(), dead);
   await page.locator('.marks [data-line="8"]').waitFor();
-  await page.locator('.attached button').click();
-  await page.keyboard.press('ControlOrMeta+A');
-  assert.equal((await paste(page, long(30_000))).cause, 'node-dead');
-  assert.deepEqual([await field(page).inputValue(), await page.locator('.attached').count()], ['', 1]);
-  assert.match(await page.locator('.evidence').innerText(), /node-d\s+NotReady/);
+});
+
+test('in 10,000 lines a cause leads to its line, which can be changed', why, async ({ page }) => {
+  assert.equal((await paste(page, long(10_000).replaceAll('\n', '\r\n'))).cause, 'node-dead');
+  assert.ok((await page.locator('textarea').count()) < 5, 'only what is near is in the page');
+  await page.locator('.long textarea').first().press('ControlOrMeta+End');
+  await page.keyboard.press('ArrowDown');
+  await page.locator('.long textarea + textarea:focus').waitFor();
+  await page.locator('.causes button').last().focus();
+  await page.getByLabel(/From line 99\d\d$/).first().waitFor();
+  const { x, y } = await page.locator('.marks .pointed rect').boundingBox();
+  await page.mouse.click(x + 60, y + 10);
+  await page.keyboard.press('Home');
+  for (const _ of 'node/node-d   ') await page.keyboard.press('ArrowRight');
+  for (const _ of 'Not') await page.keyboard.press('Delete');
+  assert.deepEqual(await page.evaluate(shown), tsunagu(long(10_000).replace('NotReady', 'Ready'), 'en'));
 });
 
 test('by keyboard alone: a line points at its cause, a cause at its line, and a way out is played', why, async ({ page }) => {

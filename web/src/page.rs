@@ -208,8 +208,8 @@ fn card(Article { lesson, thumbnail, question, .. }: &Article, current: bool, la
     html! {
         <a key={lesson.slug} href={format!("#{}", lesson.slug)} aria-current={current.then_some("page")}>
             { Html::from_html_unchecked((*thumbnail).into()) }
-            <strong>{ question.text(lang) }</strong>
-            <span>{ (lesson.title)(lang) }</span>
+            <strong>{ (lesson.title)(lang) }</strong>
+            <span>{ question.text(lang) }</span>
         </a>
     }
 }

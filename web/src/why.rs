@@ -8,6 +8,8 @@ mod happen;
 mod input;
 mod judge;
 mod link;
+mod long;
+mod marks;
 mod members;
 mod ticket;
 mod worker;
@@ -66,7 +68,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     });
     let onpoint = use_callback(pointed.setter(), |at, pointed| pointed.set(at));
     let judged = reply.clone().flatten().filter(|_| input.is_some());
-    let marks = judged.as_ref().map(|judged| field::marks(judged)).unwrap_or_default();
+    let marks = judged.as_deref().and_then(Judged::answer).map(marks::Marks::of).unwrap_or_default();
     let answered = |input: &Rc<Input>, judged: &Judged| {
         let Some(answer) = judged.answer() else {
             return html! { <p class="nothing">{ code(Label::Nothing.text(lang)) }</p> };

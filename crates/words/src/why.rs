@@ -10,18 +10,18 @@ texts! {
         Title: "Pod が動かないとき", "Is one of yours stuck?";
         Short: "なぜ動かない？", "Why stuck?";
         Field: "kubectl や etcdctl の出力", "What kubectl or etcdctl says";
-        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップする。", "Paste it as it is: kubectl describe pod, events, YAML, logs. Or drop a file.";
-        Private: "このページの中だけで読む。どこにも送らない。", "Stays in this page. Nothing is sent.";
+        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップしてください。", "Paste it as it is: kubectl describe pod, events, YAML, logs. Or drop a file.";
+        Private: "このページの中だけで読みます。どこにも送りません。", "Stays in this page. Nothing is sent.";
         Clear: "消す", "Clear";
         Examples: "例で試す：", "Or try one:";
-        Reading: "読んでいる…", "Reading…";
+        Reading: "読んでいます…", "Reading…";
         Nothing:
-            "原因が分かる行が見つからない。`kubectl describe pod` の出力を、Events まで貼ってほしい。",
+            "原因が分かる行が見つかりません。`kubectl describe pod` の出力を、Events まで貼ってください。",
             "There is no line in this that says what waits. Paste what `kubectl describe pod` prints, down to Events.";
         Failed:
-            "読み取れなかった。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してほしい。",
+            "読み取れませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",
             "This could not be read here. Reload the page, or give it to `tsunagu why` in a terminal.";
-        Remove: "取り除く", "Remove";
+        More: "続きはここに貼れます。", "Paste more here.";
         Objects: "待っているもの", "What waits";
         Evidence: "根拠になった行", "The lines that count";
         WaysOut: "できること（影響の小さい順）", "Ways out, least harm first";
@@ -33,22 +33,22 @@ texts! {
         Storage: "ストレージ", "storage";
         Time: "時間", "Time";
         Runs: "動く", "runs";
-        ForEver: "何もしなければ、このまま", "stays so if nobody acts";
+        ForEver: "何もしなければ、このまま", "stays like this if nobody acts";
         IfAllRun: "起動済みのメンバーがすべて応答していれば：", "If every started member answers:";
         InLesson: "このメンバー構成で、止めたり戻したりしてみる", "Try stopping and starting these members";
         Silent: "応答なし", "silent";
         Gone: "削除済み", "deleted";
         NotSeen: "まだ見えていないこと", "Not seen yet";
-        PasteNext: "実行して、出力をこのページに貼る。前の内容に足される。", "Run it, and paste what it prints here: it adds to the rest.";
+        PasteNext: "実行して、出力をこのページに貼ると、前の内容に足されます。", "Run it, and paste what it prints here: it adds to the rest.";
         Copied: "コピーした", "Copied";
         Ticket: "チケット用にコピー", "Copy for the ticket";
         Link: "リンク", "Link";
         CopyLink: "リンクをコピー", "Copy the link";
         Replace: "名前を置き換える", "Replace the names";
         NoLink:
-            "名前と状態だけでは同じ答えにならないので、リンクは作れない。チケット用のコピーを使ってほしい。",
+            "名前と状態だけでは同じ答えにならないので、リンクは作れません。チケット用のコピーを使ってください。",
             "Names and states alone do not give this answer, so there is no link. Copy it for the ticket instead.";
-        LinkHolds: "リンクに入るのは、下のオブジェクトと状態だけ。貼ったテキストは入らない。", "The link holds only these objects and states, never the text that you pasted.";
+        LinkHolds: "リンクに入るのは、下のオブジェクトと状態だけです。貼ったテキストは入りません。", "The link holds only these objects and states, never the text that you pasted.";
         Risk: "注意", "Risk";
         MultiAttach: "更新で Multi-Attach error", "Multi-Attach error in a rollout";
         FirstConsumer: "WaitForFirstConsumer", "WaitForFirstConsumer";
@@ -56,6 +56,7 @@ texts! {
         Pending: "PVC が Pending のまま", "A claim stays Pending";
         Zone: "ディスクが別のゾーンにある", "The disk is in another zone";
         Terminating: "PVC が Terminating のまま", "A claim stays Terminating";
+        Tonight: "サイトが一つ落ちた", "A whole site is down";
         Etcd: "etcd にリーダーがいない", "etcd without a leader";
     }
 }
@@ -84,12 +85,11 @@ pub fn later(seconds: u64, lang: Lang) -> String {
     }
 }
 
-/// Stands for a text of so many bytes that the field does not show it.
+/// The name of a part of a long text.
 #[must_use]
-pub fn attached(bytes: f64, lang: Lang) -> String {
-    let size = (bytes / 1e6).max(0.1);
+pub fn from_line(line: i32, lang: Lang) -> String {
     match lang {
-        Lang::Ja => format!("{size:.1} MB のテキスト。長いので表示は省くが、すべて読む。"),
-        Lang::En => format!("{size:.1} MB of text: too long to show, but all of it is read."),
+        Lang::Ja => format!("{line} 行目から"),
+        Lang::En => format!("From line {line}"),
     }
 }

@@ -5,8 +5,8 @@ use wasm_bindgen::prelude::*;
 /// See [`tsunagu_web::why::respond`].
 #[wasm_bindgen]
 #[must_use]
-pub fn respond(question: &str, text: &[u8], attached: usize) -> Option<String> {
-    tsunagu_web::why::respond(question, text, attached)
+pub fn respond(question: &str, text: &str) -> Option<String> {
+    tsunagu_web::why::respond(question, text)
 }
 
 fn main() {}

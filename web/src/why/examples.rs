@@ -1,5 +1,6 @@
 //! What a real cluster printed, for readers who have nothing to paste.
 
+use tsunagu_model::{blackout, permalink};
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use yew::prelude::*;
@@ -32,6 +33,13 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
             { for EXAMPLES.map(|(label, text)| html! {
                 <button type="button" onclick={onchoose.reform(move |_| text.into())}>{ label.text(*lang) }</button>
             }) }
+            <button type="button" onclick={onchoose.reform(|_| tonight().into())}>{ Label::Tonight.text(*lang) }</button>
         </div>
     }
+}
+
+/// No real cluster lost a site for us: this is the one of the lesson `blackout`.
+fn tonight() -> String {
+    let code = permalink::encode(blackout::saved::LESSON, "three-sites.site-a");
+    crate::terminal::shown(&code).ok().flatten().unwrap_or_default()
 }

@@ -1,39 +1,16 @@
-use super::input::{Editor, Input, MOST, Transfer, lines};
-use super::judge::Judged;
-use crate::parts::{Icon, Shape};
+use super::input::{Chunk, Editor, Input, Transfer, lines};
+use super::long::LongText;
+use super::marks::{LINE, Marks, PADDING, use_scroll};
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
 use std::rc::Rc;
 use tsunagu_words::Lang;
-use tsunagu_words::why::{self as words, Label};
+use tsunagu_words::why::Label;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Blob, ClipboardEvent, Element};
+use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
-
-/// Lines of the field on which a cause rests.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Mark {
-    /// The cause, counted from 0.
-    cause: usize,
-    /// The first and the last line, counted from 1.
-    lines: (i32, i32),
-}
-
-/// The lines of every cause.
-pub(super) fn marks(judged: &Judged) -> Vec<Mark> {
-    let own = |line: u32| line as i32 - judged.attached as i32;
-    let causes = judged.answer().into_iter().flat_map(|answer| &answer.because).enumerate();
-    let all = causes.flat_map(|(cause, because)| {
-        because.lines.iter().map(move |&(first, last)| Mark { cause, lines: (own(first), own(last)) })
-    });
-    all.filter(|mark| mark.lines.0 > 0).collect()
-}
-
-/// How high a line is, and the room above the first, in pixels; `why.css` says both to the text.
-const LINE: i32 = 20;
-const PADDING: i32 = 12;
 
 /// What a [`Field`] is given.
 #[derive(Clone, PartialEq, Properties)]
@@ -47,7 +24,7 @@ pub(super) struct FieldProps {
     /// What it last told.
     pub(super) input: Option<Rc<Input>>,
     /// The lines on which an answer rests.
-    pub(super) marks: Vec<Mark>,
+    pub(super) marks: Marks,
     /// The cause that is pointed at.
     pub(super) pointed: Option<usize>,
     /// Hears at whose lines the cursor or the pointer is.
@@ -60,8 +37,10 @@ pub(super) struct FieldProps {
 #[component]
 pub(super) fn Field(props: &FieldProps) -> Html {
     let FieldProps { lang, focus, text, input, marks, pointed, onpoint, oninput } = props.clone();
-    let editor = Editor { area: use_node_ref(), attached: use_mut_ref(Vec::new), oninput };
-    let top = use_state_eq(|| 0);
+    let editor = Editor { area: use_node_ref(), chunks: use_mut_ref(Vec::new), oninput };
+    let before: i32 = input.iter().flat_map(|input| &input.chunks).map(|chunk| chunk.lines).sum();
+    let (above, own) = marks.split(before);
+    let (top, onscroll) = use_scroll(editor.area.clone(), own.clone(), pointed);
     use_effect_with(editor.clone(), move |editor| {
         editor.restore();
         if let Some(area) = editor.area().filter(|_| focus) {
@@ -84,77 +63,38 @@ pub(super) fn Field(props: &FieldProps) -> Html {
             editor.replace(Vec::new(), &text.as_str().into());
         }
     });
-    // The lines of the cause that is pointed at come into sight.
-    use_effect_with(pointed, {
-        let (editor, marks) = (editor.clone(), marks.clone());
-        move |pointed| {
-            let own = || marks.iter().filter(|mark| Some(mark.cause) == *pointed);
-            let Some((area, first)) = editor.area().zip(own().next()) else { return };
-            let (top, height) = (area.scroll_top(), area.client_height());
-            if !own()
-                .any(|mark| mark.lines.1 * LINE + PADDING > top && (mark.lines.0 - 1) * LINE < top + height)
-            {
-                area.set_scroll_top((first.lines.0 - 1) * LINE - height / 3);
-            }
-        }
-    });
-    let online = onpoint.reform({
-        let marks = marks.clone();
-        move |line: i32| {
-            marks.iter().rfind(|mark| (mark.lines.0..=mark.lines.1).contains(&line)).map(|mark| mark.cause)
-        }
-    });
+    let online = onpoint.reform(move |line| marks.cause_at(line));
     let onkeyup = online.reform({
         let editor = editor.clone();
-        move |_: KeyboardEvent| lines(&editor.typed().slice(0, editor.cursor())) as i32
+        move |_: KeyboardEvent| before + lines(&editor.typed().slice(0, editor.cursor()))
     });
-    let scrolled = *top;
     let onmousemove =
-        online.reform(move |event: MouseEvent| (event.offset_y() + scrolled - PADDING).div_euclid(LINE) + 1);
-    let onscroll = move |event: Event| top.set(event.target_unchecked_into::<Element>().scroll_top());
-    let edit = Callback::from({
-        let editor = editor.clone();
-        move |remove: Option<usize>| {
-            match remove {
-                Some(at) => drop(editor.attached.borrow_mut().remove(at)),
-                None => editor.replace(Vec::new(), &"".into()),
-            }
-            editor.changed();
-            let _ = editor.area().map(|area| area.focus());
-        }
+        online.reform(move |event: MouseEvent| before + (event.offset_y() + top - PADDING) / LINE + 1);
+    let clear = use_callback(editor.clone(), |_: MouseEvent, editor| {
+        editor.replace(Vec::new(), &"".into());
+        editor.changed();
+        let _ = editor.area().map(|area| area.focus());
     });
-    let attachment = |(at, blob): (usize, &Blob)| {
-        html! {
-            <p class="attached">
-                { words::attached(blob.size(), lang) }
-                <button type="button" aria-label={Label::Remove.text(lang)} onclick={edit.reform(move |_| Some(at))}><Icon shape={Shape::Cross} /></button>
-            </p>
+    let onedit = use_callback(editor.clone(), |(at, new): (usize, Chunk), editor| {
+        if let Some(chunk) = editor.chunks.borrow_mut().get_mut(at) {
+            *chunk = new;
         }
-    };
-    let band = |mark: &Mark| {
-        let (first, last) = mark.lines;
-        let y = PADDING + (first - 1) * LINE - scrolled;
-        html! {
-            <g class={classes!((pointed == Some(mark.cause)).then_some("pointed"))} data-line={first.to_string()}>
-                <rect y={y.to_string()} width="100%" height={((last + 1 - first) * LINE).to_string()} />
-                <circle cx="16" cy={(y + 10).to_string()} r="9" />
-                <text x="16" y={(y + 14).to_string()}>{ mark.cause + 1 }</text>
-            </g>
-        }
-    };
+        editor.changed();
+    });
     let area = editor.area.clone();
     html! {
         <>
             <div class="over">
                 <label for="why-field">{ Label::Field.text(lang) }</label>
                 if input.is_some() {
-                    <button type="button" data-action="clear" onclick={edit.reform(|_| None)}>{ Label::Clear.text(lang) }</button>
+                    <button type="button" data-action="clear" onclick={clear}>{ Label::Clear.text(lang) }</button>
                 }
             </div>
-            <div>{ for input.iter().flat_map(|input| &input.attached).enumerate().map(attachment) }</div>
+            if let Some(input) = input.filter(|_| before > 0) {
+                <LongText {lang} {input} marks={above} {pointed} {online} {onedit} />
+            }
             <div class="sheet">
-                // Behind the letters, and moved with them.
-                <svg class="marks" aria-hidden="true">{ for marks.iter().map(band) }</svg>
+                { own.draw(pointed, top) }
                 <textarea
                     ref={area}
                     id="why-field"
@@ -162,7 +102,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                     spellcheck="false"
                     autocomplete="off"
                     autocapitalize="off"
-                    placeholder={Label::Hint.text(lang)}
+                    placeholder={if before > 0 { Label::More } else { Label::Hint }.text(lang)}
                     oninput={move |_| editor.changed()}
                     {onscroll}
                     {onkeyup}
@@ -182,14 +122,15 @@ fn pasted(editor: &Editor, event: &Event) {
     };
     let text = data.unchecked_ref::<Transfer>().get_data("text/plain");
     let inside = event.target().as_ref() == Some(area.as_ref());
-    if !inside || !editor.fits(&text) {
+    let in_chunk = event.target_dyn_into::<HtmlTextAreaElement>().is_some() && !text.includes("\n", 0);
+    if !(inside || in_chunk) || !editor.fits(&text) {
         event.prevent_default();
         if inside {
             let _ = area.set_range_text("");
         }
         editor.append(&text);
         let _ = area.focus();
-    } else if editor.cursor() == editor.typed().length() && text.includes(" ", 0) {
+    } else if inside && editor.cursor() == editor.typed().length() && text.includes(" ", 0) {
         editor.end_line();
     }
 }
@@ -203,14 +144,13 @@ fn dropped(editor: &Editor, event: &Event) {
     let editor = editor.clone();
     spawn_local(async move {
         for file in files {
-            let short = (file.size() <= MOST.0.into()).then(|| JsFuture::from(file.text()));
-            if let Some(text) = short
-                && let Ok(text) = text.await
-            {
-                editor.append(text.unchecked_ref());
-            } else {
-                // The worker says so if it cannot be read.
-                editor.attach(file.into());
+            match JsFuture::from(file.text()).await {
+                Ok(text) => editor.append(text.unchecked_ref()),
+                // A folder, say. The browser's own words stand where the text would.
+                Err(error) => {
+                    let reason = error.unchecked_into::<js_sys::Error>().message();
+                    editor.append(&format!("# {}: {reason}\n", file.name()).into());
+                }
             }
         }
     });

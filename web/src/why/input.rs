@@ -1,21 +1,39 @@
 //! What the reader gave. It stays on JavaScript's side: to copy a long text into Rust at each key would be felt.
 
-use js_sys::{Array, JsString, Reflect};
+use js_sys::{JsString, Reflect};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
-use web_sys::{Blob, HtmlTextAreaElement};
+use web_sys::HtmlTextAreaElement;
 use yew::{Callback, NodeRef};
 
-/// A browser lays out all of a text field at once: more letters, or more lines, would freeze the page.
-pub(super) const MOST: (u32, u32) = (1_500_000, 15_000);
+/// With more letters, or more lines, typing in one text field lags.
+const MOST: (u32, i32) = (200_000, 2_000);
+/// A chunk ends with the first line that ends after so many letters.
+const CHUNK: u32 = 6_000;
 
-/// One text: first what is attached, then what stands in the field.
+/// One text: first the chunks, then what stands in the field.
 #[derive(Debug, PartialEq)]
 pub(super) struct Input {
-    /// Pastes and files that are too long for the field.
-    pub(super) attached: Vec<Blob>,
+    /// What was too long for the field.
+    pub(super) chunks: Vec<Chunk>,
     pub(super) typed: JsString,
+}
+
+// With it an `Rc` that is the same need not be looked into.
+impl Eq for Input {}
+
+/// Whole lines of a long text, without the end of the last.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Chunk {
+    pub(super) text: JsString,
+    pub(super) lines: i32,
+}
+
+impl Chunk {
+    pub(super) fn new(text: JsString) -> Chunk {
+        Chunk { lines: lines(&text), text }
+    }
 }
 
 thread_local! {
@@ -35,7 +53,7 @@ extern "C" {
 #[derive(Clone, PartialEq)]
 pub(super) struct Editor {
     pub(super) area: NodeRef,
-    pub(super) attached: Rc<RefCell<Vec<Blob>>>,
+    pub(super) chunks: Rc<RefCell<Vec<Chunk>>>,
     pub(super) oninput: Callback<Option<Rc<Input>>>,
 }
 
@@ -55,8 +73,8 @@ impl Editor {
     }
 
     fn input(&self) -> Option<Rc<Input>> {
-        let (attached, typed) = (self.attached.borrow().clone(), self.typed());
-        (!attached.is_empty() || typed.trim().length() > 0).then(|| Rc::new(Input { attached, typed }))
+        let (chunks, typed) = (self.chunks.borrow().clone(), self.typed());
+        (!chunks.is_empty() || typed.trim().length() > 0).then(|| Rc::new(Input { chunks, typed }))
     }
 
     /// The reader has changed it.
@@ -67,15 +85,15 @@ impl Editor {
     }
 
     /// Something else takes the place of all that was there.
-    pub(super) fn replace(&self, attached: Vec<Blob>, typed: &JsString) {
-        self.attached.replace(attached);
+    pub(super) fn replace(&self, chunks: Vec<Chunk>, typed: &JsString) {
+        self.chunks.replace(chunks);
         self.write(typed);
         self.oninput.emit(self.input());
     }
 
     pub(super) fn restore(&self) {
         if let Some(draft) = DRAFT.with_borrow(Clone::clone) {
-            self.replace(draft.attached.clone(), &draft.typed);
+            self.replace(draft.chunks.clone(), &draft.typed);
         }
     }
 
@@ -103,19 +121,27 @@ impl Editor {
         if self.fits(text) {
             self.end_line();
             self.write(&self.typed().concat(text));
-            self.changed();
-        } else if let Ok(blob) = Blob::new_with_str_sequence(&Array::of1(text)) {
-            self.attach(blob);
+        } else {
+            self.add_chunks(&self.typed());
+            self.add_chunks(text);
+            self.write(&"".into());
         }
+        self.changed();
     }
 
-    pub(super) fn attach(&self, blob: Blob) {
-        self.attached.borrow_mut().push(blob);
-        self.changed();
+    fn add_chunks(&self, text: &JsString) {
+        let mut from = 0;
+        while from < text.length() {
+            let least = (from + CHUNK).min(text.length() - 1);
+            let end = u32::try_from(text.index_of("\n", least as i32)).unwrap_or(text.length());
+            let windows = u32::from(text.ends_with("\r", end as i32));
+            self.chunks.borrow_mut().push(Chunk::new(text.slice(from, end - windows)));
+            from = end + 1;
+        }
     }
 }
 
 /// How many lines a text has.
-pub(super) fn lines(text: &JsString) -> u32 {
-    text.split("\n").length()
+pub(super) fn lines(text: &JsString) -> i32 {
+    text.split("\n").length() as i32
 }

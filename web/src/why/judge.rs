@@ -1,7 +1,6 @@
 //! Reading a paste and answering, in a worker of its own: a long one must not stop the typing.
 
 use serde::{Deserialize, Serialize};
-use std::borrow::Cow;
 use tsunagu_why::{Answers, Names, Pictures, SaidAnswer};
 use tsunagu_words::Lang;
 
@@ -23,8 +22,6 @@ pub(super) struct Judged {
     pub(super) answers: Answers,
     /// Whether anything in it was understood.
     pub(super) understood: bool,
-    /// How many lines are attached, and so come before the field's first.
-    pub(super) attached: u32,
     /// The answer that the rest is about.
     pub(super) shown: usize,
     pub(super) pictures: Option<Pictures>,
@@ -40,23 +37,20 @@ impl Judged {
     }
 }
 
-/// Replies in JSON to a question in JSON about a text, of which the first `attached` bytes are not in the field.
+/// Replies in JSON to a question in JSON about a text.
 #[must_use]
-pub fn respond(question: &str, bytes: &[u8], attached: usize) -> Option<String> {
-    // The check is several times quicker than the repair.
-    let text = str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::Borrowed);
-    let seen = tsunagu_why::read(&text);
+pub fn respond(question: &str, text: &str) -> Option<String> {
+    let seen = tsunagu_why::read(text);
     match serde_json::from_str(question).ok()? {
         Question::Answer { lang, shown } => {
             let answers = tsunagu_why::answer(&seen, Lang::from_tag(&lang));
             let answer = answers.answers.get(shown);
             serde_json::to_string(&Judged {
                 understood: !seen.is_empty(),
-                attached: bytes.get(..attached)?.iter().filter(|&&byte| byte == b'\n').count() as u32,
                 shown,
                 pictures: answer.and_then(|answer| tsunagu_why::pictures(&seen, answer)),
                 quorum: answer.and_then(|answer| tsunagu_why::quorum_link(&seen, answer)),
-                quotes: answer.map(|answer| quotes(&text, answer)).unwrap_or_default(),
+                quotes: answer.map(|answer| quotes(text, answer)).unwrap_or_default(),
                 answers,
             })
         }

@@ -34,7 +34,7 @@ pub(crate) fn preload() {
 /// Has an example answered, so that the first paste does not wait for the browser's compiler.
 pub(super) fn start() {
     spawn_local(async {
-        let input = Input { attached: Vec::new(), typed: EXAMPLES[0].1.into() };
+        let input = Input { chunks: Vec::new(), typed: EXAMPLES[0].1.into() };
         ask::<Judged>(&input, &Question::Answer { lang: String::new(), shown: 0 }).await;
     });
 }
@@ -44,8 +44,8 @@ pub(super) async fn ask<T: DeserializeOwned>(input: &Input, question: &Question)
     let worker: Worker = JsFuture::from(WORKER.with(Promise::clone)).await.ok()?.unchecked_into();
     let channel = MessageChannel::new().ok()?;
     let reply = Promise::new(&mut |done, _| channel.port1().set_onmessage(Some(&done)));
-    let attached: Array = input.attached.iter().collect();
-    let message = Array::of3(&serde_json::to_string(question).ok()?.into(), &attached, &input.typed);
+    let texts: Array = input.chunks.iter().map(|chunk| &chunk.text).chain([&input.typed]).collect();
+    let message = Array::of2(&serde_json::to_string(question).ok()?.into(), &texts);
     worker.post_message_with_transfer(&message, &Array::of1(&channel.port2())).ok()?;
     let reply: MessageEvent = JsFuture::from(reply).await.ok()?.unchecked_into();
     channel.port1().close();

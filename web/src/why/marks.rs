@@ -1,0 +1,63 @@
+//! The lines on which an answer rests, marked behind a text.
+
+use tsunagu_why::SaidAnswer;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// How high a line is, and the room above the first, in pixels; `why.css` says both to the text.
+pub(super) const LINE: i32 = 20;
+pub(super) const PADDING: i32 = 12;
+
+/// Of each cause, counted from 0, first and last lines, counted from 1.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Marks(Vec<(usize, i32, i32)>);
+
+impl Marks {
+    pub(super) fn of(answer: &SaidAnswer) -> Marks {
+        let all = answer.because.iter().enumerate().flat_map(|(cause, because)| {
+            because.lines.iter().map(move |&(first, last)| (cause, first as i32, last as i32))
+        });
+        Marks(all.collect())
+    }
+
+    /// Those in so many lines, and those behind, counted anew.
+    pub(super) fn split(&self, lines: i32) -> (Marks, Marks) {
+        let (before, behind): (Vec<_>, Vec<_>) = self.0.iter().partition(|mark| mark.1 <= lines);
+        let behind = behind.into_iter().map(|(cause, first, last)| (cause, first - lines, last - lines));
+        (Marks(before), Marks(behind.collect()))
+    }
+
+    pub(super) fn cause_at(&self, line: i32) -> Option<usize> {
+        self.0.iter().rfind(|(_, first, last)| (first..=last).contains(&&line)).map(|mark| mark.0)
+    }
+
+    /// For a text that is scrolled by so many pixels.
+    pub(super) fn draw(&self, pointed: Option<usize>, scrolled: i32) -> Html {
+        let band = |&(cause, first, last): &(usize, i32, i32)| {
+            let y = PADDING + (first - 1) * LINE - scrolled;
+            html! {
+                <g class={classes!((pointed == Some(cause)).then_some("pointed"))} data-line={first.to_string()}>
+                    <rect y={y.to_string()} width="100%" height={((last + 1 - first) * LINE).to_string()} />
+                    <circle cx="16" cy={(y + 10).to_string()} r="9" />
+                    <text x="16" y={(y + 14).to_string()}>{ cause + 1 }</text>
+                </g>
+            }
+        };
+        html! { <svg class="marks" aria-hidden="true">{ for self.0.iter().map(band) }</svg> }
+    }
+}
+
+/// How far an element is scrolled, and its `onscroll`. The lines of a cause come into sight when it is pointed at.
+#[hook]
+pub(super) fn use_scroll(node: NodeRef, marks: Marks, pointed: Option<usize>) -> (i32, Callback<Event>) {
+    let top = use_state_eq(|| 0);
+    use_effect_with(pointed, move |pointed| {
+        let own = || marks.0.iter().filter(|mark| Some(mark.0) == *pointed);
+        let Some((element, (_, line, _))) = node.cast::<Element>().zip(own().next()) else { return };
+        let (top, height) = (element.scroll_top(), element.client_height());
+        if !own().any(|(_, first, last)| last * LINE + PADDING > top && (first - 1) * LINE < top + height) {
+            element.set_scroll_top((line - 1) * LINE - height / 3);
+        }
+    });
+    (*top, Callback::from(move |event: Event| top.set(event.target_unchecked_into::<Element>().scroll_top())))
+}
