@@ -167,7 +167,14 @@ pub fn Page(props: &PageProps) -> Html {
                                 </>
                             },
                             Route::Why { code } if code.is_empty() => answered(Ok(None), lang),
-                            Route::Why { code } => answered(terminal::shown(code), lang),
+                            Route::Why { code } => html! {
+                                <>
+                                    if let Some(caveat) = terminal::caveat(code) {
+                                        <p class="notice">{ caveat.text(lang) }</p>
+                                    }
+                                    { answered(terminal::shown(code), lang) }
+                                </>
+                            },
                             Route::Shared { fragment } => answered(Ok(linked(fragment)), lang),
                             Route::Lesson { lesson, state } => html! {
                                 <>

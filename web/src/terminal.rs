@@ -7,12 +7,13 @@ use tsunagu_model::cluster::small::{Outage, Remedy};
 use tsunagu_model::cluster::static_provisioning::Request;
 use tsunagu_model::cluster::{Command, Event, World, reclaim, rule_book, saved, translated};
 use tsunagu_model::permalink::{self, BadLink};
-use tsunagu_model::sandbox::{self, Containers, Removal, guide};
+use tsunagu_model::sandbox::{self, Containers, guide};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::chapter::{self, Press};
 use tsunagu_model::volume::script::Script;
 use tsunagu_model::{Model, Timeline, blackout, quorum};
 use tsunagu_why::kubectl::Kubectl;
+use tsunagu_words::why::Label;
 
 /// What is seen where a permalink code leads. There is nothing while the lesson still asks its reader, where no pod and no
 /// claim is left or was ever accepted.
@@ -33,6 +34,12 @@ pub fn shown(code: &str) -> Result<Option<String>, BadLink> {
         }
         _ => Ok(None),
     }
+}
+
+/// What the reader must know of the text to which a code leads.
+#[must_use]
+pub fn caveat(code: &str) -> Option<Label> {
+    matches!(permalink::decode(code), Ok((guide::LESSON, _))).then_some(Label::PastKubernetes)
 }
 
 /// Whether [`shown`] has a text. It is asked after each press, so what always has one is not played.
@@ -141,7 +148,6 @@ fn blackout(body: &str) -> Result<Option<String>, BadLink> {
 /// The volume is mounted past Kubernetes, so `kubectl` knows only the pods: files may be lost while all looks well.
 fn sandboxes(world: &sandbox::World) -> String {
     let mut text = format!("$ kubectl get pods -o wide\n{:16}READY   {:20}NODE\n", "NAME", "STATUS");
-    let mut log = String::new();
     for (id, pod) in world.pod_ids().zip(world.pods()).filter(|(_, pod)| !pod.gone) {
         let name = world.pod_name(id).as_str();
         let status = match pod.containers {
@@ -154,20 +160,13 @@ fn sandboxes(world: &sandbox::World) -> String {
         let ready = u8::from(pod.containers == Containers::Running);
         let node = pod.node.map_or("<none>", |node| world.nodes()[node.index()].name.as_str());
         let _ = writeln!(text, "{name:16}{ready}/1     {status:20}{node}");
-        if pod.removal == Removal::Stuck {
-            let _ = writeln!(
-                log,
-                "\n$ journalctl -u kubelet\nUnmountVolume.TearDown failed for volume \"workspace\" pod \"{name}\" (UID: \"{}\") : unlinkat user_data: device or resource busy",
-                id.index()
-            );
-        }
     }
     let _ = writeln!(text, "\n$ kubectl get nodes\n{:16}{:28}ROLES", "NAME", "STATUS");
     for node in world.nodes() {
         let status = if node.cordoned { "Ready,SchedulingDisabled" } else { "Ready" };
         let _ = writeln!(text, "{:16}{status:28}<none>", node.name.as_str());
     }
-    text + &log + "\n$ "
+    text + "\n$ "
 }
 
 /// Every member is asked by its own address: the list of them all needs a majority.
@@ -243,6 +242,8 @@ mod tests {
         for change in guide::Change::all() {
             assert!(cause(&change.link()).is_some_and(|cause| cause != Cause::Unknown), "{change:?}");
         }
+        let stuck = shown(&guide::Change::LeftOut(guide::Step::Unmount).link());
+        assert!(stuck.expect("a link").expect("a text").contains("Terminating"));
         assert_eq!(cause(&guide::Change::None.link()), Some(Cause::Healthy));
     }
 

@@ -22,6 +22,9 @@ texts! {
             "読み取れませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",
             "This could not be read here. Reload the page, or give it to `tsunagu why` in a terminal.";
         More: "続きはここに貼れます。", "Paste more here.";
+        PastKubernetes:
+            "このボリュームは Kubernetes を通さずにマウントされています。ファイルが消えても、kubectl に見えるのは Terminating のまま残る Pod くらいです。",
+            "This volume was mounted without Kubernetes knowing. When its files are lost, kubectl shows at most a pod that stays Terminating.";
         Objects: "待っているもの", "What waits";
         Evidence: "根拠になった行", "The lines that count";
         WaysOut: "できること（影響の小さい順）", "Ways out, least harm first";

@@ -1,4 +1,4 @@
-use super::input::{Chunk, Editor, Input, Transfer, lines};
+use super::input::{Chunk, Editor, Input, Transfer, after_paint, lines};
 use super::long::LongText;
 use super::marks::{LINE, Marks, PADDING, use_scroll};
 use gloo::events::{EventListener, EventListenerOptions};
@@ -128,8 +128,14 @@ fn pasted(editor: &Editor, event: &Event) {
         if inside {
             let _ = area.set_range_text("");
         }
-        editor.append(&text);
         let _ = area.focus();
+        let editor = editor.clone();
+        spawn_local(async move {
+            if !editor.fits(&text) {
+                after_paint().await;
+            }
+            editor.append(&text);
+        });
     } else if inside && editor.cursor() == editor.typed().length() && text.includes(" ", 0) {
         editor.end_line();
     }

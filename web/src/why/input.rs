@@ -145,3 +145,8 @@ impl Editor {
 pub(super) fn lines(text: &JsString) -> i32 {
     text.split("\n").length() as i32
 }
+
+/// To take a long text from the clipboard, to cut it up and to hand it on are a frame's work each.
+pub(super) async fn after_paint() {
+    yew::platform::time::sleep(std::time::Duration::from_millis(20)).await;
+}

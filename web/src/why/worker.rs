@@ -5,7 +5,7 @@
 //! the policy. (Which is why this is not `yew-agent`: its workers fetch their own module.)
 
 use super::examples::EXAMPLES;
-use super::input::Input;
+use super::input::{Input, after_paint};
 use super::judge::{Judged, Question};
 use gloo::utils::{document, head, window};
 use js_sys::{Array, Promise};
@@ -42,6 +42,9 @@ pub(super) fn start() {
 /// `None`: the worker could not be loaded, or could not read so much.
 pub(super) async fn ask<T: DeserializeOwned>(input: &Input, question: &Question) -> Option<T> {
     let worker: Worker = JsFuture::from(WORKER.with(Promise::clone)).await.ok()?.unchecked_into();
+    if !input.chunks.is_empty() {
+        after_paint().await;
+    }
     let channel = MessageChannel::new().ok()?;
     let reply = Promise::new(&mut |done, _| channel.port1().set_onmessage(Some(&done)));
     let texts: Array = input.chunks.iter().map(|chunk| &chunk.text).chain([&input.typed]).collect();

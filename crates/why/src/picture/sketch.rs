@@ -30,6 +30,7 @@ pub(super) fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures
     let mut attached = attachments.filter(|one| volume.is_some() && text(&one.volume) == volume);
     let attached = attached.find_map(|one| text(&one.node));
     let waiting = pod.is_some_and(waits) && answer.cause != Cause::InUseProtection;
+    let diskless = pod.is_some_and(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
     let disk = match answer.cause {
         Cause::WaitsForFirstConsumer
         | Cause::NoClass
@@ -41,7 +42,9 @@ pub(super) fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures
         | Cause::ClaimMissing
         | Cause::ClaimLost => Disk::Nowhere,
         Cause::ReleasedPv => Disk::Storage,
+        Cause::MountFailed if diskless => return None,
         Cause::MountFailed => Disk::OwnNode,
+        Cause::NodeDead if diskless && !waiting => Disk::OwnNode,
         Cause::InUseProtection if pod.is_some_and(|pod| text(&pod.status) == Some("Running")) => {
             Disk::OwnNode
         }
@@ -93,7 +96,7 @@ pub(super) fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures
     let nodes = match disk {
         Disk::Nowhere => vec![card("", NodeState::Storage, None, None), own(None)],
         Disk::Storage => vec![card("", NodeState::Storage, subject("pv/").or(Some(label)), None), own(None)],
-        Disk::OwnNode => vec![own(Some(label))],
+        Disk::OwnNode => vec![own((!diskless).then_some(label))],
         Disk::OtherNode => {
             let other = about(answer, "pod/", name);
             let its = other.and_then(|other| text(&seen.pods.get("", other)?.node));
