@@ -43,8 +43,11 @@ export const shown = async text => {
     field.value = text;
     field.dispatchEvent(new InputEvent('input', { bubbles: true }));
   }
-  do await new Promise(done => setTimeout(done));
-  while (!document.querySelector('.why:not(.empty) [aria-busy="false"]'));
+  // On a busy machine Yew puts off its work to a timer: the old answer may stand for some turns before it is marked as old.
+  for (let quiet = 0; quiet < 8; ) {
+    await new Promise(done => setTimeout(done));
+    quiet = document.querySelector('.why:not(.empty) [aria-busy="false"]') ? quiet + 1 : 0;
+  }
   const all = selector => [...document.querySelectorAll(`.why :is(${selector})`)].map(one => one.textContent);
   const answer = document.querySelector('.answer');
   return answer && {
