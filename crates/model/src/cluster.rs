@@ -39,6 +39,7 @@ mod eviction;
 mod forecast;
 mod growth;
 mod id;
+mod impact;
 mod invariants;
 mod kubelet;
 mod lifecycle;
@@ -83,6 +84,7 @@ pub use event::{About, Event, What};
 pub use forecast::{Forecast, HORIZON, WayOut, When};
 pub use growth::Condition;
 pub use id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
+pub use impact::Impact;
 pub use matching::Seeker;
 pub use modes::Modes;
 pub use object::{

@@ -140,6 +140,8 @@ pub struct Ask {
 pub struct Answer {
     /// `kind/name`; `pod/?` when the paste does not name it.
     pub object: String,
+    /// Its namespace; empty where it has none, or none was seen.
+    pub namespace: String,
     /// What happens if nobody does anything.
     pub ends: Ends,
     /// When it ends by itself: seconds from the moment of the paste, earliest and latest.
@@ -174,6 +176,7 @@ pub struct Answers {
 #[allow(missing_docs)]
 pub struct SaidAnswer {
     pub object: String,
+    pub namespace: String,
     pub ends: Ends,
     pub within: Option<[u64; 2]>,
     pub cause: Cause,
@@ -232,7 +235,7 @@ impl Answer {
         let because = self.because.iter().map(|link| SaidBecause {
             sentence: link.sentence.get(lang).into(),
             objects: link.objects.clone(),
-            lines: link.lines.clone(),
+            lines: link.lines.iter().copied().filter(|lines| lines.0 > 0).collect(),
         });
         let ways = self.ways.iter().map(|way| SaidWay {
             sentence: way.sentence.get(lang).into(),
@@ -242,6 +245,7 @@ impl Answer {
         });
         SaidAnswer {
             object: self.object.clone(),
+            namespace: self.namespace.clone(),
             ends: self.ends,
             within: self.within,
             cause: self.cause,
@@ -264,6 +268,7 @@ impl Answer {
         };
         Answer {
             object,
+            namespace: String::new(),
             ends,
             within: None,
             cause,
@@ -288,8 +293,7 @@ impl Answer {
     }
 
     pub(crate) fn because(mut self, sentence: Text, objects: &[String], lines: &[Lines]) -> Answer {
-        let lines = lines.iter().copied().filter(|lines| lines.0 > 0).collect();
-        self.because.push(Because { sentence, objects: objects.to_vec(), lines });
+        self.because.push(Because { sentence, objects: objects.to_vec(), lines: lines.to_vec() });
         self
     }
 

@@ -5,6 +5,7 @@
 
 mod claim;
 mod etcd;
+pub(crate) mod forecast;
 mod held;
 mod mount;
 mod node;
@@ -13,11 +14,13 @@ mod pod;
 mod volume;
 
 pub(crate) use held::workload;
+pub(crate) use node::cordoned;
 
 use crate::answer::{Answer, Cause, Ends, SOME_CLAIM, SOME_POD, say};
 use crate::message::What;
-use crate::situation::{Attachment, Claim, Event, Kind, Object, Pod, Situation, text};
-use std::collections::{HashMap, HashSet};
+use crate::situation::{Claim, Event, Kind, Object, Pod, Said, Situation, text};
+use crate::world::Index;
+use std::collections::{BTreeMap, HashMap};
 use tsunagu_model::cluster::Timings;
 use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
 use tsunagu_model::time::Millis;
@@ -25,133 +28,139 @@ use tsunagu_model::time::Millis;
 /// How long after a move its old node is still asked about, in seconds.
 const MAKING_SURE: u64 = 120;
 
-/// How many objects are answered for one by one.
+/// How many pods, claims and volumes of a paste are answered for, each.
 const MOST: usize = 200;
+/// How many of the answers the model plays on.
+const PLAYED: usize = 30;
 
-/// Answers for everything that waits.
+/// Answers for everything that waits; where nothing does, one that says so.
 pub(crate) fn answers(seen: &Situation) -> Vec<Answer> {
-    Judge::new(seen).all()
+    let judge = Judge::new(seen);
+    let mut answers = judge.etcd();
+    answers.extend(judge.waiting(seen.pods.iter(), MOST));
+    answers.extend(judge.refusals());
+    if answers.is_empty() {
+        answers = judge.healthy();
+    }
+    judge.played(answers)
+}
+
+/// Answers for what waits and has to do with storage, however much it is.
+pub(crate) fn storage_waits(seen: &Situation) -> Vec<Answer> {
+    let judge = Judge::new(seen);
+    let pods = seen
+        .pods
+        .iter()
+        .filter(|pod| pod.claim_names().next().is_some() && judge.life(pod) != pod::Life::Failing);
+    let mut answers = judge.waiting(pods, usize::MAX);
+    answers.retain(|answer| answer.ends != Ends::Healthy && answer.cause != Cause::WaitsForFirstConsumer);
+    judge.played(answers)
 }
 
 /// The answer about one object, such as `pod/web-0`; nothing when it was not seen.
 pub(crate) fn about(seen: &Situation, object: &str) -> Vec<Answer> {
     let judge = Judge::new(seen);
     let (kind, name) = object.split_once('/').unwrap_or(("pod", object));
-    match Kind::named(kind) {
-        Kind::Pod => seen.pods.get("", name).map(|pod| judge.pod(pod).unwrap_or_else(|| judge.running(pod))),
-        Kind::Pvc => {
-            seen.claims.get("", name).map(|claim| judge.claim(claim).unwrap_or_else(|| has_volume(claim)))
+    let volume = |volume| judge.volume(volume);
+    let answer = match Kind::named(kind) {
+        Kind::Pod => {
+            seen.pods.get("", name).map(|pod| of(pod, judge.pod(pod).unwrap_or_else(|| judge.running(pod))))
         }
-        Kind::Pv => seen.volumes.get("", name).and_then(|volume| judge.volume(volume)),
+        Kind::Pvc => seen.claims.get("", name).map(|claim| {
+            let waits = judge.claim(claim).or_else(|| judge.index.volume_of(claim).and_then(volume));
+            of(claim, waits.unwrap_or_else(|| has_volume(claim)))
+        }),
+        Kind::Pv => seen
+            .volumes
+            .get("", name)
+            .map(|one| volume(one).unwrap_or_else(|| at_rest(Kind::Pv, name, &one.status))),
         _ => None,
-    }
-    .into_iter()
-    .collect()
+    };
+    judge.played(answer.into_iter().collect())
+}
+
+/// An answer with the namespace of its object.
+fn of(object: &impl Object, answer: Answer) -> Answer {
+    Answer { namespace: object.meta().namespace.clone(), ..answer }
 }
 
 /// The situation with what is looked up again and again.
 struct Judge<'s> {
     seen: &'s Situation,
-    events: HashMap<Kind, HashMap<&'s str, Vec<&'s Event>>>,
-    /// The pods that mount a claim, by its name.
-    users: HashMap<&'s str, Vec<&'s Pod>>,
-    /// The attachments of a volume.
-    attachments: HashMap<&'s str, Vec<&'s Attachment>>,
+    index: Index<'s>,
+    events: BTreeMap<Kind, BTreeMap<&'s str, Vec<&'s Event>>>,
     timings: Timings,
 }
 
 impl<'s> Judge<'s> {
     fn new(seen: &'s Situation) -> Judge<'s> {
-        let mut judge = Judge {
-            seen,
-            events: HashMap::new(),
-            users: HashMap::new(),
-            attachments: HashMap::new(),
-            timings: Timings::default(),
-        };
+        let mut judge =
+            Judge { seen, index: Index::new(seen), events: BTreeMap::new(), timings: Timings::default() };
         for event in &seen.events {
             judge.events.entry(event.kind).or_default().entry(&event.name).or_default().push(event);
-        }
-        for pod in seen.pods.iter() {
-            for claim in pod.claims.iter().flatten() {
-                judge.users.entry(&claim.value).or_default().push(pod);
-            }
-        }
-        for claim in seen.claims.iter() {
-            for name in claim.used_by.iter().flat_map(|users| &users.value) {
-                let Some(pod) = seen.pods.get(&claim.meta.namespace, name) else { continue };
-                let users = judge.users.entry(&claim.meta.name).or_default();
-                if !users.iter().any(|user| std::ptr::eq(*user, pod)) {
-                    users.push(pod);
-                }
-            }
-        }
-        for one in seen.attachments.iter() {
-            if let Some(volume) = text(&one.volume) {
-                judge.attachments.entry(volume).or_default().push(one);
-            }
         }
         judge
     }
 
-    fn all(&self) -> Vec<Answer> {
-        let mut answers = self.etcd();
-        answers.extend(self.seen.pods.iter().filter_map(|pod| self.pod(pod)).take(MOST));
-        // What another answer already explains needs none of its own.
-        let links = answers.iter().map(|answer| {
-            (
-                answer.object.clone(),
-                answer.because.iter().flat_map(|link| link.objects.clone()).collect::<HashSet<_>>(),
-            )
-        });
-        let links: Vec<(String, HashSet<String>)> = links.collect();
+    /// Those of these pods that wait; then claims and volumes, unless a pod's answer tells of them.
+    fn waiting(&self, pods: impl Iterator<Item = &'s Pod>, most: usize) -> Vec<Answer> {
+        let (waiting, mut answers): (Vec<&Pod>, Vec<Answer>) =
+            pods.filter_map(|pod| Some((pod, of(pod, self.pod(pod)?)))).take(most).unzip();
+        // For each object that an answer tells of, the namespaces in which one does.
+        let mut told: HashMap<String, Vec<&str>> = HashMap::new();
+        for (pod, answer) in waiting.iter().zip(&answers) {
+            let linked =
+                answer.because.iter().flat_map(|link| &link.objects).filter(|one| **one != answer.object);
+            let claims = pod.claim_names().map(|claim| object(Kind::Pvc, claim));
+            let volumes =
+                self.wanted(pod).into_iter().filter_map(|claim| Some(object(Kind::Pv, text(&claim.volume)?)));
+            linked
+                .cloned()
+                .chain(claims)
+                .chain(volumes)
+                .for_each(|one| told.entry(one).or_default().push(&pod.meta.namespace));
+        }
         let explained = |answer: &Answer| {
-            links.iter().any(|(object, about)| *object != answer.object && about.contains(&answer.object))
+            let same = |namespace: &&str| {
+                namespace.is_empty() || answer.namespace.is_empty() || *namespace == answer.namespace
+            };
+            told.get(&answer.object).is_some_and(|namespaces| namespaces.iter().any(same))
+        };
+        let waits_with_pod = |answer: &Answer| {
+            let named = |pod: &&Pod| {
+                answer.because.iter().any(|link| link.objects.contains(&object(Kind::Pod, &pod.meta.name)))
+            };
+            matches!(answer.cause, Cause::WaitsForFirstConsumer | Cause::Unknown)
+                && waiting.iter().any(|pod| pod.meta.name.is_empty() || named(pod))
         };
         answers.retain(|answer| answer.cause != Cause::NodeDead || !explained(answer));
-        let claims = self.seen.claims.iter().filter_map(|claim| self.claim(claim));
-        let mounted = |answer: &Answer| {
-            let waits = answers.iter().map(|other| other.object.as_str());
-            let mut waits = waits.filter_map(|object| object.strip_prefix("pod/"));
-            let about = |pod: &str| {
-                answer
-                    .because
-                    .iter()
-                    .any(|link| link.objects.iter().any(|object| object.strip_prefix("pod/") == Some(pod)))
-            };
-            let name = answer.object.strip_prefix("pvc/").unwrap_or_default();
-            waits.any(|pod| {
-                let pod_seen = self.seen.pods.get("", pod);
-                let mounts =
-                    pod_seen.is_some_and(|pod| pod.claims.iter().flatten().any(|claim| claim.value == name));
-                let waiting = matches!(answer.cause, Cause::WaitsForFirstConsumer | Cause::Unknown)
-                    && (about(pod) || pod.is_empty() || pod == "?");
-                mounts || waiting
-            })
-        };
-        let claims: Vec<Answer> =
-            claims.filter(|answer| !explained(answer) && !mounted(answer)).take(MOST).collect();
-        answers.extend(claims);
+        let claims = self.seen.claims.iter().filter_map(|claim| Some(of(claim, self.claim(claim)?)));
+        answers.extend(claims.filter(|answer| !explained(answer) && !waits_with_pod(answer)).take(most));
+        let volumes = self.seen.volumes.iter().filter_map(|volume| self.volume(volume));
+        answers.extend(volumes.filter(|answer| !explained(answer)).take(most));
+        answers
+    }
+
+    /// What controllers could not create.
+    fn refusals(&self) -> impl Iterator<Item = Answer> {
         let controllers = [Kind::StatefulSet, Kind::ReplicaSet, Kind::Job, Kind::DaemonSet, Kind::Pod];
-        let named = controllers.iter().filter_map(|kind| Some((*kind, self.events.get(kind)?)));
-        let refused = named.flat_map(|(kind, named)| {
+        let named = controllers.into_iter().filter_map(|kind| Some((kind, self.events.get(&kind)?)));
+        let refused = named.flat_map(move |(kind, named)| {
             named.iter().filter_map(move |(name, events)| self.not_created(kind, name, events))
         });
-        answers.extend(refused.take(MOST));
-        if answers.is_empty() {
-            answers.extend(self.seen.volumes.iter().filter_map(|volume| self.volume(volume)).take(MOST));
-        }
-        if answers.is_empty() {
-            answers.extend(self.healthy());
-        }
-        crate::world::refine(self.seen, &mut answers);
-        // What is certain stands first, and what is open before what is well.
-        answers.sort_by_key(|answer| match answer.ends {
-            Ends::Never => 0,
-            Ends::Itself => 1,
-            Ends::Unknown => 2,
-            Ends::Healthy => 3,
-        });
+        refused.take(MOST)
+    }
+
+    /// What is certain stands first, and what is open before what is well.
+    fn played(&self, mut answers: Vec<Answer>) -> Vec<Answer> {
+        let rank = |answer: &Answer| {
+            [Ends::Never, Ends::Itself, Ends::Unknown, Ends::Healthy]
+                .iter()
+                .position(|ends| *ends == answer.ends)
+        };
+        answers.sort_by_key(rank);
+        answers.iter_mut().take(PLAYED).for_each(|answer| _ = self.forecast(answer));
+        answers.sort_by_key(rank);
         answers
     }
 
@@ -160,12 +169,12 @@ impl<'s> Judge<'s> {
     fn healthy(&self) -> Vec<Answer> {
         let mut answers = Vec::new();
         if let Some(pod) = self.seen.pods.iter().find(|pod| self.life(pod) == pod::Life::Running) {
-            answers.push(self.running(pod));
+            answers.push(of(pod, self.running(pod)));
         }
         if let Some(bound) = self.seen.claims.iter().find(|claim| text(&claim.status) == Some("Bound"))
             && answers.is_empty()
         {
-            answers.push(has_volume(bound));
+            answers.push(of(bound, has_volume(bound)));
         }
         let mentioned = self.seen.pods.iter().flat_map(|pod| {
             pod.claims.iter().flatten().map(move |claim| (&pod.meta.namespace, &claim.value, claim.line))
@@ -208,6 +217,9 @@ impl<'s> Judge<'s> {
     /// A pod that runs. Right after a move its old node may still have trouble letting go.
     fn running(&self, pod: &Pod) -> Answer {
         let name = self.name(pod);
+        if pod.finished() {
+            return at_rest(Kind::Pod, name, &pod.status);
+        }
         let line = pod.status.as_ref().map_or(pod.meta.line, |status| status.line);
         let of = object(Kind::Pod, &pod.meta.name);
         let old = self.newest(pod, |event| {
@@ -329,6 +341,14 @@ impl<'s> Judge<'s> {
     }
 }
 
+/// A pod that has ended, or a volume with which nothing is the matter.
+fn at_rest(kind: Kind, name: &str, status: &Said) -> Answer {
+    let status = text(status).unwrap_or_default();
+    let sentence =
+        say!("{name} は {status} で、何も待っていません。", "{name} is {status} and waits for nothing.");
+    Answer::new(object(kind, name), Ends::Healthy, Cause::Healthy, sentence)
+}
+
 /// A claim that is as it should be.
 fn has_volume(claim: &Claim) -> Answer {
     let name = claim_name(claim);
@@ -365,7 +385,7 @@ fn older(one: &Event, other: &Event) -> bool {
 /// Whether an event is about an earlier object of the same name. kubectl rounds ages down.
 fn before(event: &Event, object: &impl Object) -> bool {
     let made = object.meta().made.most();
-    matches!((event.last.ago, made), (Some(seen), Some(made)) if seen > made + made / 8 + 5)
+    matches!((event.last.ago, made), (Some(seen), Some(made)) if seen > made.saturating_add(made / 8 + 5))
 }
 
 /// An object as answers name it.

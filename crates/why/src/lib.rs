@@ -1,4 +1,5 @@
 //! Text that people paste when a pod waits for its volume, and the answer.
+mod constraints;
 mod describe;
 pub mod etcd;
 mod event;
@@ -7,15 +8,18 @@ pub mod kubectl;
 mod lines;
 mod manifest;
 pub mod message;
+mod overview;
 mod phrases;
 mod picture;
 mod reader;
 mod reduced;
+mod resource;
 mod schedule;
 pub mod situation;
 mod table;
 mod time;
 mod tree;
+mod what_if;
 mod world;
 mod yaml;
 
@@ -25,7 +29,10 @@ pub use picture::{
 };
 pub use reader::read;
 pub use reduced::{Names, reduced};
+pub use overview::{DiskOverview, NodeOverview, overview, waits};
+pub use resource::Resource;
 pub use situation::Situation;
+pub use what_if::{Action, PodOutcome, Runs, WhatIf, what_if};
 
 mod answer;
 mod judge;

@@ -1,10 +1,12 @@
 //! Objects in YAML and JSON.
 
+use crate::constraints::{Constraints, resources, terms};
 use crate::event::about;
 use crate::message::Message;
-use crate::situation::{Fact, Kind, Meta, Said, Situation, When, fact};
+use crate::situation::{Claim, Fact, Kind, Meta, Pod, Said, Situation, When, Workload, fact};
 use crate::time::date;
 use crate::tree::Node;
+use tsunagu_model::cluster::WorkloadKind;
 
 /// Takes one object over and says its kind: `List` for one whose beginning and end were seen.
 pub(crate) fn take<'n>(node: &'n Node<'_>, seen: &mut Situation) -> &'n str {
@@ -23,8 +25,17 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
     }
     let line = node.line;
     match kind {
-        Kind::Pod => pod(node, seen, namespace, name),
-        Kind::Pvc => claim(node, seen, namespace, name),
+        Kind::Pod => {
+            let found = seen.pods.entry(namespace, name, line);
+            pod_spec(node, found);
+            pod_status(node, found);
+            for one in containers(node) {
+                seen.saw_date(one.text_at(&["state", "running", "startedAt"]).and_then(date));
+            }
+        }
+        Kind::Pvc => claim(node, seen.claims.entry(namespace, name, line)),
+        Kind::Deployment => workload(node, kind, seen.deployments.entry(namespace, name, line)),
+        Kind::StatefulSet => workload(node, kind, seen.stateful_sets.entry(namespace, name, line)),
         Kind::Pv => volume(node, seen, name),
         Kind::Node => machine(node, seen, name),
         Kind::StorageClass => {
@@ -88,8 +99,7 @@ fn meta(node: &Node<'_>, meta: &mut Meta) {
     }
     meta.deleted = when("deletionTimestamp").map(|(at, line)| {
         // The date is when its time to end is up, not when somebody asked for it.
-        let grace =
-            node.text_at(&["metadata", "deletionGracePeriodSeconds"]).and_then(|grace| grace.parse().ok());
+        let grace = node.number_at::<u32>(&["metadata", "deletionGracePeriodSeconds"]).map(i64::from);
         Fact { value: When::at(Some(at - grace.unwrap_or(0))), line }
     });
     meta.finalizers = texts(node, &["metadata", "finalizers"]);
@@ -127,8 +137,44 @@ fn modes(node: &Node<'_>) -> Said {
     fact(short_modes(at.list().iter().filter_map(Node::text)), at.line)
 }
 
-fn claim(node: &Node<'_>, seen: &mut Situation, namespace: &str, name: &str) {
-    let claim = seen.claims.entry(namespace, name, node.line);
+fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
+    meta(node, &mut workload.meta);
+    // Without it the object was cut off, and says nothing for sure.
+    let Some(template) = node.at(&["spec", "template"]) else { return };
+    let replicas = node.number_at(&["spec", "replicas"]).unwrap_or(1_u32);
+    // In hundredths of a pod: the surge is rounded up, and what may be unavailable down.
+    let share = |key| {
+        let text = node.text_at(&["spec", "strategy", "rollingUpdate", key]).unwrap_or("25%");
+        let (number, of) = text.strip_suffix('%').map_or((text, 100), |percent| (percent, replicas));
+        number.parse().unwrap_or(0_u32).saturating_mul(of)
+    };
+    workload.strategy = Some(match (kind, node.text_at(&["spec", "strategy", "type"])) {
+        (Kind::StatefulSet, _) => WorkloadKind::StatefulSet,
+        (_, Some("Recreate")) => WorkloadKind::Recreate,
+        _ => {
+            let surge = share("maxSurge").div_ceil(100);
+            WorkloadKind::RollingUpdate {
+                surge,
+                unavailable: (share("maxUnavailable") / 100).max((surge == 0).into()),
+            }
+        }
+    });
+    workload.replicas = replicas;
+    workload.parallel = node.text_at(&["spec", "podManagementPolicy"]) == Some("Parallel");
+    workload.template.meta = workload.meta.clone();
+    pod_spec(template, &mut workload.template);
+    let claim_template = |one: &Node<'_>| {
+        let mut found = Claim::default();
+        found.meta.namespace.clone_from(&workload.meta.namespace);
+        found.meta.name = one.text_at(&["metadata", "name"])?.into();
+        claim(one, &mut found);
+        Some(found)
+    };
+    workload.claim_templates =
+        node.list_at(&["spec", "volumeClaimTemplates"]).iter().filter_map(claim_template).collect();
+}
+
+fn claim(node: &Node<'_>, claim: &mut Claim) {
     meta(node, &mut claim.meta);
     let spec = node.at(&["spec"]).map_or(node.line, |spec| spec.line);
     claim.status = match &claim.meta.deleted {
@@ -183,7 +229,9 @@ fn volume(node: &Node<'_>, seen: &mut Situation, name: &str) {
     volume.handle = said(node, &["spec", "csi", "volumeHandle"]);
     volume.provisioned =
         Some(node.text_at(&["metadata", "annotations", "pv.kubernetes.io/provisioned-by"]).is_some());
-    volume.places = node.at(&["spec", "nodeAffinity", "required", "nodeSelectorTerms"]).map(|at| {
+    let affinity = node.at(&["spec", "nodeAffinity", "required", "nodeSelectorTerms"]);
+    volume.affinity = affinity.map(terms);
+    volume.places = affinity.map(|at| {
         let terms = at.list().iter();
         Fact {
             value: terms.flat_map(|term| places(term.list_at(&["matchExpressions"]))).collect(),
@@ -201,6 +249,8 @@ fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
     let machine = seen.nodes.entry("", name, node.line);
     meta(node, &mut machine.meta);
     let ready = conditions.iter().find(|one| one.text_at(&["type"]) == Some("Ready"));
+    machine.since = When::at(ready.and_then(|one| one.text_at(&["lastTransitionTime"])).and_then(date));
+    machine.allocatable = node.at(&["status", "allocatable"]).map(resources);
     let closed = node.text_at(&["spec", "unschedulable"]) == Some("true");
     machine.status = ready.and_then(|one| {
         let word = if one.text_at(&["status"]) == Some("True") { "Ready" } else { "NotReady" };
@@ -212,16 +262,19 @@ fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
     });
     machine.taints = Some(taints.collect());
     let labels = node.at(&["metadata", "labels"]).map(Node::pairs).unwrap_or_default();
-    machine.labels =
-        labels.iter().filter_map(|(key, value)| Some((key.to_string(), value.text()?.to_owned()))).collect();
+    machine.labels = labels
+        .iter()
+        .map(|(key, value)| (key.to_string(), value.text().unwrap_or_default().into()))
+        .collect();
     let in_use = node.list_at(&["status", "volumesInUse"]).iter();
     machine.in_use =
         node.at(&["status"]).map(|_| in_use.filter_map(|one| fact(one.text()?, one.line)).collect());
 }
 
-fn pod(node: &Node<'_>, seen: &mut Situation, namespace: &str, name: &str) {
-    let pod = seen.pods.entry(namespace, name, node.line);
+fn pod_spec(node: &Node<'_>, pod: &mut Pod) {
     meta(node, &mut pod.meta);
+    let name = &pod.meta.name;
+    pod.constraints = Constraints::read(node);
     let spec = node.at(&["spec"]).map_or(node.line, |spec| spec.line);
     pod.node = said(node, &["spec", "nodeName"]).or_else(|| fact("", spec));
     let volumes = node.list_at(&["spec", "volumes"]).iter();
@@ -243,10 +296,13 @@ fn pod(node: &Node<'_>, seen: &mut Situation, namespace: &str, name: &str) {
             one.line,
         )
     });
+    // Where the head of the metadata was seen and the spec behind it, an owner would have been, too.
+    pod.owner = pod.owner.take().or_else(|| node.at(&["spec"]).and_then(|_| fact("", node.line)));
     let selector = node.at(&["spec", "nodeSelector"]).map(Node::pairs).unwrap_or_default().iter();
     pod.selector = selector
-        .filter_map(|(key, value)| {
-            Some(Fact { value: (key.to_string(), value.text()?.to_owned()), line: value.line })
+        .map(|(key, value)| Fact {
+            value: (key.to_string(), value.text().unwrap_or_default().into()),
+            line: value.line,
         })
         .collect();
     pod.scheduler = said(node, &["spec", "schedulerName"]);
@@ -255,6 +311,13 @@ fn pod(node: &Node<'_>, seen: &mut Situation, namespace: &str, name: &str) {
         let names = at.list().iter().filter_map(|gate| Some(gate.text_at(&["name"])?.to_owned()));
         Fact { value: names.collect(), line: at.line }
     });
+}
+
+fn containers<'n, 't>(pod: &'n Node<'t>) -> impl Iterator<Item = &'n Node<'t>> {
+    ["initContainerStatuses", "containerStatuses"].into_iter().flat_map(|key| pod.list_at(&["status", key]))
+}
+
+fn pod_status(node: &Node<'_>, pod: &mut Pod) {
     let conditions = node.list_at(&["status", "conditions"]);
     if node.at(&["status"]).is_some() {
         let placed = conditions.iter().find(|one| one.text_at(&["type"]) == Some("PodScheduled"));
@@ -268,15 +331,11 @@ fn pod(node: &Node<'_>, seen: &mut Situation, namespace: &str, name: &str) {
             .filter(|one| one.text_at(&["status"]) == Some("False"))
             .and_then(|one| said(one, &["message"]));
     }
-    let containers = || {
-        ["initContainerStatuses", "containerStatuses"]
-            .into_iter()
-            .flat_map(|key| node.list_at(&["status", key]))
-    };
-    let mut waiting = containers().filter_map(|one| {
+    let mut waiting = containers(node).filter_map(|one| {
         let state = one.at(&["state"])?;
         let (why, ended) = (state.at(&["waiting"]), state.at(&["terminated"]));
-        let at = why.or(ended)?;
+        // One that has done its work, as init containers do, says nothing of the pod.
+        let at = why.or(ended.filter(|ended| ended.text_at(&["reason"]) != Some("Completed")))?;
         Some((
             fact(at.text_at(&["reason"])?, at.line),
             at.text_at(&["message"]).and_then(|text| fact(text, at.line)),
@@ -301,15 +360,12 @@ fn pod(node: &Node<'_>, seen: &mut Situation, namespace: &str, name: &str) {
         }
         _ => said(node, &["status", "reason"]).or(phase),
     };
-    pod.runs = node.at(&["status"]).map(|_| containers().any(|one| one.at(&["state", "running"]).is_some()));
+    pod.runs =
+        node.at(&["status"]).map(|_| containers(node).any(|one| one.at(&["state", "running"]).is_some()));
     pod.nominated = said(node, &["status", "nominatedNodeName"]);
     let finished =
-        containers().filter_map(|one| one.text_at(&["state", "terminated", "finishedAt"]).and_then(date));
-    pod.ended = finished.max().map(|at| When::at(Some(at)));
-    for one in containers() {
-        let at = one.text_at(&["state", "running", "startedAt"]).and_then(date);
-        seen.saw_date(at);
-    }
+        containers(node).filter_map(|one| one.text_at(&["state", "terminated", "finishedAt"]).and_then(date));
+    pod.ended = finished.max().filter(|_| pod.runs == Some(false)).map(|at| When::at(Some(at)));
 }
 
 fn event(node: &Node<'_>, seen: &mut Situation) {

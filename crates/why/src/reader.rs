@@ -7,7 +7,7 @@ use crate::json::Json;
 use crate::lines::{Line, clean, ranges};
 use crate::manifest;
 use crate::message::{Fault, Message, What};
-use crate::situation::{Event, Kind, Situation};
+use crate::situation::{BLUR, Event, Kind, Situation};
 use crate::table::{self, Header, Row};
 use crate::yaml::{self, Yaml};
 
@@ -33,7 +33,7 @@ pub fn read(text: &str) -> Situation {
         seen.events.last().is_some_and(|event| event.lines.1 == last && event.message.what == What::Other);
     seen.cut = open && (half || unread.last() == Some(&last));
     seen.unread = ranges(unread);
-    seen.settle();
+    seen.settle(BLUR);
     seen
 }
 

@@ -2,13 +2,14 @@
 //!
 //! What was not seen is `None`. That is never the same as healthy.
 
+pub use crate::constraints::{Constraints, Resources};
 use crate::lines::Lines;
 use crate::message::{Message, What};
-use serde::Serialize;
 use std::collections::{HashMap, HashSet};
+use tsunagu_model::cluster::{Term, WorkloadKind, ZONE};
 
 /// Something seen, and the line that says it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact<T> {
     /// What it is.
     pub value: T,
@@ -35,18 +36,16 @@ pub(crate) fn fact(value: impl Into<String>, line: u32) -> Said {
 
 /// A paste with dates does not say when it was made. Something in a cluster writes a date at least
 /// this often, in seconds, so the latest of them is about so old.
-const BLUR: u64 = 40;
+pub(crate) const BLUR: u64 = 40;
 
 /// When something happened, in seconds before the paste was made.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct When {
     /// Seconds ago, at least.
     pub ago: Option<u64>,
     /// How many seconds more it may be.
-    #[serde(skip)]
     blur: u64,
     /// Seconds since 1970, where the paste has a date and not an age.
-    #[serde(skip)]
     pub(crate) at: Option<i64>,
 }
 
@@ -61,18 +60,18 @@ impl When {
 
     /// Seconds ago, at most.
     pub(crate) fn most(self) -> Option<u64> {
-        self.ago.map(|ago| ago + self.blur)
+        self.ago.map(|ago| ago.saturating_add(self.blur))
     }
 
-    fn settle(&mut self, now: Option<i64>) {
+    fn settle(&mut self, now: Option<i64>, blur: u64) {
         if let (None, Some(at), Some(now)) = (self.ago, self.at, now) {
-            (self.ago, self.blur) = (u64::try_from(now - at).ok(), BLUR);
+            (self.ago, self.blur) = (Some(u64::try_from(now - at).unwrap_or(0)), blur);
         }
     }
 }
 
 /// What every object has.
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default)]
 pub struct Meta {
     /// Its namespace; empty where the paste does not say it, and for objects that have none.
     pub namespace: String,
@@ -91,7 +90,7 @@ pub struct Meta {
 macro_rules! objects {
     ($($(#[$doc:meta])* $name:ident { $($(#[$field_doc:meta])* $field:ident: $type:ty,)* })*) => {$(
         $(#[$doc])*
-        #[derive(Clone, Debug, Default, Serialize)]
+        #[derive(Clone, Debug, Default)]
         pub struct $name {
             /// Name, age, deletion.
             pub meta: Meta,
@@ -109,7 +108,7 @@ macro_rules! objects {
 }
 
 /// An object with a name.
-pub trait Object: Default {
+pub trait Object: Clone + Default {
     /// What every object has.
     fn meta(&self) -> &Meta;
     /// The same, to learn more of it.
@@ -147,6 +146,21 @@ objects! {
         message: Said,
         /// Whether the scheduler has ever looked at it.
         considered: Option<bool>,
+        /// What else it asks of its node.
+        constraints: Constraints,
+    }
+    /// A Deployment or a StatefulSet.
+    Workload {
+        /// How many pods it wants.
+        replicas: u32,
+        /// How it renews them.
+        strategy: Option<WorkloadKind>,
+        /// `podManagementPolicy: Parallel`: no pod waits for another.
+        parallel: bool,
+        /// What its pods are made from.
+        template: Pod,
+        /// `volumeClaimTemplates`
+        claim_templates: Vec<Claim>,
     }
     /// A claim (PersistentVolumeClaim).
     Claim {
@@ -193,6 +207,8 @@ objects! {
         volume_mode: Said,
         /// What a node's labels must be: key and allowed values.
         places: Option<Places>,
+        /// The same exactly, where a manifest was seen.
+        affinity: Option<Vec<Term>>,
         /// Its CSI driver.
         driver: Said,
         /// What the driver calls it.
@@ -206,6 +222,10 @@ objects! {
         status: Said,
         /// Its taints, as key=value:effect.
         taints: Option<Vec<Fact<String>>>,
+        /// Since when it is Ready, or is not.
+        since: When,
+        /// What its pods may ask for together.
+        allocatable: Option<Resources>,
         /// Its labels.
         labels: Vec<(String, String)>,
         /// The volumes that it still uses.
@@ -248,9 +268,44 @@ objects! {
     }
 }
 
+impl Pod {
+    /// Its node, if it was seen to have one.
+    pub(crate) fn on(&self) -> Option<&str> {
+        text(&self.node).filter(|node| !node.is_empty())
+    }
+
+    /// The claims that it was seen to mount.
+    pub(crate) fn claim_names(&self) -> impl Iterator<Item = &str> {
+        self.claims.iter().flatten().map(|claim| claim.value.as_str())
+    }
+
+    /// Whether its containers have ended for good.
+    pub(crate) fn finished(&self) -> bool {
+        matches!(
+            text(&self.status),
+            Some("Completed" | "Succeeded" | "Evicted" | "Error" | "Failed" | "Shutdown" | "NodeShutdown")
+        )
+    }
+
+    /// Kind and name of what controls it.
+    pub(crate) fn controller(&self) -> Option<(Kind, &str)> {
+        text(&self.owner)?.split_once('/').map(|(kind, name)| (Kind::named(kind), name))
+    }
+}
+
+impl Node {
+    /// Whether it was seen to be Ready.
+    pub(crate) fn ready(&self) -> bool {
+        text(&self.status).is_some_and(|status| status.starts_with("Ready"))
+    }
+
+    pub(crate) fn zone(&self) -> Option<&str> {
+        self.labels.iter().find(|(key, _)| key == ZONE).map(|(_, zone)| zone.as_str())
+    }
+}
+
 /// The kinds of objects that are told apart.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-#[serde(rename_all = "lowercase")]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
     /// A pod.
     Pod,
@@ -333,7 +388,7 @@ impl Kind {
 }
 
 /// An event, or a message that stands alone.
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default)]
 pub struct Event {
     /// The kind of the object that it is about.
     pub kind: Kind,
@@ -354,11 +409,9 @@ pub struct Event {
 }
 
 /// Objects of one kind, found by name.
-#[derive(Clone, Debug, Serialize)]
-#[serde(transparent)]
+#[derive(Clone, Debug)]
 pub struct Table<T> {
     all: Vec<T>,
-    #[serde(skip)]
     by_name: HashMap<String, Vec<usize>>,
 }
 
@@ -398,6 +451,14 @@ impl<T: Object> Table<T> {
         named.iter().find(same).or_else(|| named.iter().find(fits)).copied()
     }
 
+    pub(crate) fn insert(&mut self, object: &T) {
+        *self.entry(&object.meta().namespace, &object.meta().name, 0) = object.clone();
+    }
+
+    pub(crate) fn into_last(mut self) -> Option<T> {
+        self.all.pop()
+    }
+
     /// The one with this name, which is made if it is not there yet.
     pub(crate) fn entry(&mut self, namespace: &str, name: &str, line: u32) -> &mut T {
         let at = self.find(namespace, name).unwrap_or_else(|| {
@@ -415,19 +476,19 @@ impl<T: Object> Table<T> {
         object
     }
 
-    fn settle(&mut self, now: Option<i64>) {
+    fn settle(&mut self, now: Option<i64>, blur: u64) {
         for object in &mut self.all {
             let meta = object.meta_mut();
-            meta.made.settle(now);
+            meta.made.settle(now, blur);
             if let Some(deleted) = &mut meta.deleted {
-                deleted.value.settle(now);
+                deleted.value.settle(now, blur);
             }
         }
     }
 }
 
 /// Everything that was understood.
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default)]
 pub struct Situation {
     /// Pods.
     pub pods: Table<Pod>,
@@ -443,18 +504,22 @@ pub struct Situation {
     pub attachments: Table<Attachment>,
     /// Drivers.
     pub drivers: Table<Driver>,
+    /// Deployments.
+    pub deployments: Table<Workload>,
+    /// StatefulSets.
+    pub stateful_sets: Table<Workload>,
+    /// When the last pod with a volume left a node, by both names. No object says that: only who
+    /// watched knows it.
+    pub(crate) released: HashMap<(String, String), When>,
     /// Events, in the order in which they were seen.
     pub events: Vec<Event>,
     /// The kinds of which a whole list was seen: what is not in it does not exist.
     pub listed: Vec<Kind>,
     /// Objects whose events were seen to the last: something else follows them in the paste.
-    #[serde(skip)]
     pub(crate) followed: HashSet<(Kind, String)>,
     /// Whether the paste visibly ends in the middle of a line.
-    #[serde(skip)]
     pub(crate) cut: bool,
     /// Whether that is so for all objects.
-    #[serde(skip)]
     pub(crate) all_followed: bool,
     /// What `kubectl` did not find or was not allowed to see.
     pub missing: Vec<(Kind, String)>,
@@ -463,7 +528,6 @@ pub struct Situation {
     /// Lines that were not understood.
     pub unread: Vec<Lines>,
     /// The latest date in the paste, in seconds since 1970.
-    #[serde(skip)]
     pub(crate) now: Option<i64>,
 }
 
@@ -496,18 +560,24 @@ impl Situation {
     }
 
     /// Turns dates into ages and takes from events what only they tell, when all was read.
-    pub(crate) fn settle(&mut self) {
+    /// `blur`: how many seconds later than `now` it may be.
+    pub(crate) fn settle(&mut self, blur: u64) {
         let now = self.now;
-        self.pods.settle(now);
-        self.pods.all.iter_mut().filter_map(|pod| pod.ended.as_mut()).for_each(|ended| ended.settle(now));
-        self.claims.settle(now);
-        self.volumes.settle(now);
-        self.nodes.settle(now);
-        self.classes.settle(now);
-        self.attachments.settle(now);
+        self.pods.settle(now, blur);
+        self.pods
+            .all
+            .iter_mut()
+            .filter_map(|pod| pod.ended.as_mut())
+            .for_each(|ended| ended.settle(now, blur));
+        self.claims.settle(now, blur);
+        self.volumes.settle(now, blur);
+        self.nodes.settle(now, blur);
+        self.nodes.all.iter_mut().for_each(|node| node.since.settle(now, blur));
+        self.classes.settle(now, blur);
+        self.attachments.settle(now, blur);
         for event in &mut self.events {
-            event.last.settle(now);
-            event.first.settle(now);
+            event.last.settle(now, blur);
+            event.first.settle(now, blur);
         }
         self.adopt();
         for at in 0..self.events.len() {

@@ -52,6 +52,11 @@ impl<'t> Node<'t> {
         self.at(keys)?.text()
     }
 
+    /// The number below these keys.
+    pub(crate) fn number_at<N: std::str::FromStr>(&self, keys: &[&str]) -> Option<N> {
+        self.text_at(keys)?.parse().ok()
+    }
+
     /// Its items, none if it is no list.
     pub(crate) fn list(&self) -> &[Node<'t>] {
         match &self.value {

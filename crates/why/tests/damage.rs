@@ -2,8 +2,9 @@
 
 mod common;
 
-use common::{Verdict, cases};
-use tsunagu_why::{answer, read};
+use common::{Verdict, cases, judge};
+use std::collections::BTreeMap;
+use tsunagu_why::{Ends, answer, read};
 use tsunagu_words::Lang;
 
 /// Numbers that look random and are the same each time (SplitMix64).
@@ -26,33 +27,43 @@ fn char_at(text: &str, mut at: usize) -> usize {
     at
 }
 
+/// Here the object itself is well, and only another one shows what is wrong: a part without that
+/// one is, letter for letter, a part of a healthy cluster.
+const SHOWN_ELSEWHERE: [&str; 3] = ["59-", "71-", "93-"];
+
+/// `TSUNAGU_CUTS` asks for more cuts of each form.
 #[test]
 fn no_cut_makes_an_answer_wrong() {
+    let rounds = std::env::var("TSUNAGU_CUTS").map_or(100, |count| count.parse().expect("a number"));
     let mut dice = Dice(7);
-    let mut bad = Vec::new();
-    // Here the object itself looks well, and only another one shows what is wrong.
-    let elsewhere = ["59-", "71-", "93-"];
-    for case in cases().iter().filter(|case| !elsewhere.iter().any(|one| case.name.starts_with(one))) {
+    let mut bad = BTreeMap::new();
+    for case in cases() {
+        let may_look_well = SHOWN_ELSEWHERE.iter().any(|one| case.name.starts_with(one));
         for (form, text, whole) in case.forms() {
-            for _ in 0..20 {
-                let (a, b) = (dice.below(text.len()), dice.below(text.len()));
-                let (from, to) = (char_at(&text, a.min(b)), char_at(&text, a.max(b)));
-                for (part, range) in
-                    [(&text[..to], 0..to), (&text[from..], from..text.len()), (&text[from..to], from..to)]
-                {
-                    if case.judge(part, whole) == Verdict::Wrong && case.about(part) {
-                        let said = answer(&read(part), Lang::En);
-                        bad.push(format!(
-                            "{}/{form} {range:?} {:?}",
-                            case.name,
-                            said.answers.first().map(|one| one.sentence.clone())
-                        ));
+            for round in 0..rounds {
+                // People cut at the end of a line, buffers anywhere.
+                let mut cut = || {
+                    let at = char_at(&text, dice.below(text.len()));
+                    if round % 2 == 0 { at } else { text[..at].rfind('\n').map_or(0, |end| end + 1) }
+                };
+                let (a, b) = (cut(), cut());
+                for range in [0..a, b..text.len(), a.min(b)..a.max(b)] {
+                    let answers = answer(&read(&text[range.clone()]), Lang::En);
+                    // Of a part that does not show the object that waits, nothing can be asked.
+                    let Some(about) = case.about(&answers) else { continue };
+                    let excused = may_look_well && about.ends == Ends::Healthy;
+                    if judge(&case.want, &answers, whole) == Verdict::Wrong && !excused {
+                        let lines = [range.start, range.end].map(|at| text[..at].lines().count());
+                        bad.insert(
+                            format!("{}/{form}: {}", case.name, about.sentence),
+                            format!("bytes {range:?} of {}, lines {lines:?}", text.len()),
+                        );
                     }
                 }
             }
         }
     }
-    assert!(bad.is_empty(), "{} wrong: {:#?}", bad.len(), &bad[..bad.len().min(60)]);
+    assert!(bad.is_empty(), "{bad:#?}");
 }
 
 #[test]

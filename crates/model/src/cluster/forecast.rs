@@ -27,7 +27,7 @@ const FEW: usize = 30;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
     /// All with the same things under the same ids.
-    worlds: Vec<World>,
+    pub(super) worlds: Vec<World>,
 }
 
 /// When something comes true, counted from now.
@@ -57,7 +57,7 @@ pub struct WayOut {
 
 impl When {
     /// The whole of several answers; `None`: never.
-    fn of(all: &[Option<Millis>]) -> When {
+    pub(super) fn of(all: &[Option<Millis>]) -> When {
         let known = || all.iter().flatten().copied();
         match (known().min(), known().max()) {
             (Some(from), Some(to)) if known().count() == all.len() => When::Within(from, to),

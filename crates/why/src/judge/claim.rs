@@ -82,13 +82,7 @@ impl<'s> Judge<'s> {
 
     /// The pods that mount a claim.
     fn users_of(&self, claim: &'s Claim) -> Vec<&'s Pod> {
-        let users = self.users.get(claim.meta.name.as_str()).into_iter().flatten().copied();
-        let same = |pod: &&Pod| {
-            pod.meta.namespace.is_empty()
-                || claim.meta.namespace.is_empty()
-                || pod.meta.namespace == claim.meta.namespace
-        };
-        users.filter(same).collect()
+        self.index.users(&claim.meta.namespace, &claim.meta.name).collect()
     }
 
     fn claim_ending(&self, claim: &'s Claim) -> Answer {

@@ -85,7 +85,7 @@ impl<'s> Judge<'s> {
 
     /// The attachment of a volume to another node.
     fn elsewhere(&self, volume: &str, here: &str) -> Option<&'s Attachment> {
-        let all = self.attachments.get(volume)?.iter().copied();
+        let all = self.index.attachments(volume).iter().copied();
         let other = |one: &&Attachment| {
             text(&one.node) != Some(here) && one.attached.as_ref().is_none_or(|attached| attached.value)
         };
@@ -96,13 +96,9 @@ impl<'s> Judge<'s> {
     fn other_user(&self, pod: &'s Pod, here: &str) -> Option<&'s Pod> {
         let claims = self.wanted(pod).into_iter().map(|claim| claim.meta.name.as_str());
         let named = pod.claims.iter().flatten().map(|claim| claim.value.as_str());
-        let mut users =
-            claims.chain(named).flat_map(|claim| self.users.get(claim).into_iter().flatten().copied());
+        let mut users = claims.chain(named).flat_map(|claim| self.index.users(&pod.meta.namespace, claim));
         users.find(|user| {
             !std::ptr::eq(*user, pod)
-                && (user.meta.namespace == pod.meta.namespace
-                    || user.meta.namespace.is_empty()
-                    || pod.meta.namespace.is_empty())
                 && text(&user.node).is_some_and(|node| node != here && !node.is_empty())
                 && matches!(self.life(user), Life::Running | Life::Ending | Life::Over)
         })

@@ -5,6 +5,7 @@ use super::{Judge, lines, namespace, object, older};
 use crate::answer::{Answer, Cause, Ends, say};
 use crate::message::{Fault, What};
 use crate::situation::{Event, Kind, Pod, Volume, text};
+use crate::world::reaches;
 
 /// How long the same fault lasts until nobody calls it passing.
 const LONG: u64 = 600;
@@ -77,8 +78,8 @@ impl<'s> Judge<'s> {
     }
 
     fn knows_where(&self, pod: &Pod, volume: Option<&str>) -> bool {
-        let all = volume.and_then(|volume| self.attachments.get(volume)).into_iter().flatten();
-        all.into_iter().any(|one| text(&one.node) != text(&pod.node))
+        let all = self.index.attachments(volume.unwrap_or_default());
+        all.iter().any(|one| text(&one.node) != text(&pod.node))
     }
 
     /// Whether a failure is of a kind that often passes, and has not lasted long.
@@ -378,7 +379,7 @@ impl<'s> Judge<'s> {
         }
         let outside = |volume: &&Volume| {
             let node = self.seen.nodes.get("", here).filter(|node| !node.labels.is_empty());
-            volume.places.as_ref().zip(node).is_some_and(|(places, node)| !super::place::fits(node, places))
+            node.is_some_and(|node| !reaches(volume, node))
         };
         let volumes = claims.iter().filter_map(|claim| self.seen.volumes.get("", text(&claim.volume)?));
         if let Some(volume) = volumes.into_iter().find(outside) {
@@ -386,7 +387,7 @@ impl<'s> Judge<'s> {
         }
         let mut here_too = None;
         for volume in claims.iter().filter_map(|claim| text(&claim.volume)) {
-            let all = self.attachments.get(volume).map(Vec::as_slice).unwrap_or_default();
+            let all = self.index.attachments(volume);
             let mine = all.iter().find(|one| text(&one.node) == Some(here));
             let other = all.iter().find(|one| {
                 text(&one.node) != Some(here) && one.attached.as_ref().is_some_and(|attached| attached.value)

@@ -18,7 +18,7 @@ pub(super) enum Life {
     Unknown,
 }
 
-pub(super) fn cordoned(node: &Node) -> bool {
+pub(crate) fn cordoned(node: &Node) -> bool {
     text(&node.status).is_some_and(|status| status.contains("SchedulingDisabled"))
 }
 

@@ -8,6 +8,7 @@ use crate::answer::{Answer, Cause, Ends, say};
 use crate::message::What;
 use crate::schedule::{Reason, reasons};
 use crate::situation::{Claim, Event, Kind, Node, Places, Pod, text};
+use crate::world::reaches;
 
 impl<'s> Judge<'s> {
     pub(super) fn unplaced(&self, pod: &'s Pod) -> Answer {
@@ -153,13 +154,14 @@ impl<'s> Judge<'s> {
         let mut homes: Vec<(&str, Lines)> = Vec::new();
         for claim in self.wanted(pod) {
             let volume = text(&claim.volume).unwrap_or_default();
-            if let Some(places) = self.seen.volumes.get("", volume).and_then(|volume| volume.places.as_ref())
+            if let Some(volume) = self.index.volume_of(claim)
+                && let Some(places) = &volume.places
             {
-                let fits = self.seen.nodes.iter().filter(|node| fits(node, places));
+                let fits = self.seen.nodes.iter().filter(|node| reaches(volume, node));
                 homes.extend(fits.map(|node| (node.meta.name.as_str(), (places.line, places.line))));
             }
             if homes.is_empty() && !volume.is_empty() {
-                let all = self.attachments.get(volume).into_iter().flatten();
+                let all = self.index.attachments(volume).iter();
                 homes.extend(all.filter_map(|one| Some((text(&one.node)?, lines(&one.node)))));
                 homes.extend(
                     claim.selected_node.as_ref().map(|node| (node.value.as_str(), (node.line, node.line))),
@@ -844,9 +846,10 @@ impl<'s> Judge<'s> {
             .wanted(pod)
             .into_iter()
             .find(|claim| text(&claim.modes).is_none_or(|modes| modes.contains("RWOP")));
-        let users = claim.and_then(|claim| self.users.get(claim.meta.name.as_str())).into_iter().flatten();
+        let users =
+            claim.into_iter().flat_map(|claim| self.index.users(&claim.meta.namespace, &claim.meta.name));
         let others = self.seen.pods.iter().filter(|_| claim.is_none());
-        let mut holders = users.copied().chain(others).filter(|user| {
+        let mut holders = users.chain(others).filter(|user| {
             !std::ptr::eq(*user, pod)
                 && !matches!(self.life(user), Life::Over | Life::Stopped | Life::Unplaced)
         });
@@ -992,14 +995,6 @@ impl<'s> Judge<'s> {
                 None,
             )
     }
-}
-
-/// Whether a node's labels are those that a volume wants.
-pub(super) fn fits(node: &Node, places: &Places) -> bool {
-    !places.value.is_empty()
-        && places.value.iter().all(|(key, values)| {
-            node.labels.iter().any(|(label, value)| label == key && values.contains(value))
-        })
 }
 
 /// The values of places: `zone-2`.

@@ -48,9 +48,7 @@ impl<'s> Judge<'s> {
         match status {
             "Running" => Life::Running,
             "Terminating" => Life::Ending,
-            "Completed" | "Succeeded" | "Evicted" | "Error" | "Failed" | "Shutdown" | "NodeShutdown" => {
-                Life::Over
-            }
+            _ if pod.finished() => Life::Over,
             "Pending" if node.is_some_and(|node| !node.is_empty()) => Life::Placed,
             "Pending" | "SchedulingGated" => Life::Unplaced,
             "ContainerCreating" | "PodInitializing" => Life::Placed,

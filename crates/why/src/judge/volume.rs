@@ -15,8 +15,8 @@ impl<'s> Judge<'s> {
             return None;
         }
         let attached = self
-            .attachments
-            .get(name.as_str())?
+            .index
+            .attachments(name)
             .iter()
             .filter(|one| one.attached.as_ref().is_some_and(|attached| attached.value));
         let attached: Vec<_> = attached.collect();
@@ -51,8 +51,7 @@ impl<'s> Judge<'s> {
 
     pub(super) fn volume(&self, volume: &'s Volume) -> Option<Answer> {
         let name = &volume.meta.name;
-        let stuck =
-            self.attachments.get(name.as_str()).into_iter().flatten().find_map(|one| self.left_behind(one));
+        let stuck = self.index.attachments(name).iter().find_map(|one| self.left_behind(one));
         if stuck.is_some() {
             return stuck;
         }

@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 use std::path::PathBuf;
-use tsunagu_why::{Answers, answer, read};
+use tsunagu_why::{Answers, SaidAnswer, answer, read};
 use tsunagu_words::Lang;
 
 pub struct Case {
@@ -74,14 +74,13 @@ impl Case {
     pub fn judge(&self, text: &str, whole: bool) -> Verdict {
         judge(&self.want, &answer(&read(text), Lang::En), whole)
     }
-}
 
-impl Case {
-    /// Whether an answer is about the object that waits. Of a part that does not show it, nothing
-    /// can be asked.
-    pub fn about(&self, text: &str) -> bool {
-        let object = self.want["object"].as_str().unwrap();
-        answer(&read(text), Lang::En).answers.iter().any(|answer| last(&answer.object) == last(object))
+    /// The answer about the object that waits.
+    pub fn about<'a>(&self, answers: &'a Answers) -> Option<&'a SaidAnswer> {
+        answers
+            .answers
+            .iter()
+            .find(|answer| last(&answer.object) == last(self.want["object"].as_str().unwrap()))
     }
 }
 

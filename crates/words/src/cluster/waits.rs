@@ -34,7 +34,7 @@ texts! {
         VolumeLost: "要求の実体がない。", "The claim's volume does not exist.";
         NodeUnavailable:
             "{count} 台のノードは Ready でないか、使えないと印が付いている。",
-            "Nodes that are not Ready or tainted: {count}.";
+            "Nodes that are cordoned, tainted or not Ready: {count}.";
         SelectorMismatch:
             "{count} 台のノードには、{pod} が求めるラベルがない。",
             "Nodes without the labels that {pod} asks for: {count}.";

@@ -1,0 +1,124 @@
+//! A whole cluster at a glance: what waits for storage, and which node has which disk.
+
+use crate::answer::{Answers, SaidAnswer};
+use crate::judge;
+use crate::picture::{NodeState, PodPicture, PodState};
+use crate::situation::{Kind, Pod, Situation, text};
+use crate::world::Index;
+use std::collections::BTreeMap;
+use tsunagu_words::Lang;
+
+/// A node with the disks that are attached to it or wanted there.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeOverview {
+    /// Its name.
+    pub name: String,
+    /// Its zone.
+    pub zone: Option<String>,
+    /// Whether it answers.
+    pub state: NodeState,
+    /// `spec.unschedulable`
+    pub cordoned: bool,
+    /// Those for which a pod waits come first.
+    pub disks: Vec<DiskOverview>,
+}
+
+/// A disk at one node.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DiskOverview {
+    /// The namespace of its claim.
+    pub namespace: String,
+    /// The name of its claim.
+    pub claim: String,
+    /// Whether it is attached or mounted here.
+    pub here: bool,
+    /// The other node that has it, and keeps it from this one.
+    pub held_by: Option<String>,
+    /// Whether a pod on another node waits for it.
+    pub wanted_elsewhere: bool,
+    /// The pods of this node that mount it.
+    pub pods: Vec<PodPicture>,
+}
+
+impl DiskOverview {
+    /// Whether some pod waits for it.
+    #[must_use]
+    pub fn awaited(&self) -> bool {
+        self.wanted_elsewhere || self.pods.iter().any(|pod| pod.state == PodState::Waits)
+    }
+}
+
+impl NodeOverview {
+    /// Whether there is more to say of it than how much it has.
+    #[must_use]
+    pub fn troubled(&self) -> bool {
+        self.state != NodeState::Well || self.cordoned || self.disks.iter().any(DiskOverview::awaited)
+    }
+}
+
+/// Every pod with a claim, every claim and every volume that waits; what never ends comes first.
+#[must_use]
+pub fn waits(seen: &Situation, lang: Lang) -> Vec<SaidAnswer> {
+    Answers::new(&judge::storage_waits(seen), &[], lang).answers
+}
+
+/// Every node, by name.
+#[must_use]
+pub fn overview(seen: &Situation) -> Vec<NodeOverview> {
+    let index = Index::new(seen);
+    let state = |name: &str| match seen.nodes.get("", name) {
+        Some(node) if !node.ready() => NodeState::Silent,
+        None if seen.lists(Kind::Node) => NodeState::Gone,
+        _ => NodeState::Well,
+    };
+    let mut nodes: BTreeMap<&str, Vec<DiskOverview>> =
+        seen.nodes.iter().map(|node| (&*node.meta.name, Vec::new())).collect();
+    for claim in seen.claims.iter() {
+        let mut at: BTreeMap<&str, DiskOverview> = BTreeMap::new();
+        let attachments = index.attachments(text(&claim.volume).unwrap_or_default());
+        let attached = attachments.iter().filter(|one| one.attached.as_ref().is_some_and(|fact| fact.value));
+        attached.filter_map(|one| text(&one.node)).for_each(|node| at.entry(node).or_default().here = true);
+        for pod in index.users(&claim.meta.namespace, &claim.meta.name).filter(|pod| !pod.finished()) {
+            let Some(node) = pod.on() else { continue };
+            let state = pod_state(pod, state(node));
+            let disk = at.entry(node).or_default();
+            disk.here |= attachments.is_empty() && state != PodState::Waits;
+            disk.pods.push(PodPicture { name: pod.meta.name.clone(), state });
+        }
+        let shared = text(&claim.modes).is_some_and(|modes| modes.contains('X'));
+        let holder = at.iter().find(|(_, disk)| disk.here && !shared).map(|(node, _)| *node);
+        let refused = |disk: &DiskOverview| !disk.here && disk.awaited();
+        let wanted = at.values().any(refused);
+        for (node, disk) in at {
+            nodes.entry(node).or_default().push(DiskOverview {
+                namespace: claim.meta.namespace.clone(),
+                claim: claim.meta.name.clone(),
+                held_by: holder.filter(|_| refused(&disk)).map(Into::into),
+                wanted_elsewhere: wanted && holder == Some(node),
+                ..disk
+            });
+        }
+    }
+    let node = |(name, mut disks): (&str, Vec<DiskOverview>)| {
+        disks.sort_by_key(|disk| !disk.awaited());
+        let node = seen.nodes.get("", name);
+        let zone = node.and_then(|node| node.zone()).map(Into::into);
+        NodeOverview {
+            name: name.into(),
+            zone,
+            state: state(name),
+            cordoned: node.is_some_and(judge::cordoned),
+            disks,
+        }
+    };
+    nodes.into_iter().map(node).collect()
+}
+
+fn pod_state(pod: &Pod, node: NodeState) -> PodState {
+    let starts = matches!(text(&pod.status), Some("Pending" | "ContainerCreating" | "PodInitializing"));
+    match node {
+        _ if starts && pod.runs != Some(true) => PodState::Waits,
+        NodeState::Well => PodState::Uses,
+        _ => PodState::Unconfirmed,
+    }
+}

@@ -1,0 +1,104 @@
+//! Objects as an API server sends them: one by one, whole, and at a known time.
+
+use crate::json::Json;
+use crate::lines::Line;
+use crate::manifest;
+use crate::message::What;
+use crate::situation::{
+    Attachment, Claim, Class, Driver, Event, Kind, Node, Pod, Situation, Volume, When, Workload, text,
+};
+
+/// One object that was read, so that whoever follows a cluster reads only what has changed.
+#[derive(Clone, Debug)]
+pub struct Resource(Facts);
+
+#[derive(Clone, Debug)]
+enum Facts {
+    Pod(Box<Pod>),
+    Claim(Box<Claim>),
+    Volume(Box<Volume>),
+    Node(Box<Node>),
+    CsiNode(Box<Node>),
+    Class(Box<Class>),
+    Attachment(Box<Attachment>),
+    Driver(Box<Driver>),
+    Deployment(Box<Workload>),
+    StatefulSet(Box<Workload>),
+    Event(Box<Event>),
+}
+
+impl Resource {
+    /// Reads an object in JSON; `None` if no answer can rest on it.
+    #[must_use]
+    pub fn read(json: &str) -> Option<Resource> {
+        // Line 0 is no line: nobody has a text to look it up in.
+        let lines = [Line { number: 0, text: json.into() }];
+        let node = Json::new(&lines, (0, 0)).value(0);
+        let mut seen = Situation::default();
+        Some(Resource(match Kind::named(manifest::take(&node, &mut seen)) {
+            Kind::Pod => Facts::Pod(seen.pods.into_last()?.into()),
+            Kind::Pvc => Facts::Claim(seen.claims.into_last()?.into()),
+            Kind::Pv => Facts::Volume(seen.volumes.into_last()?.into()),
+            Kind::Node => Facts::Node(seen.nodes.into_last()?.into()),
+            Kind::CsiNode => Facts::CsiNode(seen.nodes.into_last()?.into()),
+            Kind::StorageClass => Facts::Class(seen.classes.into_last()?.into()),
+            Kind::VolumeAttachment => Facts::Attachment(seen.attachments.into_last()?.into()),
+            Kind::CsiDriver => Facts::Driver(seen.drivers.into_last()?.into()),
+            Kind::Deployment => Facts::Deployment(seen.deployments.into_last()?.into()),
+            Kind::StatefulSet => Facts::StatefulSet(seen.stateful_sets.into_last()?.into()),
+            Kind::Event => {
+                Facts::Event(seen.events.pop().filter(|one| one.message.what != What::Other)?.into())
+            }
+            _ => return None,
+        }))
+    }
+}
+
+impl Situation {
+    /// A cluster at `now`, in seconds since 1970. Of the `listed` kinds there are no other objects.
+    /// `removed`: objects that were seen to go, each with its second, in that order.
+    #[must_use]
+    pub fn of<'r>(
+        resources: impl Iterator<Item = &'r Resource>,
+        removed: impl Iterator<Item = (i64, &'r Resource)>,
+        listed: &[Kind],
+        now: i64,
+    ) -> Situation {
+        let all_followed = listed.contains(&Kind::Event);
+        let mut seen =
+            Situation { listed: listed.into(), all_followed, now: Some(now), ..Situation::default() };
+        let mut csi_nodes = Vec::new();
+        for Resource(facts) in resources {
+            match facts {
+                Facts::Pod(one) => seen.pods.insert(one),
+                Facts::Claim(one) => seen.claims.insert(one),
+                Facts::Volume(one) => seen.volumes.insert(one),
+                Facts::Node(one) => seen.nodes.insert(one),
+                Facts::CsiNode(one) => csi_nodes.push(one),
+                Facts::Class(one) => seen.classes.insert(one),
+                Facts::Attachment(one) => seen.attachments.insert(one),
+                Facts::Driver(one) => seen.drivers.insert(one),
+                Facts::Deployment(one) => seen.deployments.insert(one),
+                Facts::StatefulSet(one) => seen.stateful_sets.insert(one),
+                Facts::Event(one) => seen.events.push(Event::clone(one)),
+            }
+        }
+        for one in csi_nodes {
+            if let Some(node) = seen.nodes.get_mut("", &one.meta.name) {
+                node.drivers.clone_from(&one.drivers);
+            }
+        }
+        for (at, Resource(facts)) in removed {
+            let Facts::Pod(pod) = facts else { continue };
+            for claim in pod.claims.iter().flatten() {
+                let volume =
+                    seen.claims.get(&pod.meta.namespace, &claim.value).and_then(|one| text(&one.volume));
+                if let Some((volume, node)) = volume.zip(text(&pod.node)) {
+                    seen.released.insert((volume.into(), node.into()), When::ago(Some(now.abs_diff(at))));
+                }
+            }
+        }
+        seen.settle(1);
+        seen
+    }
+}

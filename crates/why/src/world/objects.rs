@@ -1,0 +1,183 @@
+//! Single objects in the model's words.
+
+use crate::constraints::{NOT_READY, OUT_OF_SERVICE, UNREACHABLE};
+use crate::situation::{self as seen, Object, text};
+use tsunagu_model::cluster::seen::{Claim, Node, Pod, Volume};
+use tsunagu_model::cluster::{
+    ClaimName, Class, Effect, HOSTNAME, Label, Modes, Operator, PodPhase, PodSpec, Quantity, Requirement,
+    Term, VolumePhase, ZONE,
+};
+use tsunagu_model::place::{Name, Zone};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
+
+/// The moment of the paste, long after everything in it.
+pub(super) const NOW: Millis = Millis::hours(24 * 3650);
+/// For a time that was not seen, and for all that are earlier, in seconds.
+const LONG_AGO: u64 = 30 * 24 * 3600;
+
+pub(super) fn at(when: seen::When) -> Millis {
+    NOW - Millis::secs(when.ago.map_or(LONG_AGO, |ago| ago.min(LONG_AGO)))
+}
+
+pub(super) fn name(text: &str) -> Option<Name> {
+    Name::new(text).ok()
+}
+
+pub(super) fn namespace(object: &impl Object) -> Option<Name> {
+    let text = &object.meta().namespace;
+    name(if text.is_empty() { "default" } else { text })
+}
+
+/// Provisioners may have names such as `rancher.io/local-path`.
+pub(super) fn driver_name(text: &str) -> Option<Name> {
+    name(&text.to_ascii_lowercase().replace(['/', '_'], "."))
+}
+
+fn modes(short: Option<&str>) -> Modes {
+    let one = |text: &str| match text {
+        "ROX" => AccessMode::ReadOnlyMany,
+        "RWX" => AccessMode::ReadWriteMany,
+        "RWOP" => AccessMode::ReadWriteOncePod,
+        _ => AccessMode::ReadWriteOnce,
+    };
+    Modes::of(&short.unwrap_or("RWO").split(',').map(one).collect::<Vec<_>>())
+}
+
+pub(super) fn volume(volume: &seen::Volume, driver: Name) -> Option<Volume> {
+    let name = Name::new(&volume.meta.name).ok()?;
+    let (namespace, claim) = text(&volume.claim).and_then(|claim| claim.split_once('/')).unzip();
+    let claim_ref = namespace.zip(claim).and_then(|(namespace, name)| {
+        let namespace = Name::new(if namespace.is_empty() { "default" } else { namespace }).ok()?;
+        Some(ClaimName { namespace, name: Name::new(name).ok()? })
+    });
+    let phase = match text(&volume.status) {
+        Some("Available") => VolumePhase::Available,
+        Some("Released") => VolumePhase::Released,
+        Some("Failed") => VolumePhase::Failed,
+        _ if claim_ref.is_none() => VolumePhase::Available,
+        _ => VolumePhase::Bound,
+    };
+    let mut found = Volume { phase, ..Volume::bound(name.clone(), driver, name.clone(), name) };
+    found.deleted = volume.meta.deleted.as_ref().map(|deleted| at(deleted.value));
+    let spec = &mut found.spec;
+    (spec.claim_ref, spec.modes) = (claim_ref, modes(text(&volume.modes)));
+    spec.block = text(&volume.volume_mode) == Some("Block");
+    spec.reclaim = if text(&volume.reclaim) == Some("Retain") { Reclaim::Retain } else { Reclaim::Delete };
+    if let Some(handle) = text(&volume.handle) {
+        spec.handle = handle.into();
+    }
+    if let Some(size) = text(&volume.capacity).and_then(|size| Quantity::parse(size).ok()) {
+        spec.size = size;
+    }
+    spec.class = text(&volume.class).and_then(self::name);
+    spec.affinity = affinity(volume);
+    Some(found)
+}
+
+/// Where a volume can be used. A description has lost which conditions belong to which term: those
+/// on one label are taken as alternatives.
+fn affinity(volume: &seen::Volume) -> Option<Vec<Term>> {
+    volume.affinity.clone().or_else(|| {
+        let mut expressions: Vec<Requirement> = Vec::new();
+        for (key, values) in &volume.places.as_ref()?.value {
+            let values = values.iter().map(|value| value.as_str().into());
+            match expressions.iter_mut().find(|one| *one.key == *key) {
+                Some(one) => one.values.extend(values),
+                None => expressions.push(Requirement {
+                    key: key.as_str().into(),
+                    operator: Operator::In,
+                    values: values.collect(),
+                }),
+            }
+        }
+        Some(vec![Term { expressions, fields: false }])
+    })
+}
+
+/// Whether a volume can be used on a node.
+pub(crate) fn reaches(volume: &seen::Volume, node: &seen::Node) -> bool {
+    affinity(volume).is_none_or(|terms| terms.iter().any(|term| term.holds(&labels(node))))
+}
+
+pub(super) fn claim(claim: &seen::Claim, volume: Option<Name>) -> Option<Claim> {
+    let mut found = match volume {
+        Some(volume) => Claim::bound(namespace(claim)?, name(&claim.meta.name)?, volume),
+        None => Claim::pending(namespace(claim)?, name(&claim.meta.name)?),
+    };
+    found.deleted = claim.meta.deleted.as_ref().map(|deleted| at(deleted.value));
+    found.spec.modes = modes(text(&claim.modes));
+    found.spec.class = text(&claim.class).and_then(name);
+    found.spec.block = text(&claim.volume_mode) == Some("Block");
+    if found.spec.volume.is_none() {
+        found.selected = text(&claim.selected_node).and_then(name);
+        found.spec.size =
+            text(&claim.request).and_then(|size| Quantity::parse(size).ok()).unwrap_or(found.spec.size);
+    }
+    Some(found)
+}
+
+pub(super) fn class(class: &seen::Class) -> Option<Class> {
+    let late = text(&class.binding) == Some("WaitForFirstConsumer");
+    let places = class.places.iter().flat_map(|places| &places.value);
+    Some(Class {
+        name: name(&class.meta.name)?,
+        driver: driver_name(text(&class.provisioner)?)?,
+        binding: if late { Binding::WaitForFirstConsumer } else { Binding::Immediate },
+        reclaim: Reclaim::Delete,
+        expand: class.grows == Some(true),
+        default: class.default == Some(true),
+        allowed: places.flat_map(|(key, values)| values.iter().map(|value| Label::new(key, value))).collect(),
+    })
+}
+
+pub(super) fn labels(node: &seen::Node) -> Vec<Label> {
+    let mut labels: Vec<Label> = node.labels.iter().map(|(key, value)| Label::new(key, value)).collect();
+    if Label::find(&labels, HOSTNAME).is_none() {
+        labels.push(Label::new(HOSTNAME, &node.meta.name));
+    }
+    labels
+}
+
+/// `lost`: when an event said that it does not answer.
+pub(super) fn node(node: &seen::Node, lost: seen::When) -> Option<Node> {
+    let (name, status) = (name(&node.meta.name)?, text(&node.status)?);
+    let mut found = match status.starts_with("Ready") {
+        true => Node::ready(name),
+        false => Node::lost(name, at(if node.since.ago.is_some() { node.since } else { lost })),
+    };
+    found.cordoned = status.contains("SchedulingDisabled");
+    let effect = |key: &str| {
+        let taints = node.taints.iter().flatten().filter(|taint| taint.value.starts_with(key));
+        let executes = taints.map(|taint| taint.value.ends_with("NoExecute")).max()?;
+        Some(if executes { Effect::NoExecute } else { Effect::NoSchedule })
+    };
+    found.out_of_service = effect(OUT_OF_SERVICE).map(|effect| (effect, NOW));
+    if node.taints.is_some() && ![UNREACHABLE, NOT_READY].map(effect).contains(&Some(Effect::NoExecute)) {
+        found.no_execute = None;
+    }
+    found.spec.labels = labels(node);
+    found.spec.zone = Label::find(&found.spec.labels, ZONE).and_then(|zone| Zone::new(zone).ok());
+    Some(found)
+}
+
+/// `answers`: whether its node does.
+pub(super) fn pod(pod: &seen::Pod, spec: PodSpec, answers: bool) -> Option<Pod> {
+    let mut found = Pod::pending(spec);
+    found.deleted = pod.meta.deleted.as_ref().map(|deleted| at(deleted.value));
+    let Some(node) = pod.on() else { return Some(found) };
+    let made = at(pod.meta.made);
+    found.node = Some((name(node)?, made));
+    let ready = pod.ready.as_ref().is_some_and(|ready| ready.value);
+    found.phase = match text(&pod.status).unwrap_or_default() {
+        "Completed" => PodPhase::Succeeded,
+        _ if pod.finished() => PodPhase::Failed,
+        status if ready || status == "Running" || pod.runs == Some(true) => PodPhase::Running,
+        _ => PodPhase::Pending,
+    };
+    if found.phase == PodPhase::Running {
+        found.started = Some(made);
+        found.ready = ready && answers && pod.meta.deleted.is_none();
+    }
+    Some(found)
+}
