@@ -6,21 +6,37 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use tsunagu_model::Model;
-use tsunagu_model::cluster::{Forecast, When};
+use tsunagu_model::cluster::{Event, Forecast, When, World};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
 use tsunagu_why::kubectl::Kubectl;
-use tsunagu_why::{Ends, read};
+use tsunagu_why::{Ends, answer, answer_about, read};
+use tsunagu_words::Lang;
 
-/// Stories with a moment that is answered otherwise, and why.
-const OPEN: [(&str, &str); 6] = [
-    ("R18-node-returns", "that a machine is starting again is seen nowhere"),
-    ("R22-no-execute-or-not", "a pod that still runs on a lost node is called healthy"),
-    ("R45-higher-priority", "priorities are not read"),
-    ("event-missed", "that the scheduler missed an event is seen nowhere"),
-    ("never-forced", "the flags of the controllers are seen nowhere"),
-    ("what-a-kubelet-waits-for", "the node of a pod without claims is not looked at"),
+/// Stories whose end hangs on something that no `kubectl get` shows.
+const INVISIBLE: [(&str, &str); 3] = [
+    ("R18-node-returns", "that a machine is starting again"),
+    ("event-missed", "that the scheduler has missed an event"),
+    ("never-forced", "the flags of the controller manager"),
 ];
+
+/// The world as YAML, and as tables, descriptions and events.
+fn printed(world: &World, history: &[Event]) -> [(&'static str, String); 2] {
+    let kubectl = Kubectl::new(world, history);
+    let get = "$ kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments";
+    let pods = world
+        .pods()
+        .filter(|(_, pod)| !pod.gone)
+        .filter_map(|(_, pod)| kubectl.describe_pod(&pod.spec.namespace, &pod.name));
+    let claims = world
+        .claims()
+        .filter_map(|(_, claim)| kubectl.describe_claim(&claim.spec.namespace, &claim.spec.name));
+    let described = pods.chain(claims).collect::<Vec<_>>().join("\n");
+    [
+        ("yaml", format!("{get},csinodes,csidrivers,events -A -o yaml\n{}", kubectl.yaml())),
+        ("text", format!("{get} -A -o wide\n{}\n{described}\n{}$\n", kubectl.get(), kubectl.events())),
+    ]
+}
 
 #[test]
 fn what_kubectl_shows_of_a_world_is_answered_as_the_world_answers() {
@@ -33,12 +49,12 @@ fn what_kubectl_shows_of_a_world_is_answered_as_the_world_answers() {
         let mut history = Vec::new();
         for (at, step) in timeline.past().iter().enumerate() {
             history.extend(world.apply(&step.command).unwrap_or_default());
+            // Nobody types between two moves of one instant.
             if !world.due().is_empty() {
                 continue;
             }
-            let shown = Kubectl::new(&world, &history).yaml();
-            let answers = tsunagu_why::answer(&read(&shown), tsunagu_words::Lang::En);
             let forecast = Forecast::from(&world);
+            let seen = printed(&world, &history).map(|(form, text)| (form, read(&text)));
             for (id, pod) in world.pods().filter(|(_, pod)| !pod.gone) {
                 let expected = match forecast.ready(id) {
                     When::Within(_, Millis::ZERO) => Ends::Healthy,
@@ -46,31 +62,34 @@ fn what_kubectl_shows_of_a_world_is_answered_as_the_world_answers() {
                     When::Perhaps(..) => Ends::Unknown,
                     When::Never => Ends::Never,
                 };
-                let object = format!("pod/{}", pod.name);
-                let found = answers.answers.iter().find(|answer| answer.object == object);
-                let ends = found.map(|answer| answer.ends);
-                let right = ends == Some(expected) || expected == Ends::Healthy && ends.is_none();
-                let kind = if right {
-                    "right"
-                } else if ends.is_none_or(|ends| ends == Ends::Unknown) {
-                    "unknown"
-                } else {
-                    "wrong"
-                };
-                *counts.entry(kind).or_insert(0) += 1;
-                if kind == "wrong" {
-                    let why: Vec<_> = world.why(id).iter().map(|link| link.rule).collect();
-                    wrong.push(format!(
-                        "{name} {at} {object}: {:?} {why:?}, answered {ends:?}: {:?}",
-                        forecast.ready(id),
-                        found.map(|answer| &answer.sentence)
-                    ));
+                for (form, seen) in &seen {
+                    let object = format!("pod/{}", pod.name);
+                    let all = answer(seen, Lang::En).answers.into_iter();
+                    let mut all = all.chain(answer_about(seen, &[&object], Lang::En).unwrap().answers);
+                    let Some(found) =
+                        all.find(|one| one.object == object && one.namespace == pod.spec.namespace.as_str())
+                    else {
+                        continue;
+                    };
+                    let verdict = match found.ends {
+                        ends if ends == expected => "right",
+                        Ends::Unknown => "unknown",
+                        _ if INVISIBLE.iter().any(|(story, _)| *story == name) => "invisible",
+                        ends => {
+                            let why: Vec<_> = world.why(id).iter().map(|link| link.rule).collect();
+                            wrong.push(format!(
+                                "{name} {at} {form}: {expected:?} {why:?}, answered {ends:?}: {}",
+                                found.sentence
+                            ));
+                            "wrong"
+                        }
+                    };
+                    *counts.entry(verdict).or_insert(0) += 1;
                 }
             }
         }
     }
     println!("{counts:?}");
-    let open = |line: &String| OPEN.iter().any(|(story, _)| line.starts_with(&format!("{story} ")));
-    wrong.retain(|line| !open(line));
-    assert!(wrong.is_empty(), "{counts:?}\n{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(counts["right"] > 10 * counts["unknown"], "{counts:?}");
 }

@@ -4,6 +4,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand};
 use clap_complete::Shell;
 use std::path::PathBuf;
+use tsunagu_model::place::Name;
 use tsunagu_story::MODELS;
 use tsunagu_words::Lang;
 
@@ -20,27 +21,23 @@ pub(crate) enum Command {
     /// Say why a pod waits, when that ends, and what helps, from what kubectl said
     ///
     /// Reads anything that kubectl or etcdctl prints: get, describe, events, YAML, JSON, logs, as
-    /// it is or copied from a chat, also from a pipe: kubectl describe pod | tsunagu why. Asked about an object it looks at the cluster itself, through
-    /// kubectl, and changes nothing. The exit code is 0 when there is an answer, 1 when nothing in
-    /// the input could be judged, and 2 when it could not be read.
+    /// it is or copied from a chat, also from a pipe: kubectl describe pod | tsunagu why. Asked
+    /// about an object it looks at the cluster itself, and changes nothing. The exit code is 0 when
+    /// there is an answer, 1 when nothing in the input could be judged, and 2 when it could not be read.
     #[command(after_help = WHY)]
-    Why {
-        /// Files with what kubectl said, several are one situation, and - for standard input; or an
-        /// object in the cluster, such as pod/web-0 or pvc/data. Without any: standard input, or on
-        /// a terminal everything that waits in the namespace
-        about: Vec<PathBuf>,
-        /// The namespace in the cluster
-        #[arg(short, long)]
-        namespace: Option<String>,
-        /// The context of the kubeconfig
-        #[arg(long)]
-        context: Option<String>,
-        /// Print the answer as JSON
-        #[arg(long)]
-        json: bool,
-        #[command(flatten)]
-        spoken: Spoken,
-    },
+    Why(Why),
+    /// Show a cluster's disks and what waits for them in the browser, as it happens
+    ///
+    /// Only reads. What happens is kept, so that one can go back in time and try each way out in
+    /// the model. Ends with Ctrl-C.
+    #[command(after_help = WATCH)]
+    Watch(Watch),
+    /// Say which pods would wait for a disk, how long, and which would not come back
+    ///
+    /// The action is played in the model: nothing is done to the cluster. The exit code is 0 when
+    /// every pod with a claim would run, 1 when one would not or might not, and 2 without an answer.
+    #[command(after_help = WHAT_IF)]
+    WhatIf(WhatIf),
     /// Run stories and say which expectations do not hold
     ///
     /// The exit code is 0 when every expectation holds, 1 when one does not, and 2 when a file
@@ -95,11 +92,126 @@ pub(crate) enum Command {
     },
 }
 
+#[derive(Args, Debug)]
+pub(crate) struct Why {
+    /// Files with what kubectl said, several are one situation, and - for standard input; or
+    /// objects in the cluster: pod/NAME, pvc/NAME, pv/NAME. Without any: standard input, and if
+    /// nothing is piped, everything that waits in the namespace
+    pub(crate) about: Vec<PathBuf>,
+    #[command(flatten)]
+    pub(crate) cluster: ClusterArgs,
+    /// Everything that waits in the whole cluster
+    #[arg(short = 'A', long, conflicts_with_all = ["namespace", "about"])]
+    pub(crate) all_namespaces: bool,
+    /// Print the answer as JSON
+    #[arg(long)]
+    pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) spoken: Spoken,
+}
+
+#[derive(Args, Debug)]
+pub(crate) struct Watch {
+    /// A saved recording, to look at instead of a cluster
+    #[arg(conflicts_with_all = ["namespace", "all_namespaces", "context", "kubeconfig", "save"])]
+    pub(crate) file: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) cluster: ClusterArgs,
+    /// Watch all namespaces
+    #[arg(short = 'A', long, conflicts_with = "namespace")]
+    pub(crate) all_namespaces: bool,
+    /// No page: print a line when something begins to wait (+), has a new outlook (~) or ceases to wait (-)
+    #[arg(long, conflicts_with = "port")]
+    pub(crate) plain: bool,
+    /// Write the recording to this file at the end
+    #[arg(long, value_name = "FILE")]
+    pub(crate) save: Option<PathBuf>,
+    /// The port on 127.0.0.1; 0 takes a free one
+    #[arg(long, default_value_t = 0)]
+    pub(crate) port: u16,
+    /// Print the page's address without opening a browser
+    #[arg(long)]
+    pub(crate) no_open: bool,
+    #[command(flatten)]
+    pub(crate) spoken: Spoken,
+}
+
+#[derive(Args, Debug)]
+pub(crate) struct WhatIf {
+    #[command(subcommand)]
+    pub(crate) verb: Verb,
+    #[command(flatten)]
+    pub(crate) cluster: ClusterArgs,
+    /// Instead of the cluster: a recording of `watch`, or the output of kubectl get -o yaml; - for standard input
+    #[arg(long, global = true, value_name = "FILE")]
+    pub(crate) from: Option<PathBuf>,
+    /// Print the answer as JSON
+    #[arg(long, global = true)]
+    pub(crate) json: bool,
+    #[command(flatten)]
+    pub(crate) spoken: Spoken,
+}
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum Verb {
+    /// A node is cordoned and its pods are evicted
+    Drain {
+        /// Its name
+        #[arg(required = true, num_args = 1..=2)]
+        node: Vec<String>,
+    },
+    /// A node takes no new pods
+    Cordon {
+        /// Its name
+        #[arg(required = true, num_args = 1..=2)]
+        node: Vec<String>,
+    },
+    /// A pod is deleted
+    Delete {
+        /// pod/NAME
+        #[arg(required = true, num_args = 1..=2)]
+        pod: Vec<String>,
+    },
+    /// A Deployment or StatefulSet gets another number of pods
+    Scale {
+        /// deployment/NAME or statefulset/NAME
+        #[arg(required = true, num_args = 1..=2)]
+        workload: Vec<String>,
+        /// How many
+        #[arg(long, value_parser = clap::value_parser!(u32).range(..=500))]
+        replicas: u32,
+    },
+    /// A node or a whole zone loses power for good
+    Lose {
+        /// NODE, or zone ZONE
+        #[arg(required = true, num_args = 1..=2)]
+        what: Vec<String>,
+    },
+}
+
+/// Which cluster, as kubectl is told.
+#[derive(Args, Debug)]
+pub(crate) struct ClusterArgs {
+    /// The namespace; without it, that of the context
+    #[arg(short, long, global = true, value_parser = namespace)]
+    pub(crate) namespace: Option<String>,
+    /// The context of the kubeconfig
+    #[arg(long, global = true)]
+    pub(crate) context: Option<String>,
+    /// The kubeconfig; without it, $KUBECONFIG or ~/.kube/config
+    #[arg(long, global = true, value_name = "FILE")]
+    pub(crate) kubeconfig: Option<PathBuf>,
+}
+
+fn namespace(typed: &str) -> Result<String, &'static str> {
+    Name::new(typed).map(|_| typed.into()).map_err(|_| "a namespace has small letters, digits and -")
+}
+
 /// In which language.
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct Spoken {
     /// The language; without it, Japanese where LANG begins with ja, else English
-    #[arg(long, value_parser = PossibleValuesParser::new(["ja", "en"]).map(|tag| Lang::from_tag(&tag)))]
+    #[arg(long, global = true, value_parser = PossibleValuesParser::new(["ja", "en"]).map(|tag| Lang::from_tag(&tag)))]
     lang: Option<Lang>,
 }
 
@@ -118,7 +230,7 @@ const EXAMPLES: &str = "\
 Examples:
   tsunagu why pasted.txt
   tsunagu run tests/stories
-  tsunagu explain tests/stories/cluster/R01-rollout-deadlock.yaml
+  tsunagu explain tests/stories/reports/R01-rollout-deadlock.yaml
   tsunagu help rules";
 
 const WHY: &str = "\
@@ -127,6 +239,19 @@ Examples:
   tsunagu why pod.txt events.txt --lang ja
   tsunagu why cluster.yaml --json
   tsunagu why pod/web-0 --namespace shop";
+
+const WATCH: &str = "\
+Examples:
+  tsunagu watch -n shop
+  tsunagu watch -A --plain --save night.jsonl
+  tsunagu watch night.jsonl";
+
+const WHAT_IF: &str = "\
+Examples:
+  tsunagu what-if drain node-a
+  tsunagu what-if delete pod/web-0 -n shop
+  tsunagu what-if scale deployment/web --replicas 2 -n shop
+  tsunagu what-if lose zone zone-1 --json";
 
 const RUN: &str = "\
 Examples:

@@ -48,6 +48,22 @@ pub(crate) fn story(path: &Path) -> Result<Story, Unread> {
     Ok(Story::read(&name, &bytes)?)
 }
 
+/// The text of a file, or of standard input for `-`. Bytes that are no UTF-8 are replaced.
+pub(crate) fn text(path: &Path) -> Result<String, Unread> {
+    let mut bytes = Vec::new();
+    let read = match path.as_os_str() == INPUT {
+        true => io::stdin().lock().read_to_end(&mut bytes),
+        false => File::open(path).and_then(|mut file| file.read_to_end(&mut bytes)),
+    };
+    read.map_err(|error| Unread::new(path.display().to_string(), error))?;
+    // As Windows PowerShell writes what is redirected.
+    if let Some(wide) = bytes.strip_prefix(b"\xff\xfe") {
+        let units: Vec<u16> = wide.as_chunks().0.iter().copied().map(u16::from_le_bytes).collect();
+        return Ok(String::from_utf16_lossy(&units));
+    }
+    Ok(String::from_utf8(bytes).unwrap_or_else(|bad| String::from_utf8_lossy(bad.as_bytes()).into_owned()))
+}
+
 /// No more than a story may have, and one byte by which it is seen to be too long: a pipe may
 /// have no end.
 fn read(from: impl Read) -> io::Result<Vec<u8>> {

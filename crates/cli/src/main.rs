@@ -3,14 +3,16 @@
 //! Each command answers with what is to be [`Said`]; only [`Said::aloud`] writes.
 
 mod args;
-mod ask;
 mod explain;
 mod files;
 mod link;
+mod live;
 mod rules;
 mod run;
 mod said;
 mod style;
+mod watch;
+mod what_if;
 mod why;
 
 use args::{Cli, Command};
@@ -22,9 +24,9 @@ use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let said = match Cli::parse_from(typed()).command {
-        Command::Why { about, namespace, context, json, spoken } => {
-            why::why(&about, namespace.as_deref(), context.as_deref(), spoken.lang(), json)
-        }
+        Command::Why(args) => why::why(&args),
+        Command::Watch(args) => live::block_on(watch::watch(&args)),
+        Command::WhatIf(args) => what_if::what_if(&args),
         Command::Run { files, json } => Ok(run::run(&files, json)),
         Command::Explain { file, spoken, time } => explain::explain(&file, spoken.lang(), time),
         Command::Rules { model, json, spoken } => Ok(rules::list(model.as_deref(), spoken.lang(), json)),

@@ -1,52 +1,56 @@
 //! `tsunagu why`: what waits, until when, and what helps.
 
-use crate::ask;
+use crate::args::Why;
 use crate::files::Unread;
+use crate::live;
 use crate::said::{FAILED, Said};
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
-use std::io::{self, IsTerminal, Read};
-use std::path::{Path, PathBuf};
+use std::io::{self, IsTerminal};
+use std::path::Path;
 use tsunagu_why::situation::Kind;
-use tsunagu_why::{Answers, Ends, SaidAnswer, answer, answer_about, read};
+use tsunagu_why::{Answers, Ends, SaidAnswer, Situation, answer, answer_about};
 use tsunagu_words::Lang;
+use tsunagu_words::why::{Label, within};
 
-pub(crate) fn why(
-    about: &[PathBuf],
-    namespace: Option<&str>,
-    context: Option<&str>,
-    lang: Lang,
-    as_json: bool,
-) -> Result<Said, Unread> {
-    let object = about.iter().find(|one| object(one)).and_then(|one| one.to_str());
-    let live = object.is_some()
-        || namespace.is_some()
-        || context.is_some()
-        || (about.is_empty() && io::stdin().is_terminal());
-    let (text, refused) = if live { ask::cluster(namespace, context)? } else { (all(about)?, Vec::new()) };
-    let seen = read(&text);
-    let mut answers = match object {
-        Some(object) => answer_about(&seen, object, lang),
-        None => answer(&seen, lang),
+pub(crate) fn why(args: &Why) -> Result<Said, Unread> {
+    let lang = args.spoken.lang();
+    let (objects, mut files): (Vec<_>, Vec<_>) = match &args.about[..] {
+        // `pod web-0`, as kubectl takes it too.
+        [kind, name] if !kind.exists() && kind.components().count() == 1 && is_object(&kind.join(name)) => {
+            (vec![kind.join(name)], Vec::new())
+        }
+        all => all.iter().cloned().partition(|one| is_object(one)),
     };
-    if live {
-        // Nobody has the text that the lines are of.
-        answers.unread.clear();
-        answers.answers.iter_mut().flat_map(|answer| &mut answer.because).for_each(|link| link.lines.clear());
+    let objects: Vec<&str> = objects.iter().filter_map(|one| one.to_str()).collect();
+    let cluster = &args.cluster;
+    let named = args.all_namespaces
+        || cluster.namespace.is_some()
+        || cluster.context.is_some()
+        || cluster.kubeconfig.is_some();
+    if args.about.is_empty() && !named && !io::stdin().is_terminal() {
+        files.push("-".into());
     }
-    let mut err = String::new();
-    if !refused.is_empty() {
-        let kinds = refused.join(", ");
-        err = match lang {
-            Lang::Ja => format!("見る権限がなかったもの: {kinds}\n"),
-            Lang::En => format!("not allowed to see: {kinds}\n"),
-        };
-    }
-    if let (Some(object), true) = (object, answers.answers.is_empty()) {
-        return Err(Unread::new(object, "the cluster has no such object"));
-    }
-    let code = if answers.answers.is_empty() { FAILED } else { 0 };
-    let out = if as_json {
+    let (answers, err) = if files.is_empty() {
+        let (_, recording) = live::block_on(live::read(cluster, args.all_namespaces))?;
+        let namespace = recording.source().namespace.as_deref();
+        let mut err = live::forbidden(&recording, lang);
+        let place = format!("the namespace {}\n{err}", namespace.unwrap_or_default());
+        let mut answers = answered(&recording.latest(), &objects, place.trim_end(), lang)?;
+        // What a command could add to a certain answer has been read already.
+        if err.is_empty() && answers.answers.iter().all(|one| one.ends != Ends::Unknown) {
+            answers.ask.clear();
+        }
+        if answers.answers.is_empty() && !args.json {
+            err += &tsunagu_words::watch::empty(namespace, lang);
+            return Ok(Said { out: String::new(), err: err + "\n", code: 0 });
+        }
+        (answers, err)
+    } else {
+        (answered(&live::from_files(&files)?, &objects, "the input", lang)?, String::new())
+    };
+    let code = if answers.answers.is_empty() && !files.is_empty() { FAILED } else { 0 };
+    let out = if args.json {
         serde_json::to_string_pretty(&answers).map_err(|error| Unread::new("<answer>", error))? + "\n"
     } else {
         spoken(&answers, lang)
@@ -54,28 +58,19 @@ pub(crate) fn why(
     Ok(Said { out, err, code })
 }
 
-/// Whether something typed is an object, and no file: `pod/web-0`.
-fn object(typed: &Path) -> bool {
-    let kind = typed.to_str().and_then(|typed| typed.split_once('/')).map(|(kind, _)| Kind::named(kind));
-    kind.is_some_and(|kind| kind != Kind::Other) && !typed.exists()
+/// About these objects; without any, about all that waits.
+fn answered(seen: &Situation, objects: &[&str], place: &str, lang: Lang) -> Result<Answers, Unread> {
+    if objects.is_empty() {
+        return Ok(answer(seen, lang));
+    }
+    answer_about(seen, objects, lang)
+        .map_err(|object| Unread::new(object, format!("no such pod, pvc or pv was seen in {place}")))
 }
 
-/// All inputs as one text: they are one situation.
-fn all(files: &[PathBuf]) -> Result<String, Unread> {
-    let mut whole = Vec::new();
-    let input = [PathBuf::from("-")];
-    for file in if files.is_empty() { &input } else { files } {
-        if !whole.is_empty() {
-            whole.extend(b"\n\n");
-        }
-        let done = if file.as_os_str() == "-" {
-            io::stdin().lock().read_to_end(&mut whole)
-        } else {
-            std::fs::File::open(file).and_then(|mut file| file.read_to_end(&mut whole))
-        };
-        done.map_err(|error| Unread::new(file.display().to_string(), error))?;
-    }
-    Ok(String::from_utf8(whole).unwrap_or_else(|bad| String::from_utf8_lossy(bad.as_bytes()).into_owned()))
+/// Whether something typed is an object, and no file: `pod/web-0`.
+fn is_object(typed: &Path) -> bool {
+    let kind = typed.to_str().and_then(|typed| typed.split_once('/')).map(|(kind, _)| kind);
+    kind.is_some_and(|kind| !kind.contains('.') && Kind::named(kind) != Kind::Other) && !typed.exists()
 }
 
 fn spoken(answers: &Answers, lang: Lang) -> String {
@@ -87,10 +82,15 @@ fn spoken(answers: &Answers, lang: Lang) -> String {
         let _ = writeln!(text, "  kubectl describe pod | tsunagu why");
     }
     for answer in &answers.answers {
-        one(&mut text, answer, &pick);
+        if answers.answers.iter().any(|other| other.namespace != answer.namespace)
+            && !answer.namespace.is_empty()
+        {
+            let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", answer.namespace);
+        }
+        one(&mut text, answer, lang);
     }
     if !answers.ask.is_empty() {
-        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", pick("まだ分からないこと", "Not seen yet"));
+        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NotSeen.text(lang));
         for ask in &answers.ask {
             let _ = writeln!(text, "  {}\n    {}", ask.settles, ask.command);
         }
@@ -98,7 +98,8 @@ fn spoken(answers: &Answers, lang: Lang) -> String {
     text
 }
 
-fn one(text: &mut String, answer: &SaidAnswer, pick: &dyn Fn(&'static str, &'static str) -> &'static str) {
+fn one(text: &mut String, answer: &SaidAnswer, lang: Lang) {
+    let pick = |ja, en| if lang == Lang::Ja { ja } else { en };
     let (mark, style) = match answer.ends {
         Ends::Never => ("✗", BAD),
         Ends::Itself | Ends::Healthy => ("✓", GOOD),
@@ -123,16 +124,12 @@ fn one(text: &mut String, answer: &SaidAnswer, pick: &dyn Fn(&'static str, &'sta
         text.push('\n');
     }
     if !answer.ways.is_empty() {
-        let _ = writeln!(
-            text,
-            "{BOLD}{}{BOLD:#}",
-            pick("できること(影響の小さい順)", "Ways out, least harm first")
-        );
+        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::WaysOut.text(lang));
     }
     for way in &answer.ways {
         let _ = write!(text, "  - {}", way.sentence);
         if let Some([_, latest]) = way.after {
-            let _ = write!(text, " {DIM}({}){DIM:#}", time(latest, pick));
+            let _ = write!(text, " {DIM}({}){DIM:#}", within(latest, lang));
         }
         text.push('\n');
         for command in &way.commands {
@@ -143,10 +140,4 @@ fn one(text: &mut String, answer: &SaidAnswer, pick: &dyn Fn(&'static str, &'sta
         }
     }
     text.push('\n');
-}
-
-fn time(latest: u64, pick: &dyn Fn(&'static str, &'static str) -> &'static str) -> String {
-    let (number, ja, en) =
-        if latest <= 90 { (latest, " 秒以内", " s") } else { (latest.div_ceil(60), " 分以内", " min") };
-    format!("{}{number}{}", pick("", "within "), pick(ja, en))
 }

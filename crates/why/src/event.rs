@@ -25,7 +25,7 @@ pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
     event.reason = reason.into();
     let mut ages: Vec<u64> = Vec::new();
     for (index, word) in words[..at].iter().enumerate() {
-        let word = word.trim_matches(['|', '-', '*']);
+        let word = word.trim_matches(['|', '-', '*', ')']);
         if let Some(age) = age(word) {
             ages.push(age);
         } else if let (Some((kind, name)), true) = (word.split_once('/'), index > 0) {
@@ -41,7 +41,7 @@ pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
     let first = rest.split_whitespace().next().unwrap_or_default();
     if let Some((kind, name)) = first
         .split_once('/')
-        .filter(|(kind, _)| kind.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'.'))
+        .filter(|(kind, _)| kind.bytes().all(|byte| byte.is_ascii_alphabetic() || byte == b'.'))
     {
         (event.kind, event.name) = (Kind::named(kind), name.into());
         rest = after(rest, first).unwrap_or_default();

@@ -58,7 +58,7 @@ pub(crate) fn storage_waits(seen: &Situation) -> Vec<Answer> {
 }
 
 /// The answer about one object, such as `pod/web-0`; nothing when it was not seen.
-pub(crate) fn about(seen: &Situation, object: &str) -> Vec<Answer> {
+pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
     let judge = Judge::new(seen);
     let (kind, name) = object.split_once('/').unwrap_or(("pod", object));
     let volume = |volume| judge.volume(volume);
@@ -76,7 +76,7 @@ pub(crate) fn about(seen: &Situation, object: &str) -> Vec<Answer> {
             .map(|one| volume(one).unwrap_or_else(|| at_rest(Kind::Pv, name, &one.status))),
         _ => None,
     };
-    judge.played(answer.into_iter().collect())
+    judge.played(vec![answer?]).pop()
 }
 
 /// An answer with the namespace of its object.

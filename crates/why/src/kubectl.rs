@@ -51,7 +51,7 @@ impl Kubectl {
         self.seen.nodes.iter().filter(|node| node.gone.is_none())
     }
 
-    /// `kubectl get pods,pvc,pv,storageclasses,nodes,csinodes,volumeattachments,events -A -o yaml`
+    /// `kubectl get pods,pvc,pv,storageclasses,nodes,csinodes,csidrivers,volumeattachments,events -A -o yaml`
     #[must_use]
     pub fn yaml(&self) -> String {
         let pods = self.pods().map(|pod| self.pod_yaml(pod));
@@ -60,11 +60,14 @@ impl Kubectl {
         let classes = self.seen.classes.iter().map(class_yaml);
         let nodes = self.nodes().map(|node| self.node_yaml(node));
         let limits = self.nodes().map(|node| csi_node_yaml(node, &self.seen));
+        let drivers = self.seen.drivers.iter().map(|one| {
+            format!("apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata:\n  name: {}\nspec:\n  attachRequired: {}\n", one.name, one.attach)
+        });
         let attachments = self.seen.attachments.iter().map(|one| self.attachment_yaml(one));
         let events = self.events.iter().map(EventRow::yaml);
         let all = pods.chain(claims).chain(volumes).chain(classes).chain(nodes).chain(limits);
         let mut text = String::from("apiVersion: v1\nitems:\n");
-        for item in all.chain(attachments).chain(events) {
+        for item in all.chain(drivers).chain(attachments).chain(events) {
             for (at, line) in item.lines().enumerate() {
                 let _ = writeln!(text, "{}{line}", if at == 0 { "- " } else { "  " });
             }

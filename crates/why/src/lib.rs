@@ -15,6 +15,7 @@ mod reader;
 mod reduced;
 mod resource;
 mod schedule;
+mod shell;
 pub mod situation;
 mod table;
 mod time;
@@ -48,9 +49,12 @@ pub fn answer(seen: &Situation, lang: Lang) -> Answers {
     Answers::new(&judge::answers(seen), &seen.unread, lang)
 }
 
-/// The answer about one object, such as `pod/web-0` or `pvc/data`. There is none when the
-/// situation does not have it.
-#[must_use]
-pub fn answer_about(seen: &Situation, object: &str, lang: Lang) -> Answers {
-    Answers::new(&judge::about(seen, object), &seen.unread, lang)
+/// The answers about some objects, such as `pod/web-0`, `pvc/data` or `pv/old`, waiting or not.
+///
+/// # Errors
+/// The first of them that the situation does not have.
+pub fn answer_about<'o>(seen: &Situation, objects: &[&'o str], lang: Lang) -> Result<Answers, &'o str> {
+    let answers: Result<Vec<_>, _> =
+        objects.iter().map(|object| judge::about(seen, object).ok_or(*object)).collect();
+    Ok(Answers::new(&answers?, &seen.unread, lang))
 }

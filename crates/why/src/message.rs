@@ -272,6 +272,7 @@ const CLAIMS: &[Form<What>] = &[
     form(What::ResizeOnNode, "require file system resize of volume on node"),
     form(What::ResizeOnNode, "waiting for user to (re-)start a pod to finish file system resize"),
     form(What::Resized, "file system resize successful"),
+    form(What::Resized, "nodeexpandvolume succeeded for volume \"{volume}\""),
     form(What::Resized, "resize volume succeeded"),
     form(What::ResizeFailed, "resize volume \"{volume}\" by resizer{error}"),
     form(What::ResizeFailed, "resize volume {volume} failed{error}"),
@@ -453,6 +454,12 @@ impl Message {
             FAULTS.iter().filter(|form| form.what == self.fault).find_map(|form| restate(form.form, ""));
         let fault = fault.unwrap_or_default();
         forms().filter(|form| form.what == self.what).find_map(|form| restate(form.form, &fault))
+    }
+
+    /// Whether its error is too short to be all that was said.
+    pub(crate) fn cut_off(&self) -> bool {
+        let error = self.error();
+        self.fault == Fault::Other && (error.len() < 12 || error.starts_with("rpc error"))
     }
 
     /// What the failing side said itself, without what stands around it.

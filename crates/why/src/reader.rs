@@ -7,9 +7,11 @@ use crate::json::Json;
 use crate::lines::{Line, clean, ranges};
 use crate::manifest;
 use crate::message::{Fault, Message, What};
+use crate::shell::{Get, PROMPTS, command};
 use crate::situation::{BLUR, Event, Kind, Situation};
 use crate::table::{self, Header, Row};
 use crate::yaml::{self, Yaml};
+use std::collections::BTreeMap;
 
 /// Reads whatever was pasted. It cannot fail: what is not understood is in
 /// [`Situation::unread`](Situation).
@@ -23,6 +25,7 @@ pub fn read(text: &str) -> Situation {
         at: 0,
         namespace: String::new(),
         asked: Vec::new(),
+        filtered: false,
         seen: Situation::default(),
         unread: Vec::new(),
     };
@@ -46,6 +49,8 @@ struct Reader<'t> {
     namespace: String,
     /// The kinds that it asked for, all of each.
     asked: Vec<Kind>,
+    /// Whether it asked for some only.
+    filtered: bool,
     seen: Situation,
     unread: Vec<u32>,
 }
@@ -74,13 +79,13 @@ impl<'t> Reader<'t> {
                 let mut list = List::default();
                 yaml.objects(&mut |node| list.take(manifest::take(&node, &mut self.seen)));
                 self.at = yaml.at;
-                list.whole(&self.asked, &mut self.seen);
+                list.whole(self);
             } else if text.trim_start().starts_with('{') && self.json() {
                 let mut json = Json::new(self.lines, (self.at, 0));
                 let mut list = List::default();
                 json.objects(&mut |node| list.take(manifest::take(&node, &mut self.seen)));
                 self.at = json.at.0 + 1;
-                list.whole(&self.asked, &mut self.seen);
+                list.whole(self);
             } else if text.starts_with("No resources found") {
                 self.seen.listed.append(&mut self.asked);
                 self.at += 1;
@@ -108,38 +113,20 @@ impl<'t> Reader<'t> {
 
     /// What a command asked for tells how to read its answer.
     fn command(&mut self, command: &str) {
-        let mut plain = command
-            .split_whitespace()
-            .skip_while(|word| *word != "get")
-            .skip(1)
-            .filter(|word| !word.starts_with('-'));
-        let kinds = plain.next().unwrap_or_default();
-        self.asked = kinds.split(',').map(Kind::named).filter(|kind| *kind != Kind::Other).collect();
-        let mut words = command.split_whitespace();
-        self.namespace.clear();
+        let get = Get::read(command);
         self.seen.etcd.command(command);
-        while let Some(word) = words.next() {
-            let value = match word {
-                "-n" | "--namespace" => words.next(),
-                _ => word
-                    .strip_prefix("--namespace=")
-                    .or_else(|| word.strip_prefix("-n").filter(|_| !word.starts_with("--"))),
-            };
-            if let Some(value) = value {
-                self.namespace = value.trim_start_matches('=').into();
-            }
-        }
+        self.namespace = get.namespace.into();
+        self.filtered = get.filtered;
+        self.asked = if get.filtered { Vec::new() } else { get.kinds };
     }
 
     fn table(&mut self, header: &Header) {
-        let mut kinds: Vec<(Kind, usize, bool)> = Vec::new();
-        let asked = self
-            .at
-            .checked_sub(2)
-            .and_then(|at| self.lines.get(at))
-            .and_then(|line| command(&line.text))
-            .unwrap_or_default();
-        while let Some(line) = self.lines.get(self.at).filter(|line| !line.text.is_empty()) {
+        // Each kind with how many rows it has, and whether they have it in front.
+        let mut kinds: BTreeMap<Kind, (usize, bool)> = BTreeMap::new();
+        let mut last = None;
+        while let Some(line) =
+            self.lines.get(self.at).filter(|line| !line.text.is_empty() && command(&line.text).is_none())
+        {
             // The last cell of an open line may be half a word.
             let open = self.open && self.at + 1 == self.lines.len() && !header.events();
             let text = if open {
@@ -148,12 +135,11 @@ impl<'t> Reader<'t> {
                 &line.text
             };
             match table::take(header, text, line.number, &self.namespace, &mut self.seen) {
-                Row::Object(kind) => {
-                    let mixed = line.text.split_whitespace().next().is_some_and(|name| name.contains('/'));
-                    match kinds.iter_mut().find(|(known, ..)| *known == kind) {
-                        Some((_, count, _)) => *count += 1,
-                        None => kinds.push((kind, 1, mixed)),
-                    }
+                Row::Object(kind, name) => {
+                    let (count, mixed) = kinds.entry(kind).or_default();
+                    *count += 1;
+                    *mixed = line.text.contains(&format!("/{name} "));
+                    last = Some((kind, name));
                 }
                 Row::Event(event) => {
                     self.at += 1;
@@ -165,14 +151,15 @@ impl<'t> Reader<'t> {
             }
             self.at += 1;
         }
-        for (kind, count, mixed) in kinds {
+        if self.at + 1 >= self.lines.len() {
+            self.seen.last_row = last;
+        }
+        let elided =
+            self.lines.get(self.at).is_some_and(|line| line.text.contains("...") || line.text.contains('…'));
+        for (kind, (count, mixed)) in kinds {
             // One row may be all that was asked for by name.
-            let by_name = asked
-                .split_whitespace()
-                .skip_while(|word| *word != "get")
-                .skip(2)
-                .any(|word| !word.starts_with('-'));
-            if (count > 1 || mixed || !asked.is_empty()) && !by_name && !self.seen.lists(kind) {
+            let whole = count > 1 || mixed || self.asked.contains(&kind);
+            if whole && !elided && !self.filtered && !self.seen.lists(kind) {
                 self.seen.listed.push(kind);
             }
         }
@@ -325,7 +312,8 @@ impl<'t> Reader<'t> {
         let message = if last > 0 { Message::read(&whole) } else { message };
         match message.what {
             What::Other => self.unread.push(number),
-            What::NotFound | What::Forbidden => {
+            What::Forbidden => {}
+            What::NotFound => {
                 let kind = Kind::named(message.get("kind").unwrap_or_default());
                 self.seen.missing.push((kind, message.get("name").unwrap_or_default().into()));
             }
@@ -389,36 +377,12 @@ impl List {
         }
     }
 
-    fn whole(self, asked: &[Kind], seen: &mut Situation) {
-        if self.list {
-            seen.all_followed = true;
-            let new: Vec<Kind> = self
-                .kinds
-                .into_iter()
-                .chain(asked.iter().copied())
-                .filter(|kind| !seen.lists(*kind))
-                .collect();
-            seen.listed.extend(new);
+    fn whole(self, reader: &mut Reader<'_>) {
+        if self.list && !reader.filtered {
+            let kinds: Vec<Kind> = self.kinds.into_iter().chain(reader.asked.iter().copied()).collect();
+            reader.seen.all_followed |= kinds.contains(&Kind::Event);
+            reader.seen.listed.retain(|kind| !kinds.contains(kind));
+            reader.seen.listed.extend(kinds);
         }
     }
-}
-
-/// What shells print when a command has said all.
-const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
-
-/// The command behind a prompt, or one that stands alone.
-fn command(text: &str) -> Option<&str> {
-    let at = ["kubectl ", "oc ", "etcdctl "].iter().filter_map(|tool| text.find(tool)).min();
-    let short = || {
-        text.find(" k ")
-            .filter(|at| text[..*at].ends_with(['$', '#', '%', '❯']))
-            .or_else(|| text.starts_with("k ").then_some(0))
-    };
-    let at = at.or_else(short)?;
-    let before = text[..at].trim_end();
-    let prompt = before.is_empty()
-        || before.ends_with(['$', '#', '%', '>', '❯', '`', '~'])
-        || before.ends_with("ETCDCTL_API=3")
-        || before == "sudo";
-    prompt.then(|| text[at..].trim_end_matches('`'))
 }

@@ -52,6 +52,16 @@ impl Resource {
             _ => return None,
         }))
     }
+
+    /// Whether somebody who looks at one namespace has to do with it: not with the volume that a
+    /// claim of another is bound to.
+    #[must_use]
+    pub fn concerns(&self, namespace: &str) -> bool {
+        let Facts::Volume(volume) = &self.0 else { return true };
+        let owner = text(&volume.claim).and_then(|claim| claim.split_once('/'));
+        matches!(text(&volume.status), Some("Available" | "Released"))
+            || owner.is_none_or(|(theirs, _)| theirs == namespace)
+    }
 }
 
 impl Situation {

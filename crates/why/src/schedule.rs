@@ -44,7 +44,7 @@ const REASONS: &[(Reason, &str)] = &[
     (Reason::NoVolume, "find available persistent volumes to bind"),
     (Reason::TooMany, "exceed max volume count"),
     (Reason::TooMany, "maxvolumecount"),
-    (Reason::SinglePod, "readwriteoncepod access mode already in-use"),
+    (Reason::SinglePod, "readwriteoncepod access mode"),
     (Reason::Full, "did not have enough free storage"),
     (Reason::Lost, "bound to non-existent pv"),
     (Reason::Unbound, "unbound immediate persistentvolumeclaims"),

@@ -515,13 +515,15 @@ pub struct Situation {
     pub events: Vec<Event>,
     /// The kinds of which a whole list was seen: what is not in it does not exist.
     pub listed: Vec<Kind>,
+    /// The kind and the last name of a table with which the paste ends: it may have gone on.
+    pub(crate) last_row: Option<(Kind, String)>,
     /// Objects whose events were seen to the last: something else follows them in the paste.
     pub(crate) followed: HashSet<(Kind, String)>,
     /// Whether the paste visibly ends in the middle of a line.
     pub(crate) cut: bool,
     /// Whether that is so for all objects.
     pub(crate) all_followed: bool,
-    /// What `kubectl` did not find or was not allowed to see.
+    /// What `kubectl` did not find.
     pub missing: Vec<(Kind, String)>,
     /// What was said about etcd.
     pub etcd: crate::etcd::Etcd,
@@ -553,6 +555,12 @@ impl Situation {
     /// Whether a list of this kind was seen.
     pub(crate) fn lists(&self, kind: Kind) -> bool {
         self.listed.contains(&kind)
+    }
+
+    /// Whether an object would have been seen if it existed. kubectl lists in the order of names.
+    pub(crate) fn would_list(&self, kind: Kind, name: &str) -> bool {
+        let beyond = self.last_row.as_ref().is_some_and(|(of, last)| *of == kind && name >= last.as_str());
+        self.lists(kind) && !beyond || self.missing.iter().any(|(of, other)| *of == kind && other == name)
     }
 
     pub(crate) fn saw_date(&mut self, at: Option<i64>) {
@@ -631,7 +639,10 @@ impl Situation {
                 else {
                     return;
                 };
-                if pod.node.is_none() {
+                let node = node.split(' ').next().unwrap_or(node);
+                let half = self.nodes.get("", node).is_none()
+                    && self.nodes.iter().any(|one| one.meta.name.starts_with(node));
+                if pod.node.is_none() && !half {
                     pod.node = fact(node, line);
                 }
             }

@@ -139,8 +139,8 @@ fn cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
 
 /// What a row tells.
 pub(crate) enum Row {
-    /// It is an object, and was taken over.
-    Object(Kind),
+    /// It is an object of this name, and was taken over.
+    Object(Kind, String),
     /// It is an event.
     Event(Box<Event>),
     /// It is no row.
@@ -247,7 +247,7 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
         }
         _ => {}
     }
-    Row::Object(kind)
+    Row::Object(kind, name.into())
 }
 
 /// Old versions write modes in full.

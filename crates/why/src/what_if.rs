@@ -7,6 +7,7 @@ use crate::world::{Index, Slice, named, stand_in};
 use serde::Serialize;
 use tsunagu_model::cluster::{Command, Forecast, Impact, Rule, When, WorkloadKind};
 use tsunagu_words::Lang;
+use tsunagu_words::watch::Label;
 
 /// Something that is done to a cluster, or happens to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,6 +80,18 @@ pub enum Runs {
     Perhaps,
     /// It does.
     Yes,
+}
+
+impl PodOutcome {
+    /// When it runs, in a word or three.
+    #[must_use]
+    pub fn when(&self, lang: Lang) -> String {
+        match (self.runs, self.within) {
+            (Runs::Yes, Some([_, latest])) => tsunagu_words::why::within(latest, lang),
+            (Runs::Perhaps, _) => Label::RunsPerhaps.text(lang).into(),
+            _ => Label::RunsNever.text(lang).into(),
+        }
+    }
 }
 
 impl WhatIf {

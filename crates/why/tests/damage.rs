@@ -29,7 +29,7 @@ fn char_at(text: &str, mut at: usize) -> usize {
 
 /// Here the object itself is well, and only another one shows what is wrong: a part without that
 /// one is, letter for letter, a part of a healthy cluster.
-const SHOWN_ELSEWHERE: [&str; 3] = ["59-", "71-", "93-"];
+const SHOWN_ELSEWHERE: [&str; 4] = ["21-", "59-", "71-", "93-"];
 
 /// `TSUNAGU_CUTS` asks for more cuts of each form.
 #[test]

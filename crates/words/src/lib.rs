@@ -26,6 +26,7 @@ pub mod reclaim;
 pub mod rule_book;
 pub mod sandbox;
 pub mod volume;
+pub mod watch;
 pub mod why;
 
 mod fill;

@@ -711,8 +711,9 @@ impl<'s> Judge<'s> {
     fn provisioning_failed(&self, claim: &'s Claim, event: &'s Event) -> Answer {
         let name = claim_name(claim);
         let error = event.message.error();
-        let passing = matches!(event.message.fault, Fault::Passing | Fault::Silent | Fault::Busy)
-            && event.first.ago.is_none_or(|ago| ago < LONG);
+        let passing = event.message.cut_off()
+            || matches!(event.message.fault, Fault::Passing | Fault::Silent | Fault::Busy)
+                && event.first.ago.is_none_or(|ago| ago < LONG);
         let sentence = say!(
             "ストレージが PVC {name} のボリュームを作れません。",
             "The storage cannot make the volume for the claim {name}."
@@ -761,7 +762,9 @@ impl<'s> Judge<'s> {
         let of = object(Kind::Pvc, &claim.meta.name);
         // The scheduler tells of a claim without a volume, too.
         let unbound = self.seen.events.iter().filter(|event| {
-            event.message.what == What::Unschedulable && event.message.text.contains("unbound")
+            claim.meta.made.ago.is_none()
+                && event.message.what == What::Unschedulable
+                && event.message.text.contains("unbound")
         });
         let lasts = unbound.filter_map(|event| event.first.ago).max().max(claim.meta.made.ago);
         let age = |event: &Event| {
@@ -811,8 +814,10 @@ impl<'s> Judge<'s> {
                     || asked.last.ago.is_none()
                     || asked.first.ago > Some(60 + asked.last.ago.unwrap_or_default());
                 let young = claim.meta.made.most().is_some_and(|made| made < SILENT);
+                // A row that names its object has had an age in front.
+                let beheaded = since.is_none() && claim.status.is_none() && !asked.name.is_empty();
                 match since {
-                    Some(since) if !told || (since < SILENT && !young) => {
+                    _ if beheaded || since.is_some_and(|since| !told || (since < SILENT && !young)) => {
                         let sentence = say!(
                             "PVC {name} は、{who} がボリュームを作るのを待っています。",
                             "The claim {name} waits for {who} to make its volume."
@@ -923,17 +928,51 @@ impl<'s> Judge<'s> {
                         say!("{pod} が置かれない理由", "why {pod} has no node"),
                     )
             }
-            None if self.seen.cut && text(&claim.status).is_none() => return None,
+            // Every such claim is told so once, at its beginning.
+            None if claim.status.is_none()
+                && (self.seen.cut
+                    || !claim.meta.name.is_empty()
+                        && waits.is_some_and(|event| event.first.ago <= event.last.ago)) =>
+            {
+                let sentence = say!(
+                    "PVC {name} は、それを使う Pod を待っていました。それ自体は正常です。",
+                    "The claim {name} was waiting for a pod that uses it, which is normal."
+                );
+                Answer::new(of, Ends::Unknown, Cause::WaitsForFirstConsumer, sentence)
+                    .because(
+                        say!(
+                            "ボリュームは、Pod の場所が決まってから作られます。",
+                            "Its volume is made when the pod's place is known."
+                        ),
+                        &[],
+                        &[at],
+                    )
+                    .ask(
+                        format!("kubectl describe pvc {name}{space}"),
+                        say!("その後、使う Pod ができたか", "whether such a pod has come since"),
+                    )
+            }
             None => {
                 let sentence = say!(
                     "PVC {name} は、それを使う Pod を待っています。問題はありません。",
                     "The claim {name} waits for a pod that uses it. Nothing is wrong."
                 );
-                let answer =
-                    Answer::new(of, Ends::Never, Cause::WaitsForFirstConsumer, sentence).outlook(say!(
-                        "そういう Pod を作ると、数秒で Bound になります。",
-                        "It is bound within seconds when there is such a pod."
-                    ));
+                let answer = Answer::new(
+                    of,
+                    if claim.used_by.is_some()
+                        || self.seen.lists(Kind::Pod) && self.seen.pods.iter().all(|pod| pod.claims.is_some())
+                    {
+                        Ends::Healthy
+                    } else {
+                        Ends::Never
+                    },
+                    Cause::WaitsForFirstConsumer,
+                    sentence,
+                )
+                .outlook(say!(
+                    "そういう Pod を作ると、数秒で Bound になります。",
+                    "It is bound within seconds when there is such a pod."
+                ));
                 let about =
                     if class_name.is_empty() { vec![] } else { vec![object(Kind::StorageClass, class_name)] };
                 let by = if class_name.is_empty() {

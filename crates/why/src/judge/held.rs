@@ -46,7 +46,13 @@ impl<'s> Judge<'s> {
                 }
                 Life::Ending => {
                     return match life {
-                        NodeLife::Silent(_) if self.somebody_helps(holder, &node, pod.meta.made.most()) => {
+                        NodeLife::Silent(_)
+                            if self.somebody_helps(
+                                holder,
+                                &node,
+                                pod.meta.made.most().or(event.and_then(|event| event.first.most())),
+                            ) =>
+                        {
                             self.undecided(pod, holder, &node, event)
                         }
                         NodeLife::Silent(at) => self.node_dead(pod, holder, &node, at),
@@ -76,7 +82,9 @@ impl<'s> Judge<'s> {
         let half = |name: &str| self.seen.pods.iter().any(|other| other.meta.name.starts_with(name));
         match (named.first(), maybe) {
             _ if said_free => self.released(pod, None, node, event),
-            (Some(name), _) if !listed || half(name) => self.not_seen(pod, name, event),
+            (Some(name), _) if !self.seen.would_list(Kind::Pod, name) || half(name) => {
+                self.not_seen(pod, name, event)
+            }
             (None, Some(other)) => self.not_seen(pod, &other.meta.name, event),
             (None, None) if !listed => self.released(pod, None, "", event),
             _ => self.released(pod, None, node, event),

@@ -85,12 +85,11 @@ impl<'s> Judge<'s> {
     /// Whether a failure is of a kind that often passes, and has not lasted long.
     fn may_pass(event: &Event) -> bool {
         let lasts = event.first.ago.is_some_and(|ago| ago > LONG);
-        // Too short to be all that it says.
-        let half = event.message.fault == Fault::Other && event.message.error().len() < 12;
-        half || (matches!(
-            event.message.fault,
-            Fault::Silent | Fault::Passing | Fault::Busy | Fault::HeldElsewhere
-        ) && !lasts)
+        event.message.cut_off()
+            || (matches!(
+                event.message.fault,
+                Fault::Silent | Fault::Passing | Fault::Busy | Fault::HeldElsewhere
+            ) && !lasts)
     }
 
     fn attach_failed(&self, pod: &'s Pod, event: &'s Event) -> Answer {

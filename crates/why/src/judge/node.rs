@@ -36,8 +36,7 @@ impl<'s> Judge<'s> {
             return Life::Unknown;
         }
         let Some(node) = self.seen.nodes.get("", name).filter(|node| node.status.is_some()) else {
-            let gone = self.seen.lists(Kind::Node)
-                || self.seen.missing.iter().any(|(kind, other)| *kind == Kind::Node && other == name);
+            let gone = self.seen.would_list(Kind::Node, name);
             return if gone { Life::Gone } else { Life::Unknown };
         };
         let taint = node

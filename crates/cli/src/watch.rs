@@ -1,0 +1,109 @@
+//! `tsunagu watch`: a cluster as it changes, in the browser or in the terminal.
+
+use crate::args::Watch;
+use crate::files::{self, Unread};
+use crate::live;
+use crate::said::Said;
+use crate::style::{BAD, BOLD, DIM, GOOD};
+use std::future::pending;
+use std::io::Write;
+use tsunagu_live::{Connection, Recording, Session, Step, Transition};
+use tsunagu_watch::{Server, clock};
+use tsunagu_words::Lang;
+use tsunagu_words::watch::{self as words, Label};
+
+pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
+    let lang = args.spoken.lang();
+    let (cluster, recording) = match &args.file {
+        Some(file) => (None, live::recording(file, &files::text(file)?)?),
+        None => {
+            let (cluster, recording) = live::read(&args.cluster, args.all_namespaces).await?;
+            (Some(cluster), recording)
+        }
+    };
+    // Whoever cannot save learns it now, and not after the night that they wanted to keep.
+    save(args, &recording)?;
+    if args.plain && cluster.is_none() {
+        return Ok(Said::out(recording.transitions().iter().map(|one| line(one, lang)).collect::<String>()));
+    }
+    anstream::eprint!("{}", live::forbidden(&recording, lang));
+    let session = Session::new(recording, lang);
+    let unread = tokio::sync::Notify::new();
+    let print = |one: &Transition| {
+        if args.plain && anstream::stdout().write_all(line(one, lang).as_bytes()).is_err() {
+            unread.notify_one();
+        }
+    };
+    let follow = async {
+        match &cluster {
+            Some(cluster) => session.follow(cluster, print).await,
+            None => pending().await,
+        }
+    };
+    let serve = async {
+        if args.plain {
+            anstream::eprintln!("{}", words::waiting(session.status().borrow().snapshot.waits.len(), lang));
+            return pending().await;
+        }
+        let server = Server::bind(args.port).await?;
+        writeln!(anstream::stdout(), "{}", server.address())?;
+        if !args.no_open {
+            // Where there is no browser, the address has been printed.
+            let _ = open::that_detached(server.address());
+        }
+        server.serve(session.clone()).await
+    };
+    tokio::select! {
+        biased;
+        () = interrupted() => {}
+        () = unread.notified() => {}
+        () = follow => {}
+        () = report_connection(&session) => {}
+        served = serve => served.map_err(|error| Unread::new(format!("port {}", args.port), error))?,
+    }
+    save(args, &session.recording())?;
+    Ok(Said::default())
+}
+
+fn save(args: &Watch, recording: &Recording) -> Result<(), Unread> {
+    let Some(file) = &args.save else { return Ok(()) };
+    std::fs::write(file, recording.save()).map_err(|error| Unread::new(file.display().to_string(), error))
+}
+
+/// Ctrl-C, or the signal of `kill` and `timeout`.
+async fn interrupted() {
+    #[cfg(unix)]
+    if let Ok(mut terminated) = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate()) {
+        return tokio::select! { _ = terminated.recv() => {}, _ = tokio::signal::ctrl_c() => {} };
+    }
+    let _ = tokio::signal::ctrl_c().await;
+}
+
+async fn report_connection(session: &Session) {
+    let (mut status, mut lost) = (session.status(), false);
+    while status.changed().await.is_ok() {
+        let now = status.borrow_and_update();
+        match (&now.connection, lost) {
+            (Connection::Lost(why), false) => {
+                anstream::eprintln!("{}", words::lost(&clock(now.snapshot.at), why, session.lang))
+            }
+            (Connection::Live, true) => anstream::eprintln!("{}", Label::Connected.text(session.lang)),
+            _ => continue,
+        }
+        lost = !lost;
+    }
+}
+
+fn line(one: &Transition, lang: Lang) -> String {
+    let (mark, style, sentence) = match one.step {
+        Step::Began => ('+', BAD, one.sentence.as_str()),
+        Step::Changed => ('~', BOLD, one.sentence.as_str()),
+        Step::Ceased => ('-', GOOD, Label::Ceased.text(lang)),
+    };
+    let namespace = if one.namespace.is_empty() { "-" } else { &one.namespace };
+    format!(
+        "{DIM}{}{DIM:#} {style}{mark}{style:#} {namespace} {BOLD}{}{BOLD:#}  {sentence}\n",
+        clock(one.at),
+        one.object
+    )
+}

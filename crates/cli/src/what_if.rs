@@ -1,0 +1,85 @@
+//! `tsunagu what-if`: what an action would do, before anybody does it.
+
+use crate::args::{Verb, WhatIf};
+use crate::files::Unread;
+use crate::live;
+use crate::said::{FAILED, Said};
+use crate::style::{BAD, BOLD, DIM, GOOD};
+use std::fmt::Write;
+use tsunagu_why::situation::Kind;
+use tsunagu_why::{Action, PodOutcome, Runs};
+use tsunagu_words::Lang;
+use tsunagu_words::watch::Label;
+
+pub(crate) fn what_if(args: &WhatIf) -> Result<Said, Unread> {
+    let lang = args.spoken.lang();
+    // A slip of the pen is told before the cluster is asked.
+    action(&args.verb, "")?;
+    let (seen, namespace, err) = match &args.from {
+        Some(file) => (live::from_files(std::slice::from_ref(file))?, String::new(), String::new()),
+        None => {
+            // Pods of every namespace fill the nodes.
+            let (cluster, recording) = live::block_on(live::read(&args.cluster, true))?;
+            (recording.latest(), cluster.namespace().into(), live::forbidden(&recording, lang))
+        }
+    };
+    let action = action(&args.verb, args.cluster.namespace.as_ref().unwrap_or(&namespace))?;
+    let found = match tsunagu_why::what_if(&seen, &action, lang) {
+        Ok(found) => found,
+        Err(why) => return Err(Unread::new("what-if", format!("{why}\n{err}").trim_end())),
+    };
+    let out = if args.json { format!("{:#}\n", serde_json::json!(found)) } else { text(&found, lang) };
+    Ok(Said { out, err, code: if found.safe() { 0 } else { FAILED } })
+}
+
+/// As for kubectl, an object is `kind/name` or `kind name`.
+fn action(verb: &Verb, namespace: &str) -> Result<Action, Unread> {
+    let (Verb::Drain { node: words }
+    | Verb::Cordon { node: words }
+    | Verb::Delete { pod: words }
+    | Verb::Scale { workload: words, .. }
+    | Verb::Lose { what: words }) = verb;
+    let typed = words.join("/");
+    let (word, name) = typed.split_once('/').unwrap_or(("", &typed));
+    let (kind, name, namespace) = (Kind::named(word), name.to_owned(), namespace.to_owned());
+    let is = |usual| word.is_empty() || kind == usual;
+    let expected = match verb {
+        Verb::Drain { .. } if is(Kind::Node) => return Ok(Action::Drain(name)),
+        Verb::Cordon { .. } if is(Kind::Node) => return Ok(Action::Cordon(name)),
+        Verb::Lose { .. } if is(Kind::Node) => return Ok(Action::LoseNode(name)),
+        Verb::Lose { .. } if word == "zone" => return Ok(Action::LoseZone(name)),
+        Verb::Delete { .. } if is(Kind::Pod) => return Ok(Action::Delete { namespace, pod: name }),
+        Verb::Scale { replicas, .. } if matches!(kind, Kind::Deployment | Kind::StatefulSet) => {
+            return Ok(Action::Scale { namespace, kind, name, replicas: *replicas });
+        }
+        Verb::Drain { .. } | Verb::Cordon { .. } => "one node",
+        Verb::Lose { .. } => "one node, or zone NAME",
+        Verb::Delete { .. } => "pod/NAME",
+        Verb::Scale { .. } => "deployment/NAME or statefulset/NAME",
+    };
+    Err(Unread::new(words.join(" "), format!("expected {expected}")))
+}
+
+fn text(found: &tsunagu_why::WhatIf, lang: Lang) -> String {
+    let (mark, style) = if found.safe() { ('✓', GOOD) } else { ('✗', BAD) };
+    let mut text = format!("{style}{mark}{style:#} {BOLD}{}{BOLD:#}\n", found.sentence);
+    pods(&mut text, &found.pods, lang);
+    if !found.stranded.is_empty() {
+        let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Stranded.text(lang));
+        pods(&mut text, &found.stranded, lang);
+    }
+    if !found.assumes.is_empty() {
+        let _ = writeln!(text, "{DIM}{}\n  {}{DIM:#}", Label::Assumes.text(lang), found.assumes.join("\n  "));
+    }
+    text
+}
+
+fn pods(text: &mut String, pods: &[PodOutcome], lang: Lang) {
+    let name = |pod: &PodOutcome| format!("{}/{}", pod.namespace, pod.pod);
+    let width = pods.iter().map(|pod| name(pod).chars().count()).max().unwrap_or(0);
+    for pod in pods {
+        let style = if pod.runs == Runs::Yes { GOOD } else { BAD };
+        let _ = writeln!(text, "  {:width$}  {style}{}{style:#}", name(pod), pod.when(lang));
+        pod.because.iter().for_each(|reason| _ = writeln!(text, "      {reason}"));
+    }
+}

@@ -1,0 +1,189 @@
+//! Everything that is said to the API server.
+
+use crate::Time;
+use crate::object::{Object, WATCHED, Watched};
+use crate::recording::{Recording, Source};
+use anyhow::{Context, Result, bail};
+use futures::{StreamExt, future, stream};
+use kube::api::{Api, DynamicObject, ListParams};
+use kube::config::{KubeConfigOptions, Kubeconfig};
+use kube::runtime::watcher::{self, Event};
+use kube::{Client, Config};
+use std::convert::Infallible;
+use std::path::Path;
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use tokio::time::{sleep, timeout};
+
+/// Objects in one answer of the server, as kubectl asks for them.
+const PAGE: u32 = 500;
+/// How long the server may take to say its version, and to send a page.
+const PING: Duration = Duration::from_secs(10);
+const LIST: Duration = Duration::from_secs(60);
+
+/// A cluster that has answered.
+#[derive(Clone)]
+pub struct Cluster {
+    client: Client,
+    context: String,
+    /// How far its clock is ahead of ours, in milliseconds.
+    skew: Time,
+}
+
+/// What a watch brings.
+pub(crate) enum Update {
+    /// Everything, after a beginning or a gap.
+    Listed(Vec<Object>),
+    Applied(Object),
+    Deleted(Object),
+}
+
+impl Cluster {
+    /// Connects as kubectl would with `--kubeconfig` and `--context`.
+    ///
+    /// # Errors
+    /// When there is no such configuration, or its server does not answer.
+    pub async fn connect(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<Cluster> {
+        let (config, context) = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
+            Ok(file) => {
+                let context = context.map(String::from).or(file.current_context.clone());
+                let options = KubeConfigOptions { context: context.clone(), ..KubeConfigOptions::default() };
+                (Config::from_custom_kubeconfig(file, &options).await?, context.unwrap_or_default())
+            }
+            Err(error) => match Config::incluster() {
+                Ok(config) if kubeconfig.is_none() && context.is_none() => (config, "in-cluster".into()),
+                _ => bail!("{error}"),
+            },
+        };
+        let address = config.cluster_url.clone();
+        let mut cluster = Cluster { client: config.try_into()?, context, skew: 0 };
+        let date = cluster.ping().await.with_context(|| format!("{address} does not answer"))?;
+        // The date has whole seconds, and took a while to come.
+        cluster.skew = date.map(|date| date - cluster.now()).filter(|skew| skew.abs() > 3000).unwrap_or(0);
+        Ok(cluster)
+    }
+
+    /// The namespace of the context.
+    #[must_use]
+    pub fn namespace(&self) -> &str {
+        self.client.default_namespace()
+    }
+
+    pub(crate) fn now(&self) -> Time {
+        millis(SystemTime::now()) + self.skew
+    }
+
+    /// The server's time, if it tells it.
+    async fn ping(&self) -> Result<Option<Time>> {
+        let request = http::Request::get("/version").body(Vec::new().into())?;
+        let response = timeout(PING, self.client.send(request)).await?.map_err(root)?;
+        let date = response.headers().get(http::header::DATE).and_then(|date| date.to_str().ok());
+        Ok(date.and_then(|date| httpdate::parse_http_date(date).ok()).map(millis))
+    }
+
+    fn api(&self, kind: &Watched, namespace: Option<&str>) -> Api<DynamicObject> {
+        match namespace.filter(|_| kind.namespaced) {
+            Some(namespace) => Api::namespaced_with(self.client.clone(), namespace, &kind.resource()),
+            None => Api::all_with(self.client.clone(), &kind.resource()),
+        }
+    }
+
+    /// The cluster as it is, in one namespace or in all. A kind that the user may not see is left
+    /// out, and named in [`Source::forbidden`].
+    ///
+    /// # Errors
+    /// When the server fails, or does not even show the pods.
+    pub async fn read(&self, namespace: Option<&str>) -> Result<Recording> {
+        let lists = future::join_all(WATCHED.iter().map(|kind| self.list(kind, namespace))).await;
+        let (mut objects, mut forbidden) = (Vec::new(), Vec::new());
+        for (kind, list) in WATCHED.iter().zip(lists) {
+            match list? {
+                Ok(list) => objects.extend(list),
+                Err(kube::Error::Api(status)) if status.code == 403 && kind.plural != "pods" => {
+                    forbidden.push(kind.plural.into())
+                }
+                Err(error) => return Err(root(error).context(format!("cannot list {}", kind.plural))),
+            }
+        }
+        let source =
+            Source { context: self.context.clone(), namespace: namespace.map(Into::into), forbidden };
+        Ok(Recording::new(source, self.now(), objects))
+    }
+
+    /// The outer error: the server did not answer. The inner one: it said no.
+    async fn list(&self, kind: &Watched, namespace: Option<&str>) -> Result<kube::Result<Vec<Object>>> {
+        let (api, mut params, mut objects) =
+            (self.api(kind, namespace), ListParams::default().limit(PAGE), Vec::new());
+        loop {
+            let page = match timeout(LIST, api.list(&params))
+                .await
+                .with_context(|| format!("cannot list {}", kind.plural))?
+            {
+                Ok(page) => page,
+                Err(error) => return Ok(Err(error)),
+            };
+            objects.extend(page.items.into_iter().filter_map(|item| kind.object(item)));
+            params.continue_token = page.metadata.continue_.filter(|token| !token.is_empty());
+            if params.continue_token.is_none() {
+                return Ok(Ok(objects));
+            }
+        }
+    }
+
+    /// Tells of everything and then of each change, until the connection is lost; says why it was.
+    pub(crate) async fn watch(&self, source: &Source, tell: impl FnMut(Update)) -> anyhow::Error {
+        // A watch on a dead connection is as silent as one on a quiet cluster.
+        let pings = async {
+            loop {
+                sleep(Duration::from_secs(2)).await;
+                if let Err(error) = self.ping().await {
+                    return error;
+                }
+            }
+        };
+        tokio::select! {
+            Err(error) = self.updates(source, tell) => error,
+            error = pings => error,
+        }
+    }
+
+    async fn updates(&self, source: &Source, mut tell: impl FnMut(Update)) -> Result<Infallible> {
+        let mut events = stream::SelectAll::new();
+        for kind in source.allowed() {
+            let watch = watcher::watcher(
+                self.api(kind, source.namespace.as_deref()),
+                watcher::Config::default().page_size(PAGE),
+            );
+            events.push(watch.map(move |event| (kind, event)).boxed());
+        }
+        // Half a cluster gives wrong answers: nothing is told before every kind is listed.
+        let (mut unlisted, mut listed, mut changes) = (events.len(), Vec::new(), Vec::new());
+        while let Some((kind, event)) = events.next().await {
+            match event.map_err(root)? {
+                Event::Init => {}
+                Event::InitApply(object) => listed.extend(kind.object(object)),
+                Event::InitDone if unlisted == 0 => break,
+                Event::InitDone => {
+                    unlisted -= 1;
+                    if unlisted == 0 {
+                        tell(Update::Listed(std::mem::take(&mut listed)));
+                    }
+                }
+                Event::Apply(object) => changes.extend(kind.object(object).map(Update::Applied)),
+                Event::Delete(object) => changes.extend(kind.object(object).map(Update::Deleted)),
+            }
+            if unlisted == 0 {
+                changes.drain(..).for_each(&mut tell);
+            }
+        }
+        bail!("the watch has ended")
+    }
+}
+
+/// Each layer of the client repeats the one below; the lowest says it best.
+fn root(error: impl Into<anyhow::Error>) -> anyhow::Error {
+    anyhow::Error::msg(error.into().root_cause().to_string())
+}
+
+fn millis(time: SystemTime) -> Time {
+    time.duration_since(UNIX_EPOCH).map_or(0, |since| since.as_millis() as Time)
+}

@@ -1,0 +1,96 @@
+//! The kinds that are read, and the fields that are kept of them.
+
+use kube::api::{ApiResource, DynamicObject, GroupVersionKind};
+use serde_json::{Map, Value};
+use std::sync::LazyLock;
+use tsunagu_why::Resource;
+use tsunagu_why::situation::Kind;
+
+/// A kind that is read.
+pub(crate) struct Watched {
+    group: &'static str,
+    name: &'static str,
+    pub(crate) plural: &'static str,
+    pub(crate) namespaced: bool,
+}
+
+const STORAGE: &str = "storage.k8s.io";
+
+pub(crate) static WATCHED: [Watched; 11] = [
+    Watched { group: "", name: "Pod", plural: "pods", namespaced: true },
+    Watched { group: "", name: "PersistentVolumeClaim", plural: "persistentvolumeclaims", namespaced: true },
+    Watched { group: "", name: "Event", plural: "events", namespaced: true },
+    Watched { group: "apps", name: "Deployment", plural: "deployments", namespaced: true },
+    Watched { group: "apps", name: "StatefulSet", plural: "statefulsets", namespaced: true },
+    Watched { group: "", name: "Node", plural: "nodes", namespaced: false },
+    Watched { group: "", name: "PersistentVolume", plural: "persistentvolumes", namespaced: false },
+    Watched { group: STORAGE, name: "VolumeAttachment", plural: "volumeattachments", namespaced: false },
+    Watched { group: STORAGE, name: "StorageClass", plural: "storageclasses", namespaced: false },
+    Watched { group: STORAGE, name: "CSINode", plural: "csinodes", namespaced: false },
+    Watched { group: STORAGE, name: "CSIDriver", plural: "csidrivers", namespaced: false },
+];
+
+impl Watched {
+    pub(crate) fn resource(&self) -> ApiResource {
+        ApiResource::from_gvk_with_plural(&GroupVersionKind::gvk(self.group, "v1", self.name), self.plural)
+    }
+
+    pub(crate) fn object(&self, mut sent: DynamicObject) -> Option<Object> {
+        sent.metadata.managed_fields = None;
+        let fields = sent.data.as_object_mut()?;
+        // The items of a list do not say their kind.
+        fields.insert("kind".into(), self.name.into());
+        fields.insert("metadata".into(), serde_json::to_value(sent.metadata).ok()?);
+        Object::new(sent.data)
+    }
+}
+
+/// Kind, namespace and name.
+pub(crate) type Key = (Kind, String, String);
+
+/// One version of an object.
+#[derive(Debug)]
+pub(crate) struct Object {
+    pub(crate) key: Key,
+    /// The fields that are kept.
+    pub(crate) json: Box<str>,
+    pub(crate) facts: Resource,
+}
+
+impl Object {
+    /// `None` if no answer can rest on it.
+    pub(crate) fn new(mut value: Value) -> Option<Object> {
+        keep(&mut value, &FIELDS);
+        let text = |pointer| value.pointer(pointer).and_then(Value::as_str);
+        let namespace = text("/metadata/namespace").unwrap_or_default();
+        let key = (Kind::named(text("/kind")?), namespace.into(), text("/metadata/name")?.into());
+        let json = value.to_string();
+        Some(Object { key, facts: Resource::read(&json)?, json: json.into() })
+    }
+}
+
+/// What `tsunagu_why` reads, and nothing else: a recording is passed around, and a pod's
+/// environment or a driver's parameters may be secrets. Heartbeats are left out too, so that they
+/// are no change.
+static FIELDS: LazyLock<Value> = LazyLock::new(|| {
+    let mut fields = Value::Object(Map::new());
+    for (path, names) in include_str!("fields.txt").lines().filter_map(|line| line.split_once(':')) {
+        let below = path.split_whitespace().fold(&mut fields, |fields, name| &mut fields[name]);
+        names.split_whitespace().for_each(|name| below[name] = true.into());
+    }
+    // These hold objects themselves.
+    let object = fields.clone();
+    fields["spec"]["template"] = object.clone();
+    fields["spec"]["volumeClaimTemplates"] = object;
+    fields
+});
+
+fn keep(value: &mut Value, fields: &Value) {
+    match (value, fields) {
+        (Value::Array(items), _) => items.iter_mut().for_each(|item| keep(item, fields)),
+        (Value::Object(map), Value::Object(fields)) => {
+            map.retain(|name, value| fields.get(name).map(|fields| keep(value, fields)).is_some());
+        }
+        _ => {}
+    }
+}

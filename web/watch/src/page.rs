@@ -1,0 +1,106 @@
+//! The whole page: what waits, then the time line, then the nodes.
+
+use crate::nodes::Nodes;
+use crate::route::Route;
+use crate::timeline::{History, Slider, clock};
+use crate::waits::Waits;
+use std::rc::Rc;
+use std::sync::Arc;
+use tsunagu_live::{Connection, Session, Snapshot, Source, Status, Time, Transition};
+use tsunagu_words::Lang;
+use tsunagu_words::watch::{self as words, Label};
+use yew::LocalServerRenderer;
+use yew::prelude::*;
+
+/// All that one rendering shows.
+pub(crate) struct View {
+    pub(crate) lang: Lang,
+    pub(crate) route: Route,
+    pub(crate) status: Status,
+    /// The moment that the route asks for.
+    pub(crate) snapshot: Arc<Snapshot>,
+    pub(crate) source: Source,
+    pub(crate) span: (Time, Time),
+    pub(crate) transitions: Vec<Transition>,
+}
+
+impl View {
+    pub(crate) fn new(session: &Session, route: Route) -> View {
+        let status = session.status().borrow().clone();
+        let snapshot = route.at.map_or_else(|| Arc::clone(&status.snapshot), |at| session.at(at));
+        let recording = session.recording();
+        let (source, span, transitions) =
+            (recording.source().clone(), recording.span(), recording.transitions().into());
+        View { lang: session.lang, route, status, snapshot, source, span, transitions }
+    }
+
+    /// Whether it is the present, and time passes in it.
+    pub(crate) fn live(&self) -> bool {
+        self.route.at.is_none() && self.status.connection == Connection::Live
+    }
+}
+
+#[derive(Properties)]
+pub(crate) struct ViewProps {
+    pub(crate) view: Rc<View>,
+}
+
+impl PartialEq for ViewProps {
+    fn eq(&self, other: &ViewProps) -> bool {
+        Rc::ptr_eq(&self.view, &other.view)
+    }
+}
+
+pub(crate) async fn document(view: View) -> String {
+    let html = LocalServerRenderer::<Page>::with_props(ViewProps { view: view.into() })
+        .hydratable(false)
+        .render()
+        .await;
+    format!("<!doctype html>{html}")
+}
+
+#[component]
+fn Page(ViewProps { view }: &ViewProps) -> Html {
+    let View { lang, source, snapshot, status, .. } = &**view;
+    let lang = *lang;
+    let headline = words::waiting(snapshot.waits.len(), lang);
+    let scope = source.namespace.as_deref().unwrap_or(Label::AllNamespaces.text(lang));
+    html! {
+        <html lang={lang.tag()}>
+            <head>
+                <meta charset="utf-8" />
+                <meta name="viewport" content="width=device-width, initial-scale=1" />
+                <meta name="color-scheme" content="light dark" />
+                <title>{ format!("{headline} · {}", source.context) }</title>
+                <link rel="icon" href="data:," />
+                <link rel="stylesheet" href="watch.css" />
+                <script type="module" src="watch.js"></script>
+            </head>
+            <body>
+                <div class="page wide watch" data-version={status.version.to_string()} data-live={view.live().to_string()} data-copied={tsunagu_words::Label::Copied.text(lang)}>
+                    <header class="banner">
+                        <tsunagu_web::page::Brand href="?" />
+                        <span class="source"><b>{ &source.context }</b>{ " · " }{ scope }</span>
+                        <a href="recording.jsonl" download="tsunagu-recording.jsonl">{ Label::Save.text(lang) }</a>
+                    </header>
+                    <main>
+                        <Slider view={view.clone()} />
+                        <div role="status">
+                            <p class="notice" id="stopped" hidden=true>{ Label::Stopped.text(lang) }</p>
+                            if let Connection::Lost(why) = &status.connection {
+                                <p class="notice" id="lost">{ words::lost(&clock(status.snapshot.at), why, lang) }</p>
+                            }
+                            if !source.forbidden.is_empty() {
+                                <p class="notice" id="forbidden">{ words::forbidden(&source.forbidden, lang) }</p>
+                            }
+                            <h1 id="headline">{ headline }</h1>
+                        </div>
+                        <Waits view={view.clone()} />
+                        <Nodes view={view.clone()} />
+                        <History view={view.clone()} />
+                    </main>
+                </div>
+            </body>
+        </html>
+    }
+}

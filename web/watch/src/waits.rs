@@ -1,0 +1,117 @@
+//! What waits: a list, and beside it the whole answer about one.
+
+use crate::page::{View, ViewProps};
+use tsunagu_web::parts::{Command, Icon, Shape};
+use tsunagu_web::why::Happen;
+use tsunagu_why::{Ends, Pictures, SaidAnswer, SaidWay};
+use tsunagu_words::watch::{self as words, Label};
+use tsunagu_words::{Lang, why};
+use yew::prelude::*;
+
+/// How many are listed at a time.
+const LISTED: usize = 8;
+
+fn id(answer: &SaidAnswer) -> String {
+    format!("{}/{}", answer.namespace, answer.object)
+}
+
+fn look(ends: Ends) -> (Shape, &'static str) {
+    match ends {
+        Ends::Never => (Shape::Cross, "never"),
+        Ends::Itself | Ends::Healthy => (Shape::Clock, "itself"),
+        Ends::Unknown => (Shape::Question, "unknown"),
+    }
+}
+
+#[component]
+pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
+    let (lang, route, waits) = (view.lang, &view.route, &view.snapshot.waits);
+    let skip = route.skip.filter(|skip| *skip < waits.len()).unwrap_or(0);
+    let Some(open) = waits.iter().find(|one| route.wait == Some(id(one))).or(waits.get(skip)) else {
+        return html! {};
+    };
+    let row = |one: &SaidAnswer| {
+        let (shape, ends) = look(one.ends);
+        html! {
+            <li id={id(one)} data-ends={ends}>
+                <a href={route.with(|to| (to.wait, to.way) = (Some(id(one)), None))} aria-current={(id(one) == id(open)).then_some("true")}>
+                    <Icon {shape} />
+                    <span><b>{ &one.object }</b><small>{ &one.namespace }</small></span>
+                    { countdown(one, lang) }
+                </a>
+            </li>
+        }
+    };
+    let page = |skip, count, arrow| html! { <a class="pill" href={route.with(|to| (to.skip, to.wait) = (Some(skip), None))}>{ arrow }{ words::more(count, lang) }</a> };
+    html! {
+        <section id="waits" class="why" aria-labelledby="headline">
+            <nav aria-label={why::Label::Objects.text(lang)}>
+                <ul>{ for waits.iter().skip(skip).take(LISTED).map(row) }</ul>
+                { (skip > 0).then(|| page(skip.saturating_sub(LISTED), skip, "↑ ")) }
+                { (skip + LISTED < waits.len()).then(|| page(skip + LISTED, waits.len() - skip - LISTED, "↓ ")) }
+            </nav>
+            { answer(view, open) }
+        </section>
+    }
+}
+
+/// The time until a wait ends at the latest. `watch.js` counts it down.
+fn countdown(answer: &SaidAnswer, lang: Lang) -> Html {
+    let (value, label) = match (answer.ends, answer.within) {
+        (Ends::Never, _) => ("∞".into(), Label::Never),
+        (_, Some([_, latest])) => (format!("{}:{:02}", latest / 60, latest % 60), Label::AtMost),
+        _ => ("?".into(), Label::Unknown),
+    };
+    let seconds = answer.within.map(|[_, latest]| latest.to_string());
+    html! { <span class="countdown"><strong data-seconds={seconds}>{ value }</strong><small>{ label.text(lang) }</small></span> }
+}
+
+fn answer(view: &View, answer: &SaidAnswer) -> Html {
+    let lang = view.lang;
+    let (shape, ends) = look(answer.ends);
+    let pictures = tsunagu_why::pictures(&view.snapshot.seen, answer);
+    html! {
+        <article class="answer" data-ends={ends}>
+            <h2 data-role="verdict"><Icon {shape} /><span>{ &answer.sentence }{ " " }<em>{ &answer.outlook }</em></span></h2>
+            <ol class="chain">{ for answer.because.iter().map(|link| html! { <li>{ &link.sentence }</li> }) }</ol>
+            if let Some(pictures) = &pictures {
+                <Happen {lang} now={pictures.now.clone()} />
+            }
+            if !answer.ways.is_empty() {
+                <h3>{ why::Label::WaysOut.text(lang) }</h3>
+                <ul class="ways">{ for answer.ways.iter().enumerate().map(|way| way_out(view, answer, way, pictures.as_ref())) }</ul>
+            }
+        </article>
+    }
+}
+
+fn way_out(
+    view: &View,
+    answer: &SaidAnswer,
+    (at, way): (usize, &SaidWay),
+    pictures: Option<&Pictures>,
+) -> Html {
+    let (lang, route) = (view.lang, &view.route);
+    let tried = route.way == Some(at) && route.wait == Some(id(answer));
+    html! {
+        <li>
+            <span class="after">{ way.after.map(|[_, latest]| why::within(latest, lang)) }</span>
+            <div>
+                <strong>{ &way.sentence }</strong>
+                if let Some(risk) = &way.risk {
+                    <p><Icon shape={Shape::Question} />{ risk }</p>
+                }
+                { for way.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
+                if let Some(end) = pictures.and_then(|all| all.ways.get(at)?.last()) {
+                    <a class="pill" data-action="try" aria-current={tried.then_some("true")} href={route.with(|to| (to.wait, to.way) = (Some(id(answer)), (!tried).then_some(at)))}>
+                        <Icon shape={Shape::Play} />{ Label::Try.text(lang) }
+                    </a>
+                    if tried {
+                        <Happen {lang} now={end.picture.clone()} />
+                        <p class="caption">{ words::in_the_model(&why::later(end.at, lang), lang) }</p>
+                    }
+                }
+            </div>
+        </li>
+    }
+}

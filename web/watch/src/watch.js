@@ -1,0 +1,95 @@
+// The server draws the page. This keeps it as the server would draw it now, and leaves alone what has not changed:
+// the focus, a selection, a disk that is on its way.
+
+const page = document.querySelector(".watch");
+const slider = page.querySelector("input[type=range]");
+let following = new AbortController();
+let received = performance.now();
+let dragging = false;
+let scrubbing = null;
+
+/** Makes a node equal to another, in place. Children are matched by their id, else by their order. */
+function patch(old, fresh) {
+  if (old.isEqualNode(fresh) || (old === slider && (dragging || scrubbing))) return;
+  if (old.nodeType === Node.TEXT_NODE) return void (old.data = fresh.data);
+  for (const name of old.getAttributeNames()) if (!fresh.hasAttribute(name)) old.removeAttribute(name);
+  for (const { name, value } of fresh.attributes) if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+  if (old === slider) slider.value = slider.defaultValue;
+  const unused = [...old.childNodes];
+  const children = [...fresh.childNodes].map((child) => {
+    const at = unused.findIndex((one) => one.nodeName === child.nodeName && one.id === child.id);
+    if (at < 0) return child;
+    patch(unused[at], child);
+    return unused.splice(at, 1)[0];
+  });
+  unused.forEach((child) => child.remove());
+  children.forEach((child, at) => old.childNodes[at] === child || old.insertBefore(child, old.childNodes[at] ?? null));
+}
+
+/** Shows what the address asks for; if that is the present, also each change of it. */
+async function follow(shown = () => {}) {
+  following.abort();
+  const { signal } = (following = new AbortController());
+  const query = new URLSearchParams(location.search);
+  page.ariaBusy = "true";
+  try {
+    do {
+      const response = await fetch(`?${query}`, { signal });
+      const fresh = new DOMParser().parseFromString(await response.text(), "text/html");
+      patch(page, fresh.querySelector(".watch"));
+      document.title = fresh.title;
+      received = performance.now();
+      if (!query.has("after")) shown();
+      query.set("after", page.dataset.version);
+    } while (!query.has("at"));
+  } catch {
+    if (signal.aborted) return;
+    page.querySelector("#stopped").hidden = false;
+    page.dataset.live = page.ariaBusy = "false";
+    setTimeout(() => signal.aborted || follow(), 3000);
+  }
+}
+
+page.addEventListener("click", async (event) => {
+  const link = event.target.closest('a[href^="?"]');
+  if (link && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
+    event.preventDefault();
+    history.pushState(null, "", link.href);
+    const look = "top" in link.dataset ? ".banner" : link.closest("#nodes") ? ".node.open" : null;
+    follow(() => {
+      if (link.isConnected) link.focus({ preventScroll: true });
+      if (look) page.querySelector(look)?.scrollIntoView({ block: "nearest" });
+    });
+  }
+  const copy = event.target.closest('[data-action="copy-command"]');
+  if (copy) {
+    await navigator.clipboard.writeText(copy.previousElementSibling.textContent);
+    copy.ariaLabel = copy.dataset.note = page.dataset.copied;
+  }
+});
+
+slider.addEventListener("input", () => {
+  // A drag passes hundreds of moments.
+  scrubbing ??= setTimeout(() => {
+    scrubbing = null;
+    const query = new URLSearchParams(location.search);
+    query.delete("what_if");
+    query.set("at", Number(slider.dataset.from) + 1000 * slider.valueAsNumber);
+    if (slider.value === slider.max) query.delete("at");
+    history.replaceState(null, "", `?${query}`);
+    follow();
+  }, 120);
+});
+slider.addEventListener("pointerdown", () => (dragging = true));
+for (const end of ["pointerup", "pointercancel"]) addEventListener(end, () => (dragging = false));
+addEventListener("popstate", () => follow());
+
+setInterval(() => {
+  if (page.dataset.live !== "true") return;
+  for (const clock of page.querySelectorAll("[data-seconds]")) {
+    const left = Math.max(0, clock.dataset.seconds - Math.floor((performance.now() - received) / 1000));
+    clock.textContent = `${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}`;
+  }
+}, 250);
+
+if (!new URLSearchParams(location.search).has("at")) follow();
