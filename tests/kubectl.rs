@@ -13,8 +13,10 @@ use tsunagu_why::kubectl::Kubectl;
 use tsunagu_why::{Ends, answer, answer_about, read};
 use tsunagu_words::Lang;
 
-/// Stories whose end hangs on something that no `kubectl get` shows.
-const INVISIBLE: [(&str, &str); 3] = [
+/// Stories, or steps of them, whose end hangs on something that is not printed.
+const INVISIBLE: [(&str, &str); 5] = [
+    ("R22-no-execute-or-not 5 text", "a taint, in a table of nodes"),
+    ("what-a-kubelet-waits-for 7 ", "that a node has lost power a second ago"),
     ("R18-node-returns", "that a machine is starting again"),
     ("event-missed", "that the scheduler has missed an event"),
     ("never-forced", "the flags of the controller manager"),
@@ -74,7 +76,12 @@ fn what_kubectl_shows_of_a_world_is_answered_as_the_world_answers() {
                     let verdict = match found.ends {
                         ends if ends == expected => "right",
                         Ends::Unknown => "unknown",
-                        _ if INVISIBLE.iter().any(|(story, _)| *story == name) => "invisible",
+                        _ if INVISIBLE
+                            .iter()
+                            .any(|(story, _)| format!("{name} {at} {form}").starts_with(story)) =>
+                        {
+                            "invisible"
+                        }
                         ends => {
                             let why: Vec<_> = world.why(id).iter().map(|link| link.rule).collect();
                             wrong.push(format!(

@@ -2,6 +2,7 @@
 
 use crate::article::{ARTICLES, Article, article};
 use crate::lesson::{LESSONS, LessonEvent, LessonView};
+use crate::parts::Brand;
 use crate::parts::Terminal;
 use crate::terminal;
 use crate::why::{Why, linked, preload};
@@ -137,10 +138,7 @@ pub fn Page(props: &PageProps) -> Html {
     html! {
         <div class={classes!("page", shown(&route).is_none().then_some("wide"))}>
             <header class="banner">
-                <a class="brand" href="#">
-                    <svg viewBox="0 0 36 16" aria-hidden="true"><path d="M8 8h14" /><circle cx="8" cy="8" r="7" /><circle class="open" cx="28" cy="8" r="5.8" /></svg>
-                    { "Tsunagu" }
-                </a>
+                <Brand href="#" />
                 <a href="#why">{ why::Label::Short.text(lang) }</a>
                 <button type="button" data-control="theme" data-value={*theme} onclick={shine}>
                     { [Listing::ThemeAuto, Listing::ThemeLight, Listing::ThemeDark][THEMES.iter().position(|&one| one == *theme).unwrap_or(0)].text(lang) }

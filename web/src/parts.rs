@@ -1,5 +1,6 @@
 //! What several lessons draw with: each component has one job, and none knows a rule.
 
+mod brand;
 mod button;
 mod choice;
 mod command;
@@ -7,10 +8,12 @@ mod disk;
 mod icon;
 mod log;
 mod node;
+mod pods;
 mod tools;
 mod verdict;
 mod wire;
 
+pub use brand::Brand;
 pub use button::Button;
 pub use choice::{Choice, ChoiceOption};
 pub use command::Command;
@@ -18,6 +21,7 @@ pub use disk::Disk;
 pub use icon::{Icon, Shape};
 pub use log::{Log, LogLine};
 pub use node::NodeCard;
+pub use pods::Pods;
 pub use tools::{Terminal, Tools};
 pub use verdict::Verdict;
 pub use wire::{Barrier, Wire};

@@ -25,12 +25,12 @@ mod world;
 mod yaml;
 
 pub use lines::Lines;
+pub use overview::{DiskOverview, NodeOverview, overview, waits};
 pub use picture::{
     Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures, quorum_link,
 };
 pub use reader::read;
 pub use reduced::{Names, reduced};
-pub use overview::{DiskOverview, NodeOverview, overview, waits};
 pub use resource::Resource;
 pub use situation::Situation;
 pub use what_if::{Action, PodOutcome, Runs, WhatIf, what_if};

@@ -168,7 +168,7 @@ fn waits(pod: &Pod) -> bool {
 
 /// What the answer rests on: the pod that waits, which is the first; who has the disk; both nodes.
 fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
-    let pod = seen.pods.get("", answer.object.strip_prefix("pod/")?)?;
+    let pod = seen.pods.get(&answer.namespace, answer.object.strip_prefix("pod/")?)?;
     let space = &pod.meta.namespace;
     let here = text(&pod.node).filter(|node| !node.is_empty())?;
     let mounted = || pod.claims.iter().flatten().map(|claim| claim.value.as_str());

@@ -1,5 +1,5 @@
-use super::{Disk, Icon, Shape};
-use tsunagu_why::{PodPicture, PodState};
+use super::{Disk, Pods};
+use tsunagu_why::PodPicture;
 use tsunagu_words::Lang;
 use tsunagu_words::volume::Label;
 use yew::prelude::*;
@@ -29,30 +29,7 @@ pub struct NodeCardProps {
 /// A node with its place for a disk, and the pods on it that use the disk.
 #[component]
 pub fn NodeCard(props: &NodeCardProps) -> Html {
-    /// More would make the card higher.
-    const SHOWN: usize = 2;
     let NodeCardProps { lang, name, zone, trouble, volume, pods, children } = props;
-    let hidden = pods.len().saturating_sub(SHOWN);
-    let pod = |(at, pod): (usize, &PodPicture)| {
-        let (shape, class, label) = match pod.state {
-            PodState::Uses => (Shape::Check, None, None),
-            PodState::Waits => (Shape::Clock, Some("waits"), Some(Label::Waits)),
-            PodState::Unconfirmed => (Shape::Question, Some("unconfirmed"), Some(Label::Unconfirmed)),
-        };
-        html! {
-            <li
-                key={pod.name.clone()}
-                class={classes!(class, (at >= SHOWN).then_some("unseen"))}
-                data-pod={pod.name.clone()}
-                data-unconfirmed={(pod.state == PodState::Unconfirmed).then_some("")}
-            >
-                <Icon {shape} />{ &pod.name }
-                if let Some(label) = label {
-                    <span class="unseen">{ label.text(*lang) }</span>
-                }
-            </li>
-        }
-    };
     html! {
         <section class="node" role="group" aria-label={name} data-node={name} data-attached={volume.is_some().to_string()} data-zone={zone}>
             <header><b>{ name }</b><span>{ zone.clone() }</span>
@@ -61,12 +38,7 @@ pub fn NodeCard(props: &NodeCardProps) -> Html {
                 }
             </header>
             <Disk volume={volume} empty={Label::NoDisk.text(*lang)} />
-            <ul class={classes!("pods", volume.is_some().then_some("wired"))} aria-label={Label::Pods.text(*lang)}>
-                { for pods.iter().enumerate().map(pod) }
-                if hidden > 0 {
-                    <li key="more" class="more" aria-hidden="true">{ "+" }{ hidden }</li>
-                }
-            </ul>
+            <Pods lang={*lang} pods={pods.clone()} wired={volume.is_some()} />
             <div class="moves">{ children.clone() }</div>
         </section>
     }

@@ -13,28 +13,28 @@ const LOOK: Duration = Duration::from_millis(800);
 
 /// What a [`Happen`] is given.
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct HappenProps {
+pub struct HappenProps {
     /// The language.
-    pub(crate) lang: Lang,
+    pub lang: Lang,
     /// How it is now.
-    pub(crate) now: Picture,
+    pub now: Picture,
     /// How it becomes.
     #[prop_or_default]
-    pub(crate) frames: Vec<Frame>,
+    pub frames: Vec<Frame>,
     /// Whether it stays as it is for ever.
     #[prop_or_default]
-    pub(crate) never: bool,
+    pub never: bool,
     /// The seconds that the time line has room for at least, so that several have one scale.
     #[prop_or_default]
-    pub(crate) span: u64,
+    pub span: u64,
     /// Whether it plays when it appears.
     #[prop_or_default]
-    pub(crate) play: bool,
+    pub play: bool,
 }
 
 /// The reader's own nodes, disk and pods, on a time line along which one can move.
 #[component]
-pub(crate) fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps) -> Html {
+pub fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps) -> Html {
     let lang = *lang;
     let time = use_state(|| 0);
     let touched = use_mut_ref(|| false);

@@ -7,6 +7,7 @@ use crate::waits::Waits;
 use std::rc::Rc;
 use std::sync::Arc;
 use tsunagu_live::{Connection, Session, Snapshot, Source, Status, Time, Transition};
+use tsunagu_web::parts::Brand;
 use tsunagu_words::Lang;
 use tsunagu_words::watch::{self as words, Label};
 use yew::LocalServerRenderer;
@@ -79,7 +80,7 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
             <body>
                 <div class="page wide watch" data-version={status.version.to_string()} data-live={view.live().to_string()} data-copied={tsunagu_words::Label::Copied.text(lang)}>
                     <header class="banner">
-                        <tsunagu_web::page::Brand href="?" />
+                        <Brand href="?" />
                         <span class="source"><b>{ &source.context }</b>{ " · " }{ scope }</span>
                         <a href="recording.jsonl" download="tsunagu-recording.jsonl">{ Label::Save.text(lang) }</a>
                     </header>

@@ -2,7 +2,7 @@
 
 use crate::page::ViewProps;
 use crate::route::Route;
-use jiff::{Timestamp, tz::TimeZone};
+use jiff::{Timestamp, ZonedDateTime, tz::TimeZone};
 use std::collections::BTreeSet;
 use tsunagu_live::{Connection, Step, Time, Transition};
 use tsunagu_web::parts::{Icon, Shape};
@@ -15,9 +15,7 @@ const LISTED: usize = 10;
 /// The time of day on this machine.
 #[must_use]
 pub fn clock(at: Time) -> String {
-    Timestamp::from_millisecond(at)
-        .unwrap_or_default()
-        .to_zoned(TimeZone::system())
+    ZonedDateTime::new(Timestamp::from_millisecond(at).unwrap_or_default(), TimeZone::system())
         .strftime("%T")
         .to_string()
 }

@@ -416,7 +416,10 @@ impl<'s> Judge<'s> {
         let patience = if attaching.is_some() { 120 } else { 60 };
         // That nothing tells of a failure counts only where it would stand.
         let told = self.seen.all_events_of(Kind::Pod, &pod.meta.name);
-        let young = told && timeout.is_none() && since.is_some_and(|since| since < patience);
+        // Without the scheduler nobody has checked that the node can reach the volumes.
+        let checked =
+            scheduled.is_some() || self.seen.nodes.get("", here).is_some_and(|node| !node.labels.is_empty());
+        let young = told && checked && timeout.is_none() && since.is_some_and(|since| since < patience);
         let at = attaching.map_or(self.seen_at(pod), |one| lines(&one.attached));
         if young {
             let sentence = match attaching {

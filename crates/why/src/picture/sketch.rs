@@ -17,13 +17,13 @@ enum Disk {
 
 pub(super) fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
     let subject = |kind| answer.object.strip_prefix(kind).or_else(|| about(answer, kind, ""));
-    let pod = subject("pod/").and_then(|name| seen.pods.get("", name.trim_end_matches('?')));
+    let pod = subject("pod/").and_then(|name| seen.pods.get(&answer.namespace, name.trim_end_matches('?')));
     let name = pod.map_or("", |pod| pod.meta.name.as_str());
     let here = pod.and_then(|pod| text(&pod.node)).unwrap_or_default();
     let events = || seen.events.iter().rev().filter(|event| event.kind == Kind::Pod && event.name == name);
     let mounted = || Some(pod?.claims.as_ref()?.first()?.value.as_str());
     let claim = subject("pvc/").filter(|name| *name != "?").or_else(mounted);
-    let volume = claim.and_then(|name| text(&seen.claims.get("", name)?.volume));
+    let volume = claim.and_then(|name| text(&seen.claims.get(&answer.namespace, name)?.volume));
     let told = || events().find_map(|event| event.message.get("volume"));
     let label = claim.or_else(|| subject("pv/")).or_else(told).unwrap_or_default();
     let attachments = seen.attachments.iter().filter(|one| one.attached.as_ref().is_some_and(|is| is.value));
@@ -99,7 +99,7 @@ pub(super) fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures
         Disk::OwnNode => vec![own((!diskless).then_some(label))],
         Disk::OtherNode => {
             let other = about(answer, "pod/", name);
-            let its = other.and_then(|other| text(&seen.pods.get("", other)?.node));
+            let its = other.and_then(|other| text(&seen.pods.get(&answer.namespace, other)?.node));
             let there = its.or(attached).or_else(|| about(answer, "node/", here)).unwrap_or_default();
             vec![card(there, holder, Some(label), other.map(|other| (other, holds))), own(None)]
         }

@@ -55,10 +55,10 @@ pub(super) fn items(seen: &Situation, answer: &SaidAnswer, names: &Dictionary) -
     let objects = answer.because.iter().flat_map(|because| &because.objects).chain([&answer.object]);
     let named: Vec<_> = objects.filter_map(|object| object.split_once('/')).collect();
     let mut near: Vec<&str> = named.iter().map(|(_, name)| *name).collect();
-    for pod in near.clone().into_iter().filter_map(|name| seen.pods.get("", name)) {
+    for pod in near.clone().into_iter().filter_map(|name| seen.pods.get(&answer.namespace, name)) {
         near.extend(pod.claims.iter().flatten().map(|claim| claim.value.as_str()).chain(text(&pod.node)));
     }
-    for claim in near.clone().into_iter().filter_map(|name| seen.claims.get("", name)) {
+    for claim in near.clone().into_iter().filter_map(|name| seen.claims.get(&answer.namespace, name)) {
         near.extend(text(&claim.volume).into_iter().chain(text(&claim.class)));
     }
     for one in seen.attachments.iter() {
