@@ -1,8 +1,15 @@
 // The ground under the browser tests and the bench: where things lie, how Chromium starts, what the server serves.
+import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 
 export const at = path => fileURLToPath(new URL(`../../${path}`, import.meta.url));
+
+/** Builds the command line as `cargo test` has, so that nothing is compiled twice, and says where it is. */
+export function program() {
+  const built = execFileSync('cargo', 'test --quiet --workspace --no-run --test commands --message-format json'.split(' '), { cwd: at(''), encoding: 'utf8', maxBuffer: Infinity });
+  return built.trim().split('\n').map(line => JSON.parse(line)).find(line => line.target?.name === 'tsunagu').executable;
+}
 
 const flags =
   '--disable-gpu --disable-quic --no-first-run --disable-background-networking --disable-component-update --disable-sync';

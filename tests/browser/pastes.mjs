@@ -1,7 +1,7 @@
 // What is pasted in the tests of the page for a stuck pod, and how its answer is read off. For any browser.
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
-import { at } from './ground.mjs';
+import { at, program } from './ground.mjs';
 
 export const example = name => readFileSync(at(`web/src/why/examples/${name}.txt`), 'utf8');
 
@@ -18,9 +18,7 @@ export function cases() {
 
 /** Builds the command line; gives what it answers to a text, in the form of `shown`. */
 export function commandLine() {
-  const built = spawnSync('cargo', 'build --quiet --package tsunagu --bin tsunagu --message-format json'.split(' '), { cwd: at(''), encoding: 'utf8', maxBuffer: Infinity });
-  if (built.status !== 0) throw new Error(built.stderr);
-  const { executable } = built.stdout.trim().split('\n').map(line => JSON.parse(line)).find(line => line.executable);
+  const executable = program();
   return (input, lang) => {
     const { answers, ask } = JSON.parse(spawnSync(executable, ['why', '--json', '--lang', lang], { input }).stdout);
     if (!answers.length) return null;

@@ -15,6 +15,7 @@ mod ticket;
 mod worker;
 
 pub(crate) use answer::AnswerView;
+pub use answer::{headline, instructions, shape, slug};
 pub use happen::Happen;
 pub use judge::respond;
 pub(crate) use link::linked;

@@ -13,7 +13,7 @@ cargo xtask build            build the page into dist/page/
 cargo xtask embed            build what goes into other pages into dist/embed/
 cargo xtask test [CHECK…]    run all checks, or those that are named
 cargo xtask cluster          run a real Kubernetes control plane here, with played nodes and disks
-cargo xtask bench            what a command costs in the model, and what a press costs in the page
+cargo xtask bench            what a command, a press, a long paste and a large cluster cost
 All of them first set up what is missing.";
 
 /// The program behind `cluster`.
@@ -60,7 +60,7 @@ fn embed() -> Result<()> {
     )?;
     // It would keep the copied folder out of the book's repository.
     fs::remove_file(out.join(".gitignore")).context("wasm-pack has left no .gitignore")?;
-    run("cargo run --quiet --package tsunagu-web --example prerender dist/embed")?;
+    run("cargo run --quiet --profile prerender --package tsunagu-web --example prerender dist/embed")?;
     for name in ["tsunagu.js", "vue.js", "index.html", "frame.js", "package.json"] {
         fs::copy(root().join("web/embed").join(name), out.join(name)).with_context(|| name.to_owned())?;
     }
@@ -74,5 +74,6 @@ fn bench() -> Result<()> {
     tools::set_up_browser()?;
     run("node tests/bench.mjs")?;
     build()?;
-    run("node tests/bench-why.mjs")
+    run("node tests/bench-why.mjs")?;
+    run("cargo bench --workspace --bench dump --bench watch")
 }

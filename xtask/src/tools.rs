@@ -41,7 +41,17 @@ impl Tool {
         if folder.join("bin").join(self.program).exists() {
             return Ok(());
         }
-        println!("Compiling {}, once, for one or two minutes", self.program);
+        // Trunk alone takes as long to compile as all else that the first page needs.
+        if self.program == TRUNK.program && says("micromamba --version").is_some() {
+            println!("Fetching {} from conda-forge, once", self.program);
+            let mut create =
+                command("micromamba create --yes --quiet --override-channels --channel conda-forge --prefix");
+            create.arg(&folder).arg(format!("{}={}", self.package, self.version));
+            if finish(create).is_ok() {
+                return Ok(());
+            }
+        }
+        println!("Compiling {}, once, for a few minutes", self.program);
         let version = folder.to_string_lossy().rsplit('-').next().unwrap_or_default().to_owned();
         // Without TLS and optimisation it takes a quarter of the time, and nobody waits for these programs.
         // With newer dependencies Trunk does not compile; the lock file of wasm-bindgen-cli names one that is gone.

@@ -231,7 +231,7 @@ impl Answers {
 }
 
 impl Answer {
-    fn said(&self, lang: Lang) -> SaidAnswer {
+    pub(crate) fn said(&self, lang: Lang) -> SaidAnswer {
         let because = self.because.iter().map(|link| SaidBecause {
             sentence: link.sentence.get(lang).into(),
             objects: link.objects.clone(),

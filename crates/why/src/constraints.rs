@@ -45,7 +45,7 @@ impl Toleration {
             key: part("key"),
             value: (!any_value).then(|| part("value").unwrap_or_default()),
             effect: part("effect"),
-            seconds: node.number_at(&["tolerationSeconds"]),
+            seconds: node.parsed_at(&["tolerationSeconds"]),
         }
     }
 
@@ -67,7 +67,7 @@ impl Constraints {
         };
         let mut spread = pod.list_at(&["spec", "topologySpreadConstraints"]).iter();
         Constraints {
-            priority: pod.number_at(&["spec", "priority"]).unwrap_or(0),
+            priority: pod.parsed_at(&["spec", "priority"]).unwrap_or(0),
             requests: requests(pod),
             one_per_node: required("podAntiAffinity").iter().any(one_per_node),
             unmodelled: !required("podAffinity").is_empty()

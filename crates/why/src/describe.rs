@@ -85,7 +85,12 @@ pub(crate) fn take(
 ) -> Option<(Kind, String, String)> {
     let top = |key: &str| entries.iter().find(|entry| entry.key == key);
     let has = |key: &str| top(key).is_some();
-    let kind = if has("Access Modes") && (has("Reclaim Policy") || has("Claim")) {
+    let kind = if has("Pod Template") {
+        // A workload has the keys of a pod and of a claim, and is neither.
+        return None;
+    } else if has("Containers") || has("QoS Class") {
+        Kind::Pod
+    } else if has("Access Modes") && (has("Reclaim Policy") || has("Claim")) {
         Kind::Pv
     } else if has("Used By")
         || has("Mounted By")
@@ -99,12 +104,7 @@ pub(crate) fn take(
         Kind::StorageClass
     } else if has("Unschedulable") || has("Roles") {
         Kind::Node
-    } else if has("Containers")
-        || has("Node")
-        || has("QoS Class")
-        || has("ClaimName")
-        || has("Init Containers")
-    {
+    } else if has("Node") || has("ClaimName") || has("Init Containers") {
         Kind::Pod
     } else {
         return None;
@@ -187,6 +187,11 @@ pub(crate) fn take(
                 fact(format!("{word}{}", if closed { ",SchedulingDisabled" } else { "" }), entry.line)
             });
             into!(seen.nodes.entry("", name, line), status: status);
+            for row in below(entries, "Non-terminated Pods").filter(|row| row.value.contains("%)")) {
+                let mut cells = row.value.split_whitespace();
+                let pod = seen.pods.entry(cells.next()?, cells.next()?, row.line);
+                (pod.node, pod.listed_by_node) = (fact(name, row.line), true);
+            }
             let node = seen.nodes.entry("", name, line);
             if top("Taints").is_some() {
                 node.taints =
@@ -263,6 +268,11 @@ fn pod(
         pod.claims = Some(
             claims.filter_map(|entry| fact(entry.value.split_whitespace().next()?, entry.line)).collect(),
         );
+    }
+    // A generic ephemeral volume has a claim named after pod and volume.
+    let ephemeral = entries.windows(2).filter(|pair| pair[1].value.starts_with("EphemeralVolume"));
+    if let Some(claims) = &mut pod.claims {
+        claims.extend(ephemeral.filter_map(|pair| fact(format!("{name}-{}", pair[0].key), pair[0].line)));
     }
     pod.meta.deleted = deleted.or(pod.meta.deleted.take());
     if let Some(gates) = top("Scheduling Gates").or(top("SchedulingGates")) {

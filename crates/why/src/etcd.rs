@@ -1,16 +1,19 @@
 //! What was said about etcd: its members, who of them answers, and what their logs complain of.
 
+use crate::json::Json;
 use crate::lines::Line;
 use crate::phrases::Phrases;
-use serde::Serialize;
+use std::collections::HashSet;
 use std::sync::LazyLock;
 use tsunagu_model::quorum::paste::{self, Pasted};
 
 /// A member as `etcdctl member list` has it.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug)]
 pub struct Member {
     /// Its name, or its id while it was never started.
     pub name: String,
+    /// Where clients reach it.
+    pub endpoints: Vec<String>,
     /// Whether it was ever started.
     pub started: bool,
     /// Whether it has no vote.
@@ -20,7 +23,7 @@ pub struct Member {
 }
 
 /// An endpoint that was asked.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug)]
 pub struct Endpoint {
     /// Its address.
     pub address: String,
@@ -39,8 +42,7 @@ pub struct Endpoint {
 }
 
 /// What a log or a refusal says.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Complaint {
     /// Two members belong to different clusters.
     OtherCluster,
@@ -81,6 +83,7 @@ static WORDS: LazyLock<Phrases> = LazyLock::new(|| Phrases::new(COMPLAINTS.iter(
 /// Keys of JSON logs whose values name who is meant, the one that speaks first.
 const WHO: &[&str] = &[
     "{Name:",
+    "\"error\":\"member ",
     "\"local-member-name\":\"",
     "\"remote-peer-name\":\"",
     "\"remote-peer-id\":\"",
@@ -89,7 +92,7 @@ const WHO: &[&str] = &[
 ];
 
 /// Everything about etcd.
-#[derive(Clone, Debug, Default, Serialize)]
+#[derive(Clone, Debug, Default)]
 pub struct Etcd {
     /// Its members.
     pub members: Vec<Member>,
@@ -110,6 +113,14 @@ impl Etcd {
         self.members.is_empty() && self.endpoints.is_empty() && self.complaints.is_empty()
     }
 
+    /// A check of health does not say who is a learner; the list does.
+    pub(crate) fn settle(&mut self) {
+        for endpoint in &mut self.endpoints {
+            endpoint.learner |=
+                self.members.iter().any(|one| one.learner && one.endpoints.contains(&endpoint.address));
+        }
+    }
+
     /// What a command asked for tells how many members there are.
     pub(crate) fn command(&mut self, command: &str) {
         let Some((_, rest)) = command.split_once("--endpoints").filter(|_| command.contains("etcdctl"))
@@ -124,6 +135,17 @@ impl Etcd {
     /// Takes a line over, if it is about etcd.
     pub(crate) fn take(&mut self, line: &str, number: u32) -> bool {
         let bare = line.trim();
+        // `endpoint health -w json`
+        if bare.starts_with("[{\"endpoint\":") {
+            let lines = [Line { number, text: bare.into() }];
+            for row in Json::new(&lines, (0, 0)).value(0).list() {
+                if let (Some(address), Some(up)) = (row.text_at(&["endpoint"]), row.parsed_at(&["health"])) {
+                    self.endpoint(address, up, number);
+                    self.writes(up);
+                }
+            }
+            return true;
+        }
         let health = |up| bare.split_once(if up { " is healthy: " } else { " is unhealthy: " });
         for up in [true, false] {
             if let Some((address, _)) = health(up) {
@@ -136,7 +158,7 @@ impl Etcd {
             self.endpoint(rest.split(' ').next().unwrap_or_default(), false, number);
             return true;
         }
-        let log = bare.starts_with("{\"level\"") || bare.contains("etcdserver") || bare.contains("raft");
+        let log = bare.contains("{\"level\"") || bare.contains("etcdserver") || bare.contains("raft");
         if log {
             self.name(bare);
         }
@@ -187,7 +209,8 @@ impl Etcd {
         // `-w fields` has blank lines inside.
         let fields = |line: &Line<'_>| line.text.trim_start().starts_with('"');
         let inside = |at: usize| {
-            !lines[at].text.is_empty() || (fields(first) && lines.get(at + 1).is_some_and(fields))
+            !lines[at].text.is_empty() && crate::shell::command(&lines[at].text).is_none()
+                || (fields(first) && lines.get(at + 1).is_some_and(fields))
         };
         let length = (0..lines.len()).take_while(|at| inside(*at)).count();
         let text: Vec<&str> = lines[..length].iter().map(|line| &*line.text).collect();
@@ -213,6 +236,7 @@ impl Etcd {
                         let line = if member.name.is_empty() { found(&id) } else { found(&member.name) };
                         Member {
                             name,
+                            endpoints: member.client_urls.clone(),
                             started: member.started(),
                             learner: member.learner == Some(true),
                             line,
@@ -223,6 +247,10 @@ impl Etcd {
             Ok(Pasted::Status { rows, silent }) => {
                 for address in silent {
                     self.endpoint(&address, false, found(&address));
+                }
+                if rows.iter().filter(|row| row.leads).map(|row| row.id).collect::<HashSet<_>>().len() > 1 {
+                    self.complaints.push((Complaint::OtherCluster, first.number));
+                    self.named.extend(rows.iter().filter(|row| row.leads).map(|row| row.endpoint.clone()));
                 }
                 for row in rows {
                     let line = found(&row.endpoint);

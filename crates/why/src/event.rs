@@ -120,7 +120,7 @@ pub(crate) fn subject(what: What) -> Kind {
         | What::ResizeRefused
         | What::Resized => Kind::Pvc,
         What::DeleteFailed => Kind::Pv,
-        What::Other | What::NotFound | What::Forbidden => Kind::Other,
+        What::Other | What::NotFound | What::ForceDeleted | What::Forbidden => Kind::Other,
         _ => Kind::Pod,
     }
 }

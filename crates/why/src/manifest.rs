@@ -99,7 +99,7 @@ fn meta(node: &Node<'_>, meta: &mut Meta) {
     }
     meta.deleted = when("deletionTimestamp").map(|(at, line)| {
         // The date is when its time to end is up, not when somebody asked for it.
-        let grace = node.number_at::<u32>(&["metadata", "deletionGracePeriodSeconds"]).map(i64::from);
+        let grace = node.parsed_at::<u32>(&["metadata", "deletionGracePeriodSeconds"]).map(i64::from);
         Fact { value: When::at(Some(at - grace.unwrap_or(0))), line }
     });
     meta.finalizers = texts(node, &["metadata", "finalizers"]);
@@ -141,7 +141,7 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
     meta(node, &mut workload.meta);
     // Without it the object was cut off, and says nothing for sure.
     let Some(template) = node.at(&["spec", "template"]) else { return };
-    let replicas = node.number_at(&["spec", "replicas"]).unwrap_or(1_u32);
+    let replicas = node.parsed_at(&["spec", "replicas"]).unwrap_or(1_u32);
     // In hundredths of a pod: the surge is rounded up, and what may be unavailable down.
     let share = |key| {
         let text = node.text_at(&["spec", "strategy", "rollingUpdate", key]).unwrap_or("25%");
@@ -350,7 +350,7 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
     let phase = said(node, &["status", "phase"]);
     let over = matches!(phase.as_ref().map(|phase| phase.value.as_str()), Some("Succeeded" | "Failed"));
     pod.status = match (&pod.meta.deleted, waiting.next()) {
-        (Some(deleted), _) if !over => fact("Terminating", deleted.line),
+        (Some(deleted), _) if !over || pod.meta.finalizers.is_some() => fact("Terminating", deleted.line),
         (_, Some((reason, message))) => {
             pod.message = message.or_else(|| pod.message.take());
             reason

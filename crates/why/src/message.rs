@@ -4,12 +4,10 @@
 //! Letters are compared without regard to case, for several changed it over time.
 
 use crate::phrases::Phrases;
-use serde::Serialize;
 use std::sync::LazyLock;
 
 /// What a message says.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum What {
     /// Not known.
     #[default]
@@ -104,13 +102,14 @@ pub enum What {
     CreateFailed,
     /// What kubectl asked for does not exist.
     NotFound,
+    /// kubectl has removed a pod without waiting for its node.
+    ForceDeleted,
     /// What kubectl asked for is not allowed to be seen.
     Forbidden,
 }
 
 /// Why a call failed, where the text of the error tells.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Fault {
     /// Only the driver's own words tell.
     #[default]
@@ -225,6 +224,7 @@ const SCHEDULER: &[Form<What>] = &[
     form(What::Scheduled, "successfully assigned {pod} to {node}"),
     form(What::ClaimMissing, "persistentvolumeclaim \"{claim}\" not found"),
     form(What::ClaimMissing, "persistentvolumeclaims \"{claim}\" not found"),
+    form(What::ClaimMissing, "ephemeral volume {_}: create pvc {claim}: {error}"),
     form(What::ClaimDeleted, "persistentvolumeclaim \"{claim}\" is being deleted"),
     form(What::ClaimLost, "could not find v1.persistentvolume \"{volume}\""),
     form(
@@ -303,6 +303,7 @@ const SERVER: &[Form<What>] = &[
         "persistentvolumeclaim \"{claim}\" is invalid: {_}field can not be less than {_}",
     ),
     form(What::NotFound, "error from server (notfound): {kind} \"{name}\" not found"),
+    form(What::ForceDeleted, "pod \"{name}\" force deleted"),
     form(What::Forbidden, "error from server (forbidden): {kind} is forbidden{_}"),
 ];
 
@@ -362,6 +363,7 @@ const FAULTS: &[Form<Fault>] = &[
     // The kubelet has not read the object yet, or the pod is on its way out.
     form(Fault::Passing, "not registered"),
     form(Fault::Passing, "has get error for volume attachment"),
+    form(Fault::Passing, "snapshot {name} is not ready"),
     form(Fault::Passing, "code = unavailable"),
     form(Fault::Passing, "code = aborted"),
     form(Fault::Passing, "connection refused"),
@@ -382,7 +384,7 @@ static ERRORS: LazyLock<Phrases> =
     LazyLock::new(|| Phrases::new(FAULTS.iter().map(|form| longest(form.form))));
 
 /// A message: what it says, and with which names.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Message {
     /// What it says.
     pub what: What,
@@ -391,7 +393,6 @@ pub struct Message {
     /// Its text, in one line.
     pub text: String,
     /// What was filled in, by name.
-    #[serde(skip)]
     filled: Vec<(&'static str, String)>,
 }
 
@@ -493,6 +494,10 @@ fn fit(form: &'static str, small: &str, text: &str) -> Option<Vec<(&'static str,
         if !words.is_empty() {
             let found = at + small.get(at..)?.find(words)?;
             if let Some((name, begin)) = open.take() {
+                // A name in quotation marks ends at the first of them.
+                if words.starts_with('"') && text[begin..found].contains('"') {
+                    return None;
+                }
                 filled.push((name, text[begin..found].to_owned()));
             }
             at = found + words.len();

@@ -13,7 +13,7 @@ use crate::situation::{self, Attachment, Claim, Fact, Kind, Meta, Node, Pod, Sit
 use crate::world::{command, named, world};
 use serde::{Deserialize, Serialize};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::{Command, Forecast, PodId, PodPhase, When, WorkloadKind, World};
+use tsunagu_model::cluster::{Command, Forecast, HOSTNAME, PodId, PodPhase, When, WorkloadKind, World};
 use tsunagu_model::time::Millis;
 
 /// Nodes, with the disk that a pod waits for and the pods that use it or want it.
@@ -106,9 +106,6 @@ pub fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
 
 /// Where another node has the disk, the model plays what comes.
 fn played(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
-    if !matches!(answer.cause, Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait) {
-        return None;
-    }
     let part = part(seen, answer)?;
     let forecast = Forecast::new(&world(&part)?).ok()?;
     let pod = named(&forecast, part.pods.iter().next()?)?;
@@ -132,8 +129,9 @@ fn played(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
         frames(&forecast, pod, &commands)
     };
     let agrees = ends == answer.ends;
-    let ways =
-        answer.ways.iter().map(|way| agrees.then(|| after(&way.commands)).flatten().unwrap_or_default());
+    let ways = answer.ways.iter().map(|way| {
+        (agrees && way.after.is_some()).then(|| after(&way.commands)).flatten().unwrap_or_default()
+    });
     let itself = (agrees && ends == Ends::Itself).then(|| frames(&forecast, pod, &[])).flatten();
     Some(Pictures { ways: ways.collect(), itself: itself.unwrap_or_default(), now })
 }
@@ -167,16 +165,30 @@ fn waits(pod: &Pod) -> bool {
 }
 
 /// What the answer rests on: the pod that waits, which is the first; who has the disk; both nodes.
-fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
+pub(crate) fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
+    if !matches!(answer.cause, Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait) {
+        return None;
+    }
     let pod = seen.pods.get(&answer.namespace, answer.object.strip_prefix("pod/")?)?;
     let space = &pod.meta.namespace;
-    let here = text(&pod.node).filter(|node| !node.is_empty())?;
+    let here = pod.on().unwrap_or(ELSEWHERE);
     let mounted = || pod.claims.iter().flatten().map(|claim| claim.value.as_str());
+    let mut events = seen.events.iter().filter(|event| {
+        event.kind == Kind::Pod
+            && event.name == pod.meta.name
+            && (event.namespace.is_empty() || space.is_empty() || event.namespace == *space)
+    });
+    let event = events
+        .clone()
+        .rev()
+        .find(|event| event.message.what != What::Attached && event.message.get("volume").is_some())
+        .or_else(|| events.rfind(|event| event.message.get("volume").is_some()));
+    let held = event.and_then(|event| event.message.get("volume"));
     let mut claims = mounted().filter_map(|name| seen.claims.get(space, name));
-    let claim = claims.find(|claim| text(&claim.volume).is_some_and(|volume| !volume.is_empty()));
-    let events = seen.events.iter().filter(|event| event.kind == Kind::Pod && event.name == pod.meta.name);
-    let event = events.rev().find(|event| event.message.get("volume").is_some());
-    let volume = event.and_then(|event| event.message.get("volume")).or_else(|| text(&claim?.volume))?;
+    let claim = claims.find(|claim| {
+        text(&claim.volume).is_some_and(|volume| held.map_or(!volume.is_empty(), |held| held == volume))
+    });
+    let volume = held.or_else(|| text(&claim?.volume))?;
     let name = claim.map(|claim| claim.meta.name.as_str()).or_else(|| mounted().next()).unwrap_or(volume);
 
     let users =
@@ -221,6 +233,16 @@ fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
     if let Some(holder) = &holder {
         place(holder, &there, "Running");
     }
+    // A StatefulSet makes a pod again only when those before it run. They are not drawn.
+    if let Some(("statefulset", set)) = workload(pod) {
+        for ordinal in 0..pod.meta.name.rsplit('-').next()?.parse::<u8>().ok()? {
+            let other = part.pods.entry(space, &format!("{set}-{ordinal}"), 0);
+            if other.node.is_none() {
+                (other.owner, other.node) = (fact(format!("statefulset/{set}"), 0), fact(here, 0));
+                other.ready = Some(Fact { value: true, line: 0 });
+            }
+        }
+    }
     for (node, silent) in [(there.as_str(), unseen || answer.cause == Cause::NodeDead), (here, false)] {
         let known = seen.nodes.get("", node);
         if known.is_none() && seen.lists(Kind::Node) && node != ELSEWHERE {
@@ -228,6 +250,11 @@ fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
         }
         let mut known = Node { ..known.cloned().unwrap_or_default() };
         known.meta.name = node.into();
+        if node == ELSEWHERE
+            && let Some(like) = seen.nodes.get("", &there)
+        {
+            known.labels.extend(like.labels.iter().filter(|(key, _)| key != HOSTNAME).cloned());
+        }
         known.status = known.status.or_else(|| fact(if silent { "NotReady" } else { "Ready" }, 0));
         *part.nodes.entry("", node, 0) = known;
     }
@@ -271,7 +298,9 @@ fn draw(world: &World, forecast: &Forecast) -> Option<Picture> {
             false if node.gone.is_some() => NodeState::Gone,
             false => NodeState::Silent,
         };
-        let pods = world.pods().filter(|(_, pod)| pod.on() == Some(id) && (!pod.gone || pod.alive));
+        let pods = world.pods().filter(|(_, pod)| {
+            pod.on() == Some(id) && !pod.spec.claims.is_empty() && (!pod.gone || pod.alive)
+        });
         let pods = pods.map(|(pod_id, pod)| PodPicture {
             name: match pod.owner.and_then(|owner| world.workload(owner.workload)) {
                 // Whoever makes it will draw lots for the end of its name.

@@ -11,7 +11,7 @@ use crate::shell::{Get, PROMPTS, command};
 use crate::situation::{BLUR, Event, Kind, Situation};
 use crate::table::{self, Header, Row};
 use crate::yaml::{self, Yaml};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashSet};
 
 /// Reads whatever was pasted. It cannot fail: what is not understood is in
 /// [`Situation::unread`](Situation).
@@ -26,6 +26,7 @@ pub fn read(text: &str) -> Situation {
         namespace: String::new(),
         asked: Vec::new(),
         filtered: false,
+        tables: BTreeMap::new(),
         seen: Situation::default(),
         unread: Vec::new(),
     };
@@ -51,6 +52,8 @@ struct Reader<'t> {
     asked: Vec<Kind>,
     /// Whether it asked for some only.
     filtered: bool,
+    /// The names in the last whole table of each kind and namespace.
+    tables: BTreeMap<(Kind, String), HashSet<String>>,
     seen: Situation,
     unread: Vec<u32>,
 }
@@ -123,7 +126,7 @@ impl<'t> Reader<'t> {
     fn table(&mut self, header: &Header) {
         // Each kind with how many rows it has, and whether they have it in front.
         let mut kinds: BTreeMap<Kind, (usize, bool)> = BTreeMap::new();
-        let mut last = None;
+        let (mut last, mut names) = (None, HashSet::new());
         while let Some(line) =
             self.lines.get(self.at).filter(|line| !line.text.is_empty() && command(&line.text).is_none())
         {
@@ -139,6 +142,7 @@ impl<'t> Reader<'t> {
                     let (count, mixed) = kinds.entry(kind).or_default();
                     *count += 1;
                     *mixed = line.text.contains(&format!("/{name} "));
+                    names.insert(name.clone());
                     last = Some((kind, name));
                 }
                 Row::Event(event) => {
@@ -159,8 +163,21 @@ impl<'t> Reader<'t> {
         for (kind, (count, mixed)) in kinds {
             // One row may be all that was asked for by name.
             let whole = count > 1 || mixed || self.asked.contains(&kind);
-            if whole && !elided && !self.filtered && !self.seen.lists(kind) {
+            if !whole || elided || self.filtered {
+                continue;
+            }
+            if !self.seen.lists(kind) {
                 self.seen.listed.push(kind);
+            }
+            // The same list again, later.
+            if self.asked.contains(&kind)
+                && let Some(before) = self.tables.insert((kind, self.namespace.clone()), names.clone())
+            {
+                self.seen.forget(kind, |meta| {
+                    before.contains(&meta.name)
+                        && !names.contains(&meta.name)
+                        && (self.namespace.is_empty() || meta.namespace == self.namespace)
+                });
             }
         }
     }
@@ -313,9 +330,16 @@ impl<'t> Reader<'t> {
         match message.what {
             What::Other => self.unread.push(number),
             What::Forbidden => {}
-            What::NotFound => {
-                let kind = Kind::named(message.get("kind").unwrap_or_default());
-                self.seen.missing.push((kind, message.get("name").unwrap_or_default().into()));
+            What::NotFound | What::ForceDeleted => {
+                let kind = Kind::named(message.get("kind").unwrap_or("pod"));
+                let name = message.get("name").unwrap_or_default();
+                self.seen.forget(kind, |meta| {
+                    meta.name == name
+                        && (meta.namespace.is_empty()
+                            || meta.namespace == self.namespace
+                            || message.what == What::ForceDeleted)
+                });
+                self.seen.missing.push((kind, name.into()));
             }
             What::ResizeRefused => {
                 let mut event = event::about(

@@ -50,6 +50,7 @@ const REASONS: &[(Reason, &str)] = &[
     (Reason::Unbound, "unbound immediate persistentvolumeclaims"),
     (Reason::Unbound, "unbound persistentvolumeclaims"),
     (Reason::Unbound, "persistentvolumeclaim is not bound"),
+    (Reason::Unbound, "waiting for ephemeral volume controller"),
     (Reason::Dead, "node.kubernetes.io/unreachable"),
     (Reason::Dead, "node.kubernetes.io/not-ready"),
     (Reason::Dead, "were not ready"),

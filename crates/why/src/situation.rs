@@ -146,6 +146,8 @@ objects! {
         message: Said,
         /// Whether the scheduler has ever looked at it.
         considered: Option<bool>,
+        /// Whether the description of its node has it among those that have not ended.
+        listed_by_node: bool,
         /// What else it asks of its node.
         constraints: Constraints,
     }
@@ -455,6 +457,12 @@ impl<T: Object> Table<T> {
         *self.entry(&object.meta().namespace, &object.meta().name, 0) = object.clone();
     }
 
+    pub(crate) fn retain(&mut self, keep: impl Fn(&Meta) -> bool) {
+        if !self.all.iter().all(|one| keep(one.meta())) {
+            std::mem::take(self).all.iter().filter(|one| keep(one.meta())).for_each(|one| self.insert(one));
+        }
+    }
+
     pub(crate) fn into_last(mut self) -> Option<T> {
         self.all.pop()
     }
@@ -563,6 +571,19 @@ impl Situation {
         self.lists(kind) && !beyond || self.missing.iter().any(|(of, other)| *of == kind && other == name)
     }
 
+    /// Forgets objects that a later output shows to be gone.
+    pub(crate) fn forget(&mut self, kind: Kind, gone: impl Fn(&Meta) -> bool) {
+        let keep = |meta: &Meta| !gone(meta);
+        match kind {
+            Kind::Pod => self.pods.retain(keep),
+            Kind::Pvc => self.claims.retain(keep),
+            Kind::Pv => self.volumes.retain(keep),
+            Kind::Node => self.nodes.retain(keep),
+            Kind::VolumeAttachment => self.attachments.retain(keep),
+            _ => {}
+        }
+    }
+
     pub(crate) fn saw_date(&mut self, at: Option<i64>) {
         self.now = self.now.max(at);
     }
@@ -587,9 +608,29 @@ impl Situation {
             event.last.settle(now, blur);
             event.first.settle(now, blur);
         }
+        self.etcd.settle();
         self.adopt();
         for at in 0..self.events.len() {
             self.learn(at);
+        }
+        self.claims_of_volumes();
+    }
+
+    /// A bound volume tells of its claim, where a pod mounts that and it was not seen itself.
+    fn claims_of_volumes(&mut self) {
+        let mounted: HashSet<&str> = self.pods.iter().flat_map(Pod::claim_names).collect();
+        for volume in self.volumes.iter().filter(|volume| text(&volume.status) == Some("Bound")) {
+            let Some((namespace, name)) = text(&volume.claim).and_then(|claim| claim.split_once('/')) else {
+                continue;
+            };
+            if !self.listed.contains(&Kind::Pvc)
+                && mounted.contains(name)
+                && self.claims.get(namespace, name).is_none()
+            {
+                let claim = self.claims.entry(namespace, name, volume.meta.line);
+                (claim.status, claim.modes) = (volume.status.clone(), volume.modes.clone());
+                claim.volume = fact(&volume.meta.name, volume.meta.line);
+            }
         }
     }
 
@@ -625,7 +666,7 @@ impl Situation {
         let event = &self.events[at];
         let line = event.lines.0;
         if matches!(event.kind, Kind::Pod | Kind::Pvc)
-            && (event.name.is_empty() || !self.listed.contains(&event.kind))
+            && (event.name.is_empty() || !self.would_list(event.kind, &event.name))
         {
             match event.kind {
                 Kind::Pod => drop(self.pods.entry(&event.namespace, &event.name, line)),
@@ -639,6 +680,9 @@ impl Situation {
                 else {
                     return;
                 };
+                if pod.meta.namespace.is_empty() {
+                    pod.meta.namespace.clone_from(&event.namespace);
+                }
                 let node = node.split(' ').next().unwrap_or(node);
                 let half = self.nodes.get("", node).is_none()
                     && self.nodes.iter().any(|one| one.meta.name.starts_with(node));

@@ -52,8 +52,8 @@ impl<'t> Node<'t> {
         self.at(keys)?.text()
     }
 
-    /// The number below these keys.
-    pub(crate) fn number_at<N: std::str::FromStr>(&self, keys: &[&str]) -> Option<N> {
+    /// The number or truth below these keys.
+    pub(crate) fn parsed_at<N: std::str::FromStr>(&self, keys: &[&str]) -> Option<N> {
         self.text_at(keys)?.parse().ok()
     }
 

@@ -275,7 +275,28 @@ fn outcome(impact: &Impact, lang: Lang) -> Option<PodOutcome> {
             .join(" ")
             .replace("、 ", "、")
     };
-    let mut because: Vec<String> = impact.why.iter().map(reason).collect();
+    let mut because: Vec<String> =
+        impact.why.iter().filter(|link| link.rule != Rule::VolumeAffinity).map(reason).collect();
+    if impact.why.iter().any(|link| link.rule == Rule::VolumeAffinity) {
+        let claims = pod
+            .spec
+            .claims
+            .iter()
+            .filter_map(|name| world.claim(world.claim_named(&pod.spec.namespace, name)?));
+        let volumes = claims.filter_map(|claim| world.volume(claim.volume?));
+        let mut places: Vec<&str> = volumes
+            .flat_map(|one| one.spec.requirements())
+            .flat_map(|one| &one.values)
+            .map(|value| &**value)
+            .collect();
+        places.dedup();
+        let places = places.join(", ");
+        let text = say!(
+            "ディスクは {places} にあり、そこには置けるノードがありません。",
+            "Its disk is in {places}, where no node would take it."
+        );
+        because.insert(0, text.get(lang).into());
+    }
     if workload.is_none() {
         let text = say!(
             "コントローラーがないので、誰も作り直しません。",

@@ -2,7 +2,7 @@
 
 mod common;
 
-use common::{Verdict, cases};
+use common::{Verdict, cases, cases_in};
 
 #[test]
 fn no_answer_is_wrong_and_nearly_every_whole_paste_is_answered() {
@@ -15,11 +15,20 @@ fn no_answer_is_wrong_and_nearly_every_whole_paste_is_answered() {
                 all += 1;
                 right += usize::from(verdict == Verdict::Right);
             }
-            if verdict == Verdict::Wrong {
+            if verdict == Verdict::Wrong || !whole && verdict == Verdict::Vague {
                 bad.push(format!("{}/{form}", case.name));
             }
         }
     }
     assert!(bad.is_empty(), "wrong: {bad:?}");
     assert!(right * 100 >= all * 95, "{right} of {all} whole inputs are answered");
+}
+
+#[test]
+fn pastes_written_without_a_look_at_the_program_are_answered() {
+    let cases = cases_in("tests/invented");
+    let verdicts = cases.iter().map(|case| (case.name.as_str(), case.judge(&case.forms()[0].1, true)));
+    let others: Vec<_> = verdicts.filter(|(_, verdict)| *verdict != Verdict::Right).collect();
+    // An expert would dare to say more of these; each could be a part of something else.
+    assert_eq!(others, ["B36", "B59", "B65", "B67"].map(|name| (name, Verdict::Unknown)));
 }

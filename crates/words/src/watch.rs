@@ -49,8 +49,8 @@ pub fn waiting(count: usize, lang: Lang) -> String {
         (Lang::Ja, 0) => "ストレージを待っているものはありません".into(),
         (Lang::Ja, _) => format!("{count} 件が待っています"),
         (Lang::En, 0) => "Nothing waits for storage".into(),
-        (Lang::En, 1) => "1 is waiting".into(),
-        (Lang::En, _) => format!("{count} are waiting"),
+        (Lang::En, 1) => "1 object is waiting".into(),
+        (Lang::En, _) => format!("{count} objects are waiting"),
     }
 }
 

@@ -40,12 +40,6 @@ pub(crate) struct AnswerViewProps {
 pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
     let AnswerViewProps { lang, answer, pictures, figure, children, ask, pointed, onpoint } = props;
     let lang = *lang;
-    let shape = match answer.ends {
-        Ends::Never => Shape::Cross,
-        Ends::Itself => Shape::Clock,
-        Ends::Healthy => Shape::Check,
-        Ends::Unknown => Shape::Question,
-    };
     let cause = |(at, because): (usize, &SaidBecause)| {
         let point = |to: Option<usize>| onpoint.reform(move |()| to);
         html! {
@@ -73,10 +67,7 @@ pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
     };
     html! {
         <article class="answer" data-object={answer.object.clone()} data-ends={slug(answer.ends)} data-cause={slug(answer.cause)}>
-            <h2 data-role="verdict">
-                <Icon {shape} />
-                <span>{ &answer.sentence }{ " " }<em>{ &answer.outlook }</em></span>
-            </h2>
+            { headline(answer) }
             <ol class="causes">{ for answer.because.iter().enumerate().map(cause) }</ol>
             if let Some(pictures) = pictures {
                 <Happen {lang} now={pictures.now.clone()} frames={pictures.itself.clone()} never={answer.ends == Ends::Never} {span} />
@@ -101,8 +92,45 @@ pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
     }
 }
 
+/// The sign for how a wait ends.
+#[must_use]
+pub fn shape(ends: Ends) -> Shape {
+    match ends {
+        Ends::Never => Shape::Cross,
+        Ends::Itself => Shape::Clock,
+        Ends::Healthy => Shape::Check,
+        Ends::Unknown => Shape::Question,
+    }
+}
+
+/// What waits for what, and whether that ends.
+pub fn headline(answer: &SaidAnswer) -> Html {
+    html! {
+        <h2 data-role="verdict">
+            <Icon shape={shape(answer.ends)} />
+            <span>{ &answer.sentence }{ " " }<em>{ &answer.outlook }</em></span>
+        </h2>
+    }
+}
+
+/// What to do for a way out, what it risks, and how long it takes.
+pub fn instructions(way: &SaidWay, lang: Lang) -> Html {
+    html! {
+        <>
+            <strong>{ &way.sentence }</strong>
+            if let Some(risk) = &way.risk {
+                <p class="risk"><b>{ Label::Risk.text(lang) }{ ": " }</b><span>{ risk }</span></p>
+            }
+            { for way.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
+            if let Some([_, latest]) = way.after {
+                <span class="after"><Icon shape={Shape::Clock} />{ within(latest, lang) }</span>
+            }
+        </>
+    }
+}
+
 /// As `tsunagu why --json` has it.
-fn slug(value: impl serde::Serialize) -> String {
+pub fn slug(value: impl serde::Serialize) -> String {
     serde_json::to_string(&value).unwrap_or_default().replace('"', "")
 }
 
@@ -125,14 +153,7 @@ fn WayOut(WayOutProps { lang, way, happen }: &WayOutProps) -> Html {
     };
     html! {
         <li>
-            <strong>{ &way.sentence }</strong>
-            if let Some(risk) = &way.risk {
-                <p class="risk"><b>{ Label::Risk.text(lang) }{ ": " }</b><span>{ risk }</span></p>
-            }
-            { for way.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
-            if let Some([_, latest]) = way.after {
-                <span class="after"><Icon shape={Shape::Clock} />{ within(latest, lang) }</span>
-            }
+            { instructions(way, lang) }
             if let Some(happen) = happen {
                 <button type="button" class="see" data-action="see" aria-expanded={open.to_string()} {onclick}>
                     <Icon shape={Shape::Play} />{ Label::SeeIt.text(lang) }

@@ -75,10 +75,7 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
     let shown = if open { node.disks.len() } else { node.disks.len().min(DOCKED) };
     let toggle = view.route.with(|to| (to.node, to.what_if) = ((!open).then(|| node.name.clone()), None));
     let trial = |(trial, label): (Trial, Label)| {
-        // A trial is about one moment, so the page stays there.
-        let href = view.route.with(|to| {
-            (to.at, to.node, to.what_if) = (Some(view.snapshot.at), Some(node.name.clone()), Some(trial))
-        });
+        let href = view.route.with(|to| (to.node, to.what_if) = (Some(node.name.clone()), Some(trial)));
         html! { <a class="pill" aria-current={(open && view.route.what_if == Some(trial)).then_some("true")} {href}>{ label.text(lang) }</a> }
     };
     let zone = node.zone.as_ref().map(|_| (Trial::LoseZone, Label::IfZoneLost));

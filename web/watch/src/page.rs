@@ -37,7 +37,7 @@ impl View {
 
     /// Whether it is the present, and time passes in it.
     pub(crate) fn live(&self) -> bool {
-        self.route.at.is_none() && self.status.connection == Connection::Live
+        self.route.follows() && self.status.connection == Connection::Live
     }
 }
 
@@ -78,7 +78,7 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                 <script type="module" src="watch.js"></script>
             </head>
             <body>
-                <div class="page wide watch" data-version={status.version.to_string()} data-live={view.live().to_string()} data-copied={tsunagu_words::Label::Copied.text(lang)}>
+                <div class="page wide watch" data-version={status.version.to_string()} data-follows={view.route.follows().to_string()} data-live={view.live().to_string()} data-copied={tsunagu_words::Label::Copied.text(lang)}>
                     <header class="banner">
                         <Brand href="?" />
                         <span class="source"><b>{ &source.context }</b>{ " · " }{ scope }</span>

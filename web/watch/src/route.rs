@@ -28,6 +28,11 @@ pub(crate) enum Trial {
 }
 
 impl Route {
+    /// Whether the page goes on with the cluster. A trial is about one moment, so it stops there.
+    pub(crate) fn follows(&self) -> bool {
+        self.at.is_none() && self.what_if.is_none()
+    }
+
     /// The address of the same, but for one change.
     pub(crate) fn with(&self, change: impl FnOnce(&mut Route)) -> String {
         let mut route = self.clone();

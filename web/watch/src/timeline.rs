@@ -50,8 +50,8 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
                 />
             </div>
             <time class="shown-at">{ clock(at) }</time>
-            <a class="pill" data-action="live" aria-current={view.route.at.is_none().then_some("time")} href={view.route.with(|to| (to.at, to.what_if, to.way) = (None, None, None))}>
-                { if view.route.at.is_some() { back } else { state }.text(lang) }
+            <a class="pill" data-action="live" aria-current={view.route.follows().then_some("time")} href={view.route.with(|to| (to.at, to.what_if, to.way) = (None, None, None))}>
+                { if view.route.follows() { state } else { back }.text(lang) }
             </a>
         </div>
     }

@@ -1,8 +1,8 @@
 //! What waits: a list, and beside it the whole answer about one.
 
 use crate::page::{View, ViewProps};
-use tsunagu_web::parts::{Command, Icon, Shape};
-use tsunagu_web::why::Happen;
+use tsunagu_web::parts::{Icon, Shape};
+use tsunagu_web::why::{Happen, headline, instructions, shape, slug};
 use tsunagu_why::{Ends, Pictures, SaidAnswer, SaidWay};
 use tsunagu_words::watch::{self as words, Label};
 use tsunagu_words::{Lang, why};
@@ -15,14 +15,6 @@ fn id(answer: &SaidAnswer) -> String {
     format!("{}/{}", answer.namespace, answer.object)
 }
 
-fn look(ends: Ends) -> (Shape, &'static str) {
-    match ends {
-        Ends::Never => (Shape::Cross, "never"),
-        Ends::Itself | Ends::Healthy => (Shape::Clock, "itself"),
-        Ends::Unknown => (Shape::Question, "unknown"),
-    }
-}
-
 #[component]
 pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
     let (lang, route, waits) = (view.lang, &view.route, &view.snapshot.waits);
@@ -31,11 +23,10 @@ pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
         return html! {};
     };
     let row = |one: &SaidAnswer| {
-        let (shape, ends) = look(one.ends);
         html! {
-            <li id={id(one)} data-ends={ends}>
+            <li id={id(one)} data-ends={slug(one.ends)}>
                 <a href={route.with(|to| (to.wait, to.way) = (Some(id(one)), None))} aria-current={(id(one) == id(open)).then_some("true")}>
-                    <Icon {shape} />
+                    <Icon shape={shape(one.ends)} />
                     <span><b>{ &one.object }</b><small>{ &one.namespace }</small></span>
                     { countdown(one, lang) }
                 </a>
@@ -68,11 +59,10 @@ fn countdown(answer: &SaidAnswer, lang: Lang) -> Html {
 
 fn answer(view: &View, answer: &SaidAnswer) -> Html {
     let lang = view.lang;
-    let (shape, ends) = look(answer.ends);
     let pictures = tsunagu_why::pictures(&view.snapshot.seen, answer);
     html! {
-        <article class="answer" data-ends={ends}>
-            <h2 data-role="verdict"><Icon {shape} /><span>{ &answer.sentence }{ " " }<em>{ &answer.outlook }</em></span></h2>
+        <article class="answer" data-ends={slug(answer.ends)}>
+            { headline(answer) }
             <ol class="chain">{ for answer.because.iter().map(|link| html! { <li>{ &link.sentence }</li> }) }</ol>
             if let Some(pictures) = &pictures {
                 <Happen {lang} now={pictures.now.clone()} />
@@ -95,23 +85,16 @@ fn way_out(
     let tried = route.way == Some(at) && route.wait == Some(id(answer));
     html! {
         <li>
-            <span class="after">{ way.after.map(|[_, latest]| why::within(latest, lang)) }</span>
-            <div>
-                <strong>{ &way.sentence }</strong>
-                if let Some(risk) = &way.risk {
-                    <p><Icon shape={Shape::Question} />{ risk }</p>
+            { instructions(way, lang) }
+            if let Some(end) = pictures.and_then(|all| all.ways.get(at)?.last()) {
+                <a class="pill" data-action="try" aria-current={tried.then_some("true")} href={route.with(|to| (to.wait, to.way) = (Some(id(answer)), (!tried).then_some(at)))}>
+                    <Icon shape={Shape::Play} />{ Label::Try.text(lang) }
+                </a>
+                if tried {
+                    <Happen {lang} now={end.picture.clone()} />
+                    <p class="caption">{ words::in_the_model(&why::later(end.at, lang), lang) }</p>
                 }
-                { for way.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
-                if let Some(end) = pictures.and_then(|all| all.ways.get(at)?.last()) {
-                    <a class="pill" data-action="try" aria-current={tried.then_some("true")} href={route.with(|to| (to.wait, to.way) = (Some(id(answer)), (!tried).then_some(at)))}>
-                        <Icon shape={Shape::Play} />{ Label::Try.text(lang) }
-                    </a>
-                    if tried {
-                        <Happen {lang} now={end.picture.clone()} />
-                        <p class="caption">{ words::in_the_model(&why::later(end.at, lang), lang) }</p>
-                    }
-                }
-            </div>
+            }
         </li>
     }
 }

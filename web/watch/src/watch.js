@@ -41,7 +41,7 @@ async function follow(shown = () => {}) {
       received = performance.now();
       if (!query.has("after")) shown();
       query.set("after", page.dataset.version);
-    } while (!query.has("at"));
+    } while (page.dataset.follows === "true");
   } catch {
     if (signal.aborted) return;
     page.querySelector("#stopped").hidden = false;
@@ -92,4 +92,4 @@ setInterval(() => {
   }
 }, 250);
 
-if (!new URLSearchParams(location.search).has("at")) follow();
+if (page.dataset.follows === "true") follow();

@@ -64,6 +64,7 @@ fn a_disk_that_another_pod_has() {
     let (all, _) = site.tsunagu(LAB.kubeconfig(), "why");
     let command = all["answers"][0]["ways"][1]["commands"][0].as_str().unwrap();
     LAB.kubectl(&command.replace("kubectl ", "").replace('\'', "")).unwrap();
+    site.kubectl("rollout status deployment/web --timeout 200s");
     site.expect("", "healthy healthy");
 }
 

@@ -243,16 +243,14 @@ impl<'s> Judge<'s> {
                 .filter(|_| volume.is_some_and(|volume| volume.provisioned != Some(false)))
         });
         let small = wants.filter(|wants| larger(&wants.value, has));
-        if let Some(event) = failed {
-            let error = event.message.error();
+        let refused = claim.conditions.iter().find(|one| one.value.contains("ResizeError"));
+        let refused =
+            refused.map(|one| (one.value.rsplit("desc = ").next().unwrap_or_default(), (one.line, one.line)));
+        if let Some((error, at)) = failed.map(|event| (event.message.error(), event.lines)).or(refused) {
             let sentence = say!("PVC {name} を大きくできません。", "The claim {name} cannot grow.");
             return Some(
                 Answer::new(of, Ends::Never, Cause::Resize, sentence)
-                    .because(
-                        say!("ドライバーの返事: {error}", "The driver says: {error}"),
-                        &[],
-                        &[event.lines],
-                    )
+                    .because(say!("ドライバーの返事: {error}", "The driver says: {error}"), &[], &[at])
                     .way(
                         say!(
                             "使用中に大きくできないドライバーなら、Pod を止めてから待つ。",
@@ -286,11 +284,7 @@ impl<'s> Judge<'s> {
             || claim
                 .used_by
                 .as_ref()
-                .map_or(users.is_empty() && self.seen.lists(Kind::Pod), |used| used.value.is_empty())
-            || (users.is_empty()
-                && self.seen.pods.is_empty()
-                && claim.used_by.is_none()
-                && pending.is_some());
+                .map_or(users.is_empty() && self.seen.lists(Kind::Pod), |used| used.value.is_empty());
         let at = pending
             .map(|one| (one.line, one.line))
             .or(on_node.map(|event| event.lines))
@@ -357,17 +351,17 @@ impl<'s> Judge<'s> {
         let class_missing = newest(What::ClassMissing);
         let no_class = newest(What::NoClass);
         let made = self.made_by_hand(claim);
-        if let Some(answer) =
-            made.filter(|_| class_missing.is_some() || no_class.is_some() || !self.dynamic(claim))
-        {
+        if let Some(answer) = made.filter(|_| {
+            class_missing.is_some() || no_class.is_some() || !self.dynamic(claim) || class == Some("")
+        }) {
             return Some(answer);
         }
         if let Some(event) = class_missing {
             let class = event.message.get("class").unwrap_or_default();
-            return Some(self.no_such_class(claim, class, event.lines));
+            return Some(self.unless_by_hand(claim, self.no_such_class(claim, class, event.lines)));
         }
         if let Some(event) = no_class {
-            return Some(self.without_class(claim, event.lines));
+            return Some(self.unless_by_hand(claim, self.without_class(claim, event.lines)));
         }
         let failed = newest(What::ProvisioningFailed);
         if let Some(event) = failed {
@@ -421,6 +415,30 @@ impl<'s> Judge<'s> {
                     format!("kubectl describe pvc {name}{}", namespace(claim)),
                     say!("最後のイベント", "its latest events"),
                 ),
+        )
+    }
+
+    /// The binder complains of the class also when a volume made by hand does not fit. And a list of
+    /// events keeps that for an hour after one has come that does.
+    fn unless_by_hand(&self, claim: &Claim, mut answer: Answer) -> Answer {
+        if claim.status.is_none()
+            && !claim.meta.name.is_empty()
+            && self.newest_of(claim, |event| event.last.ago.is_some() && event.first == event.last).is_some()
+        {
+            answer.ends = Ends::Unknown;
+            answer.outlook = say!(
+                "合うボリュームが手で作られていないかぎり、終わりません。",
+                "This does not end unless a volume that fits is made by hand."
+            );
+        } else if self.seen.lists(Kind::Pv) {
+            return answer;
+        }
+        answer.ask(
+            format!("kubectl get pvc,pv{} -o yaml", namespace(claim)),
+            say!(
+                "この PVC のために手で作られたボリュームがあるか、なぜ合わないか",
+                "whether a volume was made by hand for it, and why that does not fit"
+            ),
         )
     }
 
@@ -558,7 +576,10 @@ impl<'s> Judge<'s> {
             let mut faults = misfits(claim, volume);
             if faults.is_empty() {
                 // It should have been taken within seconds.
-                if claim.meta.made.ago.is_none_or(|ago| ago < SILENT) {
+                // Unless it waits for a pod, as is usual for local disks.
+                let late = self.waits_for_pod(claim).is_some();
+                if late || claim.selector != Some(true) && claim.meta.made.ago.is_none_or(|ago| ago < SILENT)
+                {
                     return None;
                 }
                 faults.push(hidden(claim)?);

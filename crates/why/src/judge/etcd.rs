@@ -15,13 +15,13 @@ impl Judge<'_> {
         let found = |complaint: Complaint| {
             etcd.complaints.iter().find(|(known, _)| *known == complaint).map(|(_, line)| (*line, *line))
         };
-        let who = etcd.named.join(", ");
+        let who = if etcd.named.is_empty() { String::new() } else { format!(" ({})", etcd.named.join(", ")) };
         let mismatch = [
             (
                 Complaint::OtherCluster,
                 say!(
-                    "etcd のメンバーが、別々のクラスターに属しています({who})。",
-                    "Members of etcd belong to different clusters ({who})."
+                    "etcd のメンバーが、別々のクラスターに属しています{who}。",
+                    "Members of etcd belong to different clusters{who}."
                 ),
                 say!(
                     "新しいクラスターとして起動したメンバーがあります。",
@@ -31,8 +31,8 @@ impl Judge<'_> {
             (
                 Complaint::Removed,
                 say!(
-                    "etcd のメンバーの一覧から外されたものが、まだ動いています({who})。",
-                    "A member of etcd runs that was removed from the list ({who})."
+                    "etcd のメンバーの一覧から外されたものが、まだ動いています{who}。",
+                    "A member of etcd runs that was removed from the list{who}."
                 ),
                 say!(
                     "外されたメンバーは、そのままでは戻れません。",
@@ -42,8 +42,8 @@ impl Judge<'_> {
             (
                 Complaint::LostLog,
                 say!(
-                    "etcd のメンバーが、書いたはずのデータを失っています({who})。",
-                    "A member of etcd has lost data that it had acknowledged ({who})."
+                    "etcd のメンバーが、書いたはずのデータを失っています{who}。",
+                    "A member of etcd has lost data that it had acknowledged{who}."
                 ),
                 say!(
                     "ディスクを失ったメンバーは、同じ名前では続けられません。",
@@ -53,8 +53,8 @@ impl Judge<'_> {
             (
                 Complaint::OtherList,
                 say!(
-                    "etcd の起動時のメンバーの一覧が、実際の一覧と違います({who})。",
-                    "A member of etcd was started with a list that is not the cluster's ({who})."
+                    "etcd の起動時のメンバーの一覧が、実際の一覧と違います{who}。",
+                    "A member of etcd was started with a list that is not the cluster's{who}."
                 ),
                 say!(
                     "--initial-cluster が今の一覧と合いません。",

@@ -4,8 +4,9 @@
 use super::Judge;
 use crate::answer::{Answer, Cause, Ends, Text};
 use crate::message::What;
+use crate::picture::part;
 use crate::situation::{Kind, Pod, text};
-use crate::world::{Slice, command, named};
+use crate::world::{Slice, command, named, world};
 use tsunagu_model::cluster::{self, About, Command, Forecast, Link, PodId, Rule, When, World};
 use tsunagu_model::time::Millis;
 use tsunagu_words::{Lang, cluster as words};
@@ -16,10 +17,16 @@ const MOST_PODS: usize = 60;
 impl<'s> Judge<'s> {
     pub(super) fn forecast(&self, answer: &mut Answer) -> Option<()> {
         let pod = self.seen.pods.get(&answer.namespace, answer.object.strip_prefix("pod/")?)?;
-        let slice = self.playable(pod, answer.cause)?;
+        let Some(slice) = self.playable(pod, answer.cause) else {
+            // Less was seen: the ways out are tried on the pods, disk and nodes that the answer names.
+            let forecast = Forecast::new(&world(&part(self.seen, &answer.said(Lang::En))?)?).ok()?;
+            times(&forecast, named(&forecast, pod)?, answer, false);
+            return Some(());
+        };
         let forecast = Forecast::new(&self.index.world(&slice)?).ok()?;
         let id = named(&forecast, pod)?;
-        times(&forecast, id, answer);
+        // A list without one healthy node is rather a part of a cluster than all of it.
+        times(&forecast, id, answer, slice.nodes.iter().any(|node| node.ready()));
         let mut attachments =
             slice.volumes.iter().flat_map(|volume| self.index.attachments(&volume.meta.name));
         ending(&forecast, id, answer, attachments.any(|one| self.index.released(one).is_some()));
@@ -55,13 +62,14 @@ fn commands(world: &World, lines: &[String]) -> Option<Vec<Command>> {
     lines.iter().map(|line| command(world, line)).collect()
 }
 
-/// How long each way out takes until the pod runs. Of one that is not enough no time is promised.
-fn times(forecast: &Forecast, pod: PodId, answer: &mut Answer) {
+/// How long each way out takes until the pod runs. Where the `whole` was seen, no time is promised
+/// for one that is not enough.
+fn times(forecast: &Forecast, pod: PodId, answer: &mut Answer, whole: bool) {
     for way in answer.ways.iter_mut().filter(|way| !way.commands.is_empty()) {
         let Some(commands) = commands(forecast.world(), &way.commands) else { continue };
         way.after = match forecast.try_out(pod, commands).map(|way| way.ready) {
             Some(When::Within(from, to)) => Some([seconds(from), seconds(to)]),
-            _ => None,
+            _ => way.after.filter(|_| !whole),
         };
     }
 }

@@ -30,12 +30,24 @@ impl<'s> Judge<'s> {
             holder.status.is_some()
                 || (self.seen.all_events_of(Kind::Pod, &holder.meta.name) && !self.lost(holder))
         };
+        if let Some(holder) = holder.filter(|holder| holder.listed_by_node && holder.status.is_none()) {
+            match self.home(holder) {
+                (node, NodeLife::Silent(at)) => return self.node_dead(pod, holder, &node, at),
+                (node, life @ NodeLife::OutOfService(at)) => {
+                    return self.forced_detach(pod, &node, life, event, at);
+                }
+                _ => {}
+            }
+        }
         if let Some(holder) = holder.filter(told) {
             let (node, life) = self.home(holder);
             match self.life(holder) {
                 Life::Running => {
                     return match life {
                         NodeLife::Silent(at) => self.node_dead(pod, holder, &node, at),
+                        NodeLife::Gone | NodeLife::OutOfService(_) => {
+                            self.forced_detach(pod, &node, life, event, self.seen_at(holder))
+                        }
                         NodeLife::Unknown if self.lost(holder) => self.undecided(pod, holder, &node, event),
                         _ => self.held_by_running(pod, holder, &node, event),
                     };
@@ -101,7 +113,7 @@ impl<'s> Judge<'s> {
     }
 
     /// Another pod with the same claim on another node.
-    fn other_user(&self, pod: &'s Pod, here: &str) -> Option<&'s Pod> {
+    pub(super) fn other_user(&self, pod: &'s Pod, here: &str) -> Option<&'s Pod> {
         let claims = self.wanted(pod).into_iter().map(|claim| claim.meta.name.as_str());
         let named = pod.claims.iter().flatten().map(|claim| claim.value.as_str());
         let mut users = claims.chain(named).flat_map(|claim| self.index.users(&pod.meta.namespace, claim));
@@ -349,14 +361,24 @@ impl<'s> Judge<'s> {
         let since = deleted
             .and_then(|holder| Some(holder.meta.deleted.as_ref()?.value))
             .filter(|since| since.ago.is_some());
+        let volumes = self.wanted(pod).into_iter().filter_map(|claim| text(&claim.volume));
+        let released = volumes
+            .flat_map(|volume| self.index.attachments(volume))
+            .find_map(|one| self.index.released(one));
         // Since when it is known that no pod there wants it.
         let free = |event: &&Event| {
             event.message.what == What::AttachedElsewhere || event.message.fault == Fault::HeldElsewhere
         };
         let all = || self.events(Kind::Pod, &pod.meta.namespace, &pod.meta.name);
-        let since =
-            since.or_else(|| all().filter(free).map(|event| event.first).max_by_key(|first| first.ago));
-        let since = since.or(Some(pod.meta.made)).filter(|since| since.ago.is_some());
+        let since = since
+            .or(released)
+            .or_else(|| all().filter(free).map(|event| event.first).max_by_key(|first| first.ago));
+        // The pod that the event names may have ended long after this one was made.
+        let named = event.is_some_and(|event| event.message.what == What::UsedByPods);
+        let stopped =
+            || self.newest(holder?, |event| event.message.what == What::Killing).map(|event| event.last);
+        let made = Some(pod.meta.made).filter(|made| !named || made.ago <= Some(grace + self.letting_go()));
+        let since = since.or_else(stopped).or(made).filter(|since| since.ago.is_some());
         let limit = grace + self.letting_go();
         // Its containers have ended, and only unmounting keeps the pod from going.
         let unmounting = holder
@@ -604,7 +626,9 @@ impl<'s> Judge<'s> {
             _ => {
                 // The six minutes began when nobody wanted it there any more: at the earliest with the event.
                 let since = event.and_then(|event| event.last.ago).or(pod.meta.made.ago).unwrap_or(forced());
-                if since > forced() + back {
+                // A pod that the event names has gone at some time since, perhaps just now.
+                let wanted_then = event.is_some_and(|event| event.message.what == What::UsedByPods);
+                if since > forced() + back && !wanted_then {
                     return Answer { ends: Ends::Unknown, ..answer }
                         .outlook(say!("6 分はもう過ぎています。コントローラーが再起動したか、外すのに失敗しています。", "The 6 minutes are over: the controller was restarted, or the detach fails."))
                         .ask("kubectl describe volumeattachment".into(), say!("外すのに失敗しているか", "whether the detach fails"));

@@ -392,7 +392,13 @@ impl<'s> Judge<'s> {
                 text(&one.node) != Some(here) && one.attached.as_ref().is_some_and(|attached| attached.value)
             });
             here_too = here_too.or(mine);
-            if mine.is_none() && other.is_some() && !here.is_empty() {
+            let shared = self
+                .seen
+                .volumes
+                .get("", volume)
+                .and_then(|one| text(&one.modes))
+                .is_some_and(|modes| modes.contains('X'));
+            if mine.is_none() && other.is_some() && !shared && !here.is_empty() {
                 return self.held(pod, Some(volume), None);
             }
         }
@@ -433,10 +439,32 @@ impl<'s> Judge<'s> {
                 .within(0, patience)
                 .because(say!("失敗を伝えるものはありません。", "Nothing tells of a failure."), &[], &[at]);
         }
-        let sentence = say!(
-            "{name} はボリュームを待っています。理由はここにはありません。",
-            "{name} waits for its volumes. This does not say why."
-        );
+        let fresh = timeout.is_none() && since.is_some_and(|since| since < patience);
+        // The Multi-Attach event is told once, and is gone after an hour.
+        let exclusive = matches!(claims[..], [claim] if text(&claim.modes) == Some("RWO"));
+        let unattached = !self.seen.lists(Kind::VolumeAttachment)
+            && here_too.is_none()
+            && self.newest(pod, |event| event.message.what == What::Attached).is_none();
+        if exclusive
+            && unattached
+            && told
+            && !fresh
+            && !here.is_empty()
+            && self.other_user(pod, here).is_some()
+        {
+            return self.held(pod, None, None);
+        }
+        let sentence = if fresh {
+            say!(
+                "{name} は置かれたばかりで、ここまでに失敗はありません。",
+                "{name} got its node only just now, and nothing has failed so far."
+            )
+        } else {
+            say!(
+                "{name} はボリュームを待っています。理由はここにはありません。",
+                "{name} waits for its volumes. This does not say why."
+            )
+        };
         let answer = Answer::new(of, Ends::Unknown, Cause::Unknown, sentence);
         let answer = match timeout {
             Some(event) => answer.because(

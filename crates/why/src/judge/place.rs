@@ -225,6 +225,9 @@ impl<'s> Judge<'s> {
         let name = self.name(pod);
         let of = object(Kind::Pod, &pod.meta.name);
         let space = namespace(pod);
+        if let Some(answer) = self.disks_apart(pod, at) {
+            return answer;
+        }
         let closed = |node: &Node| {
             cordoned(node) && (homes.is_empty() || homes.iter().any(|(home, _)| *home == node.meta.name))
         };
@@ -399,12 +402,54 @@ impl<'s> Judge<'s> {
         )
     }
 
+    /// Two disks of the pod are in places that exclude each other.
+    fn disks_apart(&self, pod: &'s Pod, at: Lines) -> Option<Answer> {
+        let placed =
+            |claim: &'s Claim| Some((&claim.meta.name, self.index.volume_of(claim)?.places.as_ref()?));
+        let disks: Vec<_> = self.wanted(pod).into_iter().filter_map(placed).collect();
+        let (&(first, here), rest) = disks.split_first()?;
+        let &(second, there) = rest.iter().find(|(_, there)| {
+            matches!((&here.value[..], &there.value[..]), ([(key, ours)], [(other, theirs)]) if key == other && !ours.iter().any(|one| theirs.contains(one)))
+        })?;
+        let (name, one, other) = (self.name(pod), shown(here), shown(there));
+        let sentence = say!(
+            "{name} のディスクは {one} と {other} に分かれていて、両方に届くノードはありません。",
+            "The disks of {name} are in {one} and in {other}, and no node reaches both."
+        );
+        let mut answer =
+            Answer::new(object(Kind::Pod, &pod.meta.name), Ends::Never, Cause::ZoneConflict, sentence)
+                .because(say!("どのノードにも置けません。", "No node will do."), &[], &[at]);
+        for (claim, place, line) in [(first, &one, here.line), (second, &other, there.line)] {
+            answer = answer.because(
+                say!("PVC {claim} は {place} にあります。", "The claim {claim} is in {place}."),
+                &[object(Kind::Pvc, claim)],
+                &[(line, line)],
+            );
+        }
+        Some(answer.way(
+            say!(
+                "片方の PVC を、WaitForFirstConsumer のクラスで作り直す。",
+                "Make one of the claims anew, with a class that binds WaitForFirstConsumer."
+            ),
+            &[],
+            None,
+            Some(say!(
+                "先にスナップショットかコピーを取らないと、中身は失われます。",
+                "Its contents are lost unless you take a snapshot or a copy first."
+            )),
+        ))
+    }
+
     /// There is no volume for a claim, and none can be made on any node.
     fn nothing_to_bind(&self, pod: &'s Pod, at: Lines) -> Answer {
         let name = self.name(pod);
         let claim = self.wanted(pod).into_iter().find(|claim| text(&claim.volume).is_none_or(str::is_empty));
         let class_name = claim.and_then(|claim| text(&claim.class)).unwrap_or_default();
-        let class = self.seen.classes.get("", class_name);
+        let only = || {
+            self.seen.classes.iter().next().filter(|_| claim.is_none() && self.seen.classes.iter().len() == 1)
+        };
+        let class = self.seen.classes.get("", class_name).or_else(only);
+        let class_name = class.map_or(class_name, |class| &class.meta.name);
         let by_hand = class
             .and_then(|class| text(&class.provisioner))
             .is_some_and(|provisioner| provisioner.ends_with("no-provisioner"));

@@ -86,7 +86,12 @@ pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
         .map_or(String::new(), |rule| format!("rpc error: code = {} desc = {}", code(rule), rule.as_str()));
     match event.what {
         What::Scheduled => {
-            let Some(found) = about.pod.and_then(|id| world.pod(id)) else { return Vec::new() };
+            // A pod that names its node never meets the scheduler.
+            let Some(found) =
+                about.pod.and_then(|id| world.pod(id)).filter(|pod| pod.spec.node_name.is_none())
+            else {
+                return Vec::new();
+            };
             let message = format!(
                 "Successfully assigned {}/{} to {}",
                 found.spec.namespace,

@@ -1,0 +1,80 @@
+// The page of `tsunagu watch`, over a recording of a real control plane: a drain, a rollout, a node that dies.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { get } from 'node:http';
+import { createRequire } from 'node:module';
+import { after, test } from 'node:test';
+import { at, launch, program } from './ground.mjs';
+
+const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const tsunagu = program();
+const browser = await launch();
+after(() => browser.close());
+
+async function open(t, lang = 'en', context = {}) {
+  const server = spawn(tsunagu, ['watch', at('docs/watch/shop.jsonl'), '--no-open', '--lang', lang]);
+  t.after(() => server.kill());
+  const address = String(await once(server.stdout, 'data')).trim();
+  const page = await browser.newPage({ reducedMotion: 'reduce', ...context });
+  t.after(() => page.close());
+  await page.goto(address);
+  return { server, address, page };
+}
+
+test('only the printed address opens it', async t => {
+  const { address } = await open(t);
+  const { origin, port } = new URL(address);
+  const status = async (url, headers) => (await once(get(url, { headers, agent: false }), 'response'))[0].resume().statusCode;
+  assert.equal(await status(address, { origin }), 200);
+  for (const path of ['/', '/guess/', '/guess/recording.jsonl']) assert.equal(await status(origin + path), 403, path);
+  assert.equal(await status(address, { host: `evil.example:${port}` }), 403);
+  assert.equal(await status(address, { origin: 'https://evil.example' }), 403);
+  await assert.rejects(status(address.replace('127.0.0.1', '127.0.0.2')));
+});
+
+for (const javaScriptEnabled of [true, false]) {
+  test(`from a wait to its way out, and back before the trouble (script: ${javaScriptEnabled})`, async t => {
+    const { page } = await open(t, 'en', { javaScriptEnabled });
+    assert.match(await page.locator('#nodes .refused').innerText(), /held by node-[ab]/);
+    assert.match(await page.locator('[data-seconds]').innerText(), /^6:[0-4]\d$/, 'six minutes from the forced deletion');
+    await page.locator('#waits li[data-ends="itself"] a').press('Enter');
+    await page.locator('[data-ends="itself"] [data-action="try"]').press('Enter');
+    await page.locator('.ways [data-attached="true"] [data-pod^="web-"]:not(.waits)').waitFor();
+    if (javaScriptEnabled) assert.equal(await page.locator(':focus').getAttribute('data-action'), 'try');
+
+    await page.locator('[data-action="before"]').last().click();
+    await page.getByRole('heading', { name: 'Nothing waits' }).waitFor();
+    await page.locator('#nodes [data-node="node-c"]').getByText('drained').click();
+    assert.match(await page.locator('[data-role="what-if"]').innerText(), /never\s+shop\/db-\d Its disk is in zone-2/);
+    await page.locator('[data-action="live"]').click();
+    await page.getByRole('heading', { name: 'are waiting' }).waitFor();
+  });
+}
+
+test('the slider goes back, the recording is saved as it is, and a program that has ended is told of', async t => {
+  const { page, server } = await open(t);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Save recording').click()]);
+  const lines = path => readFileSync(path, 'utf8').trim().split('\n').map(line => JSON.parse(line));
+  assert.deepEqual(lines(await download.path()), lines(at('docs/watch/shop.jsonl')));
+  await page.getByRole('slider').press('Home');
+  await page.getByRole('heading', { name: 'Nothing waits' }).waitFor();
+  await page.getByRole('slider').press('End');
+  await page.getByRole('heading', { name: 'are waiting' }).waitFor();
+  server.kill();
+  await page.locator('#stopped').waitFor();
+});
+
+for (const [lang, colorScheme, width] of [['en', 'light', 1280], ['ja', 'dark', 360], ['en', 'dark', 360]]) {
+  test(`axe finds nothing and nothing scrolls sideways: ${lang}, ${colorScheme}, ${width} px`, async t => {
+    const { page, address } = await open(t, lang, { colorScheme, viewport: { width, height: 3000 } });
+    for (const query of ['', '?at=0&node=node-a&what_if=lose-zone']) {
+      await page.goto(address + query);
+      await page.evaluate(axe);
+      const { violations } = await page.evaluate(() => window.axe.run());
+      assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes.map(node => node.html)}`), []);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width);
+    }
+  });
+}
