@@ -56,7 +56,7 @@ fn embed() -> Result<()> {
         fs::remove_dir_all(&out).with_context(|| format!("cannot empty {}", out.display()))?;
     }
     run(
-        "wasm-pack build web/embed --target web --no-typescript --no-pack --mode no-install --out-dir ../../dist/embed",
+        "wasm-pack build web/embed --profile web --target web --no-typescript --no-pack --mode no-install --out-dir ../../dist/embed",
     )?;
     // It would keep the copied folder out of the book's repository.
     fs::remove_file(out.join(".gitignore")).context("wasm-pack has left no .gitignore")?;
@@ -75,5 +75,5 @@ fn bench() -> Result<()> {
     run("node tests/bench.mjs")?;
     build()?;
     run("node tests/bench-why.mjs")?;
-    run("cargo bench --workspace --bench dump --bench watch")
+    run("cargo bench --package tsunagu-why --package tsunagu --bench dump --bench watch")
 }

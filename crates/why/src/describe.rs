@@ -133,7 +133,7 @@ pub(crate) fn take(
             let object = $object;
             object.meta.deleted = deleted.or(object.meta.deleted.take());
             if let Some(finalizers) = top("Finalizers") {
-                let list = finalizers.value.trim_matches(['[', ']']).split_whitespace().map(Into::into).collect();
+                let list = finalizers.value.trim_matches(['[', ']']).split_ascii_whitespace().map(Into::into).collect();
                 object.meta.finalizers = Some(Fact { value: list, line: finalizers.line });
             }
             $(if let Some(value) = $value { object.$field = Some(value); })*
@@ -182,13 +182,16 @@ pub(crate) fn take(
                 entries.iter().find(|entry| entry.key.is_empty() && entry.value.starts_with("Ready "));
             let closed = value("Unschedulable") == Some("true");
             let status = ready.and_then(|entry| {
-                let word =
-                    if entry.value.split_whitespace().nth(1) == Some("True") { "Ready" } else { "NotReady" };
+                let word = if entry.value.split_ascii_whitespace().nth(1) == Some("True") {
+                    "Ready"
+                } else {
+                    "NotReady"
+                };
                 fact(format!("{word}{}", if closed { ",SchedulingDisabled" } else { "" }), entry.line)
             });
             into!(seen.nodes.entry("", name, line), status: status);
             for row in below(entries, "Non-terminated Pods").filter(|row| row.value.contains("%)")) {
-                let mut cells = row.value.split_whitespace();
+                let mut cells = row.value.split_ascii_whitespace();
                 let pod = seen.pods.entry(cells.next()?, cells.next()?, row.line);
                 (pod.node, pod.listed_by_node) = (fact(name, row.line), true);
             }
@@ -266,7 +269,9 @@ fn pod(
     let claims = entries.iter().filter(|entry| entry.key == "ClaimName");
     if top("Volumes").is_some() {
         pod.claims = Some(
-            claims.filter_map(|entry| fact(entry.value.split_whitespace().next()?, entry.line)).collect(),
+            claims
+                .filter_map(|entry| fact(entry.value.split_ascii_whitespace().next()?, entry.line))
+                .collect(),
         );
     }
     // A generic ephemeral volume has a claim named after pod and volume.
@@ -281,7 +286,7 @@ fn pod(
     let condition = |name: &str| {
         entries
             .iter()
-            .find(|entry| entry.key.is_empty() && entry.value.split_whitespace().next() == Some(name))
+            .find(|entry| entry.key.is_empty() && entry.value.split_ascii_whitespace().next() == Some(name))
     };
     let whole = top("QoS Class").is_some() && top("Status").is_some();
     if let Some(entry) = condition("ContainersReady") {

@@ -13,7 +13,7 @@ pub(crate) fn about(kind: Kind, namespace: &str, name: &str, lines: Lines) -> Ev
 /// An event in the columns of any version of kubectl, old or new, with a header or without one;
 /// its message is all that stands behind the reason.
 pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
-    let words: Vec<&str> = line.split_whitespace().take(14).collect();
+    let words: Vec<&str> = line.split_ascii_whitespace().take(14).collect();
     let at = words.iter().position(|word| matches!(*word, "Normal" | "Warning"))?;
     let reason = *words.get(at + 1)?;
     if !reason.starts_with(|letter: char| letter.is_ascii_uppercase())
@@ -38,7 +38,7 @@ pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
     }
     let mut rest =
         after(line, words[at]).and_then(|rest| after(rest, reason)).unwrap_or_default().trim_start();
-    let first = rest.split_whitespace().next().unwrap_or_default();
+    let first = rest.split_ascii_whitespace().next().unwrap_or_default();
     if let Some((kind, name)) = first
         .split_once('/')
         .filter(|(kind, _)| kind.bytes().all(|byte| byte.is_ascii_alphabetic() || byte == b'.'))
@@ -49,7 +49,7 @@ pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
         ages.extend(age(first));
         rest = after(rest, first).unwrap_or_default().trim_start();
         if let Some((seen, behind)) = rest.strip_prefix("(x").and_then(|rest| rest.split_once(')')) {
-            ages.extend(seen.split_whitespace().last().and_then(age));
+            ages.extend(seen.split_ascii_whitespace().last().and_then(age));
             rest = behind;
         }
         // Who says it stands in a column of its own.

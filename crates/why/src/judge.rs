@@ -4,13 +4,19 @@
 //! longer than the model's longest is no wait of a healthy cluster.
 
 mod claim;
+mod detach;
 mod etcd;
 pub(crate) mod forecast;
 mod held;
+mod matching;
 mod mount;
 mod node;
 mod place;
 mod pod;
+mod provisioning;
+mod resize;
+mod topology;
+mod unusable;
 mod volume;
 
 pub(crate) use held::workload;

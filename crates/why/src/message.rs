@@ -402,7 +402,7 @@ impl Message {
         // Logs write quotation marks inside a text with a backslash.
         let plain =
             if text.contains('\\') { text.replace("\\\"", "\"").replace("\\n", " ") } else { text.into() };
-        let text = plain.split_whitespace().collect::<Vec<_>>().join(" ");
+        let text = plain.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
         let (messages, errors) = (MESSAGES.of(&text), ERRORS.of(&text));
         if messages.is_empty() && errors.is_empty() {
             return Message { text, ..Message::default() };
@@ -449,7 +449,7 @@ impl Message {
                 };
                 text += spelled(part.split_once('}')?.1);
             }
-            Some(text.split_whitespace().collect::<Vec<_>>().join(" "))
+            Some(text.split_ascii_whitespace().collect::<Vec<_>>().join(" "))
         };
         let fault =
             FAULTS.iter().filter(|form| form.what == self.fault).find_map(|form| restate(form.form, ""));

@@ -30,7 +30,7 @@ impl Header {
     /// Whether a line is the head of a table.
     pub(crate) fn read(line: &str) -> Option<Header> {
         let bare = line.trim_start();
-        let first = bare.split_whitespace().next()?;
+        let first = bare.split_ascii_whitespace().next()?;
         if !matches!(first, "NAME" | "NAMESPACE" | "LAST" | "LASTSEEN" | "FIRSTSEEN")
             || bare.bytes().any(|byte| byte.is_ascii_lowercase())
         {
@@ -121,7 +121,7 @@ impl Header {
 fn cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
     let mut cells: Vec<(usize, String)> = Vec::new();
     let mut end = usize::MAX;
-    for word in line.split_whitespace() {
+    for word in line.split_ascii_whitespace() {
         let at = word.as_ptr() as usize - line.as_ptr() as usize;
         match cells.last_mut() {
             // "3 (5m ago)" is one cell.
@@ -258,7 +258,7 @@ fn long(mut modes: Fact<String>) -> Fact<String> {
 
 /// A row without a header, such as `web-0   0/1   Pending   0   5m`.
 pub(crate) fn headless(line: &str) -> Option<Header> {
-    let words: Vec<&str> = line.split_whitespace().collect();
+    let words: Vec<&str> = line.split_ascii_whitespace().collect();
     let ready = |word: &str| {
         word.split_once('/').is_some_and(|(a, b)| {
             [a, b].iter().all(|part| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit()))

@@ -9,8 +9,9 @@ use tsunagu_words::watch::{self as words, Label};
 use tsunagu_words::{Lang, why};
 use yew::prelude::*;
 
-/// How many nodes are drawn, and how many disks on one that is not open.
+/// Up to how many nodes all are drawn; how many of more; and how many disks on one that is not open.
 const DRAWN: usize = 6;
+const DRAWN_OF_MANY: usize = 3;
 const DOCKED: usize = 4;
 /// How many pods of a trial are listed.
 const LISTED: usize = 12;
@@ -21,9 +22,9 @@ pub(crate) fn Nodes(ViewProps { view }: &ViewProps) -> Html {
     let open = nodes.iter().find(|node| view.route.node.as_ref() == Some(&node.name));
     let mut drawn: Vec<&NodeOverview> =
         nodes.iter().filter(|node| nodes.len() <= DRAWN || node.troubled()).collect();
-    if drawn.len() > DRAWN {
+    if nodes.len() > DRAWN {
         drawn.sort_by_key(|node| node.state == NodeState::Well);
-        drawn.truncate(DRAWN);
+        drawn.truncate(DRAWN_OF_MANY);
     }
     drawn.retain(|node| Some(*node) != open);
     let mut zones: BTreeMap<&str, Vec<&NodeOverview>> = BTreeMap::new();
@@ -52,8 +53,8 @@ fn zone(view: &View, name: &str, nodes: &[&NodeOverview]) -> Html {
     let tile = |node: &&NodeOverview| {
         let href = view.route.with(|to| (to.node, to.what_if) = (Some(node.name.clone()), None));
         html! {
-            <a class={classes!(node.troubled().then_some("troubled"))} title={node.name.clone()} {href}>
-                <span class="unseen">{ &node.name }{ ": " }</span>{ docked(node) }
+            <a class={classes!(node.troubled().then_some("troubled"), (node.state != NodeState::Well).then_some("silent"))} title={node.name.clone()} aria-label={format!("{}: {}", node.name, docked(node))} {href}>
+                { docked(node) }
             </a>
         }
     };

@@ -2,7 +2,7 @@
 //! when a wait ends, and on how long each way out takes.
 
 use super::Judge;
-use crate::answer::{Answer, Cause, Ends, Text};
+use crate::answer::{Answer, Cause, Ends, Text, say};
 use crate::message::What;
 use crate::picture::part;
 use crate::situation::{Kind, Pod, text};
@@ -69,6 +69,15 @@ fn times(forecast: &Forecast, pod: PodId, answer: &mut Answer, whole: bool) {
         let Some(commands) = commands(forecast.world(), &way.commands) else { continue };
         way.after = match forecast.try_out(pod, commands).map(|way| way.ready) {
             Some(When::Within(from, to)) => Some([seconds(from), seconds(to)]),
+            None if whole => {
+                let Text { ja, en } = way.risk.take().unwrap_or_default();
+                let text = say!(
+                    "このクラスターでは、これだけでは Pod がすべては戻りません。{ja}",
+                    "In this cluster that alone does not bring every pod back. {en}"
+                );
+                way.risk = Some(Text { en: text.en.trim_end().into(), ..text });
+                None
+            }
             _ => way.after.filter(|_| !whole),
         };
     }
