@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { launch } from './browser/ground.mjs';
 
@@ -12,6 +13,7 @@ kubectl('apply -f docs/watch/shop.yaml');
 kubectl('rollout status deployment/web');
 kubectl('rollout status statefulset/db');
 
+rmSync('docs/watch/shop.jsonl', { force: true });
 const watch = spawn('target/debug/tsunagu', 'watch -A --no-open --lang en --save docs/watch/shop.jsonl'.split(' '));
 const address = String(await once(watch.stdout, 'data')).trim();
 const browser = await launch();

@@ -9,7 +9,7 @@ mod plan;
 pub(crate) use demo::world;
 
 use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use crate::parts::{Choice, ChoiceOption, Tools, Verdict};
 use demo::{Action, Demo};
 use impact::Impact;
@@ -44,13 +44,8 @@ pub const ARTICLE: Article = Article {
 pub fn Blackout(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    let untouched = use_mut_ref(|| true);
-    use_effect_with((demo.presses().len(), demo.outcome(), demo.link()), {
-        move |&(step, outcome, _)| {
-            if !untouched.replace(false) {
-                on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome });
-            }
-        }
+    use_change((demo.presses().len(), demo.outcome(), demo.link()), move |&(step, outcome, _)| {
+        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();

@@ -6,7 +6,7 @@ mod notes;
 mod volume;
 
 use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use crate::parts::{Button, Icon, Shape, Tools, Verdict};
 use demo::{Action, Demo};
 use frame::Frame;
@@ -40,14 +40,8 @@ pub const ARTICLE: Article = Article {
 pub fn LateBinding(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    let untouched = use_mut_ref(|| true);
-    let outcome = demo.run().outcome();
-    use_effect_with((demo.0.past().len(), outcome.as_str()), {
-        move |&(step, outcome)| {
-            if !untouched.replace(false) {
-                on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome });
-            }
-        }
+    use_change((demo.0.past().len(), outcome.as_str()), move |&(step, outcome)| {
+        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();

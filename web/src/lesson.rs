@@ -173,3 +173,18 @@ impl Opened {
         }
     }
 }
+
+/// An effect for each change of a value, but not for the first picture: that is no step.
+#[hook]
+pub fn use_change<T, F>(value: T, changed: F)
+where
+    T: PartialEq + 'static,
+    F: FnOnce(&T) + 'static,
+{
+    let untouched = use_mut_ref(|| true);
+    use_effect_with(value, move |value| {
+        if !untouched.replace(false) {
+            changed(value);
+        }
+    });
+}

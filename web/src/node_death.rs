@@ -6,7 +6,7 @@ mod picture;
 mod remedies;
 
 use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use crate::parts::{Choice, ChoiceOption, Command, Tools, Verdict};
 use combinations::Combinations;
 use demo::{Action, Answer, Demo};
@@ -48,11 +48,8 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
     let saved = demo.saved;
     let answer = use_memo(saved, Answer::of);
     let outcome = answer.slug(&saved);
-    let untouched = use_mut_ref(|| true);
-    use_effect_with((demo.steps(), saved), move |&(step, _)| {
-        if !untouched.replace(false) {
-            on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome });
-        }
+    use_change((demo.steps(), saved), move |&(step, _)| {
+        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();

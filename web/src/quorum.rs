@@ -12,7 +12,7 @@ pub(crate) use demo::toggle;
 pub(crate) use picture::Picture;
 
 use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use crate::parts::{Choice, ChoiceOption, Log, LogLine, Tools, Verdict};
 use article::Background;
 use demo::{Action, Demo, PLACEMENTS};
@@ -46,13 +46,8 @@ pub const ARTICLE: Article = Article {
 pub fn Quorum(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    let untouched = use_mut_ref(|| true);
-    use_effect_with((demo.timeline.past().len(), demo.outcome(), demo.picture()), {
-        move |&(step, outcome, _)| {
-            if !untouched.replace(false) {
-                on_event.emit(LessonEvent::Step { lesson: SLUG, step, outcome });
-            }
-        }
+    use_change((demo.timeline.past().len(), demo.outcome(), demo.picture()), move |&(step, outcome, _)| {
+        on_event.emit(LessonEvent::Step { lesson: SLUG, step, outcome })
     });
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();

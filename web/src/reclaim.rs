@@ -4,7 +4,7 @@ mod demo;
 mod volume;
 
 use crate::article::{Article, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use crate::parts::{Button, Choice, ChoiceOption, Icon, Shape, Tools, Verdict};
 use demo::{Action, Demo, Next};
 use tsunagu_model::cluster::reclaim::{self as link, FIRST, Press};
@@ -37,13 +37,8 @@ pub const ARTICLE: Article = Article {
 pub fn ReclaimLesson(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    let untouched = use_mut_ref(|| true);
-    use_effect_with((demo.presses().len(), demo.outcome(), demo.reclaim), {
-        move |&(step, outcome, _)| {
-            if !untouched.replace(false) {
-                on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome });
-            }
-        }
+    use_change((demo.presses().len(), demo.outcome(), demo.reclaim), move |&(step, outcome, _)| {
+        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();

@@ -6,7 +6,7 @@ mod next;
 mod volumes;
 
 use crate::article::{Article, RuleRow, list};
-use crate::lesson::{Lesson, LessonEvent, LessonProps};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use crate::parts::{Tools, Verdict};
 use claim::ClaimCard;
 use demo::{Action, Demo};
@@ -53,13 +53,8 @@ fn rules(lang: Lang) -> Vec<RuleRow> {
 pub fn RuleBook(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    let untouched = use_mut_ref(|| true);
-    use_effect_with((demo.presses().len(), demo.outcome()), {
-        move |&(step, outcome)| {
-            if !untouched.replace(false) {
-                on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome });
-            }
-        }
+    use_change((demo.presses().len(), demo.outcome()), move |&(step, outcome)| {
+        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();

@@ -9,7 +9,7 @@ mod story;
 mod verdict;
 
 use crate::article::{Article, list, rules};
-use crate::lesson::{Lesson, LessonEvent, LessonProps};
+use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use crate::parts::{Log, Tools, Verdict};
 use demo::{Action, Demo};
 use log::use_log;
@@ -59,13 +59,8 @@ fn read(body: &str) -> Result<(), BadLink> {
 pub fn Volumes(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    let untouched = use_mut_ref(|| true);
-    use_effect_with((demo.timeline.past().len(), demo.outcome(), demo.settings), {
-        move |&(step, outcome, _)| {
-            if !untouched.replace(false) {
-                on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome });
-            }
-        }
+    use_change((demo.timeline.past().len(), demo.outcome(), demo.settings), move |&(step, outcome, _)| {
+        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     // The same callbacks each time, so that a press draws only the parts that it changes.
     let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));

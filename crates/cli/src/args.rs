@@ -123,7 +123,7 @@ pub(crate) struct Watch {
     /// No page: print a line when something begins to wait (+), has a new outlook (~) or ceases to wait (-)
     #[arg(long, conflicts_with = "port")]
     pub(crate) plain: bool,
-    /// Write the recording to this file at the end
+    /// Write the recording to this new file, every minute and at the end
     #[arg(long, value_name = "FILE")]
     pub(crate) save: Option<PathBuf>,
     /// The port on 127.0.0.1; 0 takes a free one

@@ -5,8 +5,10 @@ use crate::files::{self, Unread};
 use crate::live;
 use crate::said::Said;
 use crate::style::{BAD, BOLD, DIM, GOOD};
+use std::fs;
 use std::future::pending;
 use std::io::Write;
+use std::time::Duration;
 use tsunagu_live::{Connection, Recording, Session, Step, Transition};
 use tsunagu_watch::{Server, clock};
 use tsunagu_words::Lang;
@@ -14,6 +16,12 @@ use tsunagu_words::watch::{self as words, Label};
 
 pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
     let lang = args.spoken.lang();
+    if let Some(file) = args.save.as_ref().filter(|file| file.exists()) {
+        return Err(Unread::new(
+            file.display().to_string(),
+            "it exists already; remove it, or choose another name",
+        ));
+    }
     let (cluster, recording) = match &args.file {
         Some(file) => (None, live::recording(file, &files::text(file)?)?),
         None => {
@@ -21,8 +29,6 @@ pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
             (Some(cluster), recording)
         }
     };
-    // Whoever cannot save learns it now, and not after the night that they wanted to keep.
-    save(args, &recording)?;
     if args.plain && cluster.is_none() {
         return Ok(Said::out(recording.transitions().iter().map(|one| line(one, lang)).collect::<String>()));
     }
@@ -53,6 +59,14 @@ pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
         }
         server.serve(session.clone()).await
     };
+    let keep_saving = async {
+        loop {
+            if let Err(error) = save(args, &session.recording()) {
+                return error;
+            }
+            tokio::time::sleep(Duration::from_secs(60)).await;
+        }
+    };
     tokio::select! {
         biased;
         () = interrupted() => {}
@@ -60,6 +74,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
         () = follow => {}
         () = report_connection(&session) => {}
         served = serve => served.map_err(|error| Unread::new(format!("port {}", args.port), error))?,
+        error = keep_saving => return Err(error),
     }
     save(args, &session.recording())?;
     Ok(Said::default())
@@ -67,7 +82,11 @@ pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
 
 fn save(args: &Watch, recording: &Recording) -> Result<(), Unread> {
     let Some(file) = &args.save else { return Ok(()) };
-    std::fs::write(file, recording.save()).map_err(|error| Unread::new(file.display().to_string(), error))
+    // Whenever the program is ended, a whole recording is there.
+    let partial = file.with_added_extension("partial");
+    fs::write(&partial, recording.save())
+        .and_then(|()| fs::rename(partial, file))
+        .map_err(|error| Unread::new(file.display().to_string(), error))
 }
 
 /// Ctrl-C, or the signal of `kill` and `timeout`.

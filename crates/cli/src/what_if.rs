@@ -23,6 +23,12 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Said, Unread> {
             (recording.latest(), cluster.namespace().into(), live::forbidden(&recording, lang))
         }
     };
+    if let Some(scope) = &seen.scope {
+        return Err(Unread::new(
+            "what-if",
+            format!("this was recorded in the namespace {scope} only; record with -A"),
+        ));
+    }
     let action = action(&args.verb, args.cluster.namespace.as_ref().unwrap_or(&namespace))?;
     let found = match tsunagu_why::what_if(&seen, &action, lang) {
         Ok(found) => found,

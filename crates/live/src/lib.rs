@@ -1,4 +1,4 @@
-//! A running cluster, through the user's kubeconfig. It only ever asks to `list` and to `watch`.
+//! A running cluster, through the user's kubeconfig. Nothing is ever written.
 //!
 //! A [`Cluster`] is read once into a [`Recording`], or followed: then a [`Session`] adds each change
 //! to the recording and keeps a [`Snapshot`] of the present up to date. Any moment of a recording is

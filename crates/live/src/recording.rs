@@ -157,12 +157,14 @@ impl Recording {
         let ours = objects.filter(|facts| {
             self.source().namespace.as_ref().is_none_or(|namespace| facts.concerns(namespace))
         });
-        Situation::of(
+        let mut seen = Situation::of(
             ours,
             removed.map(|change| (change.at / 1000, &change.object.facts)),
             &listed,
             at / 1000,
-        )
+        );
+        seen.scope.clone_from(&self.source().namespace);
+        seen
     }
 
     /// The cluster at the last moment.

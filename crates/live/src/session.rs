@@ -156,7 +156,9 @@ impl Session {
             let now = self.recording().head.to.max(cluster.now());
             self.recording().head.to = now;
             let session = Arc::clone(self);
-            let Ok(snapshot) = spawn_blocking(move || session.at(Time::MAX)).await else { continue };
+            // A page that stands still and says "Live" would be worse than none.
+            let snapshot =
+                spawn_blocking(move || session.at(Time::MAX)).await.expect("every situation is answered");
             let transitions = tracker.see(snapshot.at, &snapshot.waits);
             transitions.iter().for_each(&mut tell);
             let head = &mut self.recording().head;

@@ -24,6 +24,9 @@ pub struct Constraints {
     pub(crate) one_per_node: bool,
     /// It has other required constraints on its neighbours, which the model does not play.
     pub(crate) unmodelled: bool,
+    labels: Vec<Label>,
+    /// The pods with which it shares no host.
+    repelled: Vec<Vec<Requirement>>,
     node_affinity: Option<Vec<Term>>,
     tolerations: Vec<Toleration>,
 }
@@ -75,8 +78,15 @@ impl Constraints {
                 || spread.any(|one| one.text_at(&["whenUnsatisfiable"]) == Some("DoNotSchedule")),
             node_affinity: pod
                 .at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"])
-                .map(terms),
+                .map(|all| all.list().iter().map(with_fields).collect()),
             tolerations: pod.list_at(&["spec", "tolerations"]).iter().map(Toleration::read).collect(),
+            repelled: required("podAntiAffinity")
+                .iter()
+                .filter(|term| one_per_node(term))
+                .filter_map(|term| term.at(&["labelSelector"]))
+                .map(selector)
+                .collect(),
+            labels: own,
         }
     }
 
@@ -90,7 +100,15 @@ impl Constraints {
                 || self.tolerations.iter().any(|one| one.matches([key, value, effect]))
         };
         node.taints.iter().flatten().all(|taint| tolerated(&taint.value))
-            && self.node_affinity.as_ref().is_none_or(|terms| terms.iter().any(|term| term.holds(labels)))
+            && self.node_affinity.as_ref().is_none_or(|terms| {
+                let labels = [labels, &[Label::new("metadata.name", &node.meta.name)]].concat();
+                terms.iter().any(|term| term.holds(&labels))
+            })
+    }
+
+    /// Whether its anti-affinity keeps the pod from the node of another in its namespace.
+    pub(crate) fn repel(&self, other: &Constraints) -> bool {
+        self.repelled.iter().any(|selector| selector.iter().all(|wanted| wanted.holds(&other.labels)))
     }
 
     /// How long the pod stays on a node that does not answer.
@@ -127,7 +145,13 @@ pub(crate) fn resources(node: &tree::Node<'_>) -> Resources {
     [cpu, bytes.and_then(|bytes| u32::try_from(bytes >> 20).ok())].map(|one| one.unwrap_or(0).into())
 }
 
-/// `nodeSelectorTerms`
+/// A term of a pod, in which a field counts as one more label.
+fn with_fields(term: &tree::Node<'_>) -> Term {
+    let all = ["matchExpressions", "matchFields"].into_iter().flat_map(|key| term.list_at(&[key]));
+    Term { expressions: all.filter_map(requirement).collect(), fields: false }
+}
+
+/// The `nodeSelectorTerms` of a volume.
 pub(crate) fn terms(node: &tree::Node<'_>) -> Vec<Term> {
     let term = |one| Term { expressions: selector(one), fields: !one.list_at(&["matchFields"]).is_empty() };
     node.list().iter().map(term).collect()
@@ -135,18 +159,20 @@ pub(crate) fn terms(node: &tree::Node<'_>) -> Vec<Term> {
 
 /// `matchLabels` and `matchExpressions`
 fn selector(node: &tree::Node<'_>) -> Vec<Requirement> {
-    let expressions = node.list_at(&["matchExpressions"]).iter().filter_map(|one| {
-        let operator = one.text_at(&["operator"])?;
-        Some(Requirement {
-            key: one.text_at(&["key"])?.into(),
-            operator: Operator::ALL.into_iter().find(|known| known.as_str() == operator)?,
-            values: one.list_at(&["values"]).iter().filter_map(tree::Node::text).map(Into::into).collect(),
-        })
-    });
+    let expressions = node.list_at(&["matchExpressions"]).iter().filter_map(requirement);
     labels(node.at(&["matchLabels"])).into_iter().map(Requirement::is).chain(expressions).collect()
 }
 
 fn labels(node: Option<&tree::Node<'_>>) -> Vec<Label> {
     let pairs = node.map(tree::Node::pairs).unwrap_or_default();
     pairs.iter().map(|(key, value)| Label::new(key, value.text().unwrap_or_default())).collect()
+}
+
+fn requirement(one: &tree::Node<'_>) -> Option<Requirement> {
+    let operator = one.text_at(&["operator"])?;
+    Some(Requirement {
+        key: one.text_at(&["key"])?.into(),
+        operator: Operator::ALL.into_iter().find(|known| known.as_str() == operator)?,
+        values: one.list_at(&["values"]).iter().filter_map(tree::Node::text).map(Into::into).collect(),
+    })
 }

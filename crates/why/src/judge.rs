@@ -164,7 +164,10 @@ impl<'s> Judge<'s> {
                 .iter()
                 .position(|ends| *ends == answer.ends)
         };
-        answers.sort_by_key(rank);
+        // The clock of a forced detach gains the most from it.
+        answers.sort_by_key(|answer| {
+            (answer.cause != Cause::ForceDetachWait || answer.ends != Ends::Itself, rank(answer))
+        });
         answers.iter_mut().take(PLAYED).for_each(|answer| _ = self.forecast(answer));
         answers.sort_by_key(rank);
         answers

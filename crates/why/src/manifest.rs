@@ -289,6 +289,10 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod) {
         }
     });
     pod.claims = Some(claims.collect());
+    let ephemeral =
+        node.list_at(&["spec", "volumes"]).iter().filter(|volume| volume.at(&["ephemeral"]).is_some());
+    pod.ephemeral =
+        ephemeral.filter_map(|volume| Some(format!("{name}-{}", volume.text_at(&["name"])?))).collect();
     let owner = node.list_at(&["metadata", "ownerReferences"]).first();
     pod.owner = owner.and_then(|one| {
         fact(
@@ -349,6 +353,7 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
     // As kubectl makes the word of the column STATUS.
     let phase = said(node, &["status", "phase"]);
     let over = matches!(phase.as_ref().map(|phase| phase.value.as_str()), Some("Succeeded" | "Failed"));
+    pod.terminal = phase.as_ref().map(|_| over);
     pod.status = match (&pod.meta.deleted, waiting.next()) {
         (Some(deleted), _) if !over || pod.meta.finalizers.is_some() => fact("Terminating", deleted.line),
         (_, Some((reason, message))) => {

@@ -3,7 +3,7 @@
 use crate::answer::{Answers, SaidAnswer};
 use crate::judge;
 use crate::picture::{NodeState, PodPicture, PodState};
-use crate::situation::{Kind, Pod, Situation, text};
+use crate::situation::{Kind, Pod, Situation, many_nodes, text};
 use crate::world::Index;
 use std::collections::BTreeMap;
 use tsunagu_words::Lang;
@@ -85,7 +85,7 @@ pub fn overview(seen: &Situation) -> Vec<NodeOverview> {
             disk.here |= attachments.is_empty() && state != PodState::Waits;
             disk.pods.push(PodPicture { name: pod.meta.name.clone(), state });
         }
-        let shared = text(&claim.modes).is_some_and(|modes| modes.contains('X'));
+        let shared = many_nodes(&claim.modes);
         let holder = at.iter().find(|(_, disk)| disk.here && !shared).map(|(node, _)| *node);
         let refused = |disk: &DiskOverview| !disk.here && disk.awaited();
         let wanted = at.values().any(refused);

@@ -29,6 +29,11 @@ pub fn text(said: &Said) -> Option<&str> {
     said.as_ref().map(|fact| fact.value.as_str())
 }
 
+/// Whether shortened access modes allow several nodes.
+pub(crate) fn many_nodes(modes: &Said) -> bool {
+    text(modes).is_some_and(|modes| modes.split(',').any(|mode| matches!(mode, "RWX" | "ROX")))
+}
+
 /// Makes a fact of a text.
 pub(crate) fn fact(value: impl Into<String>, line: u32) -> Said {
     Some(Fact { value: value.into(), line })
@@ -120,12 +125,16 @@ objects! {
     Pod {
         /// The word in the column STATUS of `kubectl get pods`.
         status: Said,
+        /// Whether its phase is Succeeded or Failed, which that word does not always tell.
+        terminal: Option<bool>,
         /// Whether its containers run and are ready.
         ready: Option<Fact<bool>>,
         /// Its node; an empty text when it has none yet.
         node: Said,
         /// The claims that it mounts.
         claims: Option<Vec<Fact<String>>>,
+        /// Those of them that are made for it and go with it.
+        ephemeral: Vec<String>,
         /// What controls it, such as `replicaset/web-5d7`.
         owner: Said,
         /// Whether any of its containers runs.
@@ -283,10 +292,10 @@ impl Pod {
 
     /// Whether its containers have ended for good.
     pub(crate) fn finished(&self) -> bool {
-        matches!(
+        self.terminal.unwrap_or(matches!(
             text(&self.status),
             Some("Completed" | "Succeeded" | "Evicted" | "Error" | "Failed" | "Shutdown" | "NodeShutdown")
-        )
+        ))
     }
 
     /// Kind and name of what controls it.
@@ -523,6 +532,8 @@ pub struct Situation {
     pub events: Vec<Event>,
     /// The kinds of which a whole list was seen: what is not in it does not exist.
     pub listed: Vec<Kind>,
+    /// The one namespace that was looked at, where that is known.
+    pub scope: Option<String>,
     /// The kind and the last name of a table with which the paste ends: it may have gone on.
     pub(crate) last_row: Option<(Kind, String)>,
     /// Objects whose events were seen to the last: something else follows them in the paste.

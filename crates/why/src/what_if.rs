@@ -107,16 +107,24 @@ impl WhatIf {
 /// # Errors
 /// A sentence, when the situation lacks what the action names or a kind that the answer rests on.
 pub fn what_if(seen: &Situation, action: &Action, lang: Lang) -> Result<WhatIf, String> {
-    play(seen, action, lang).map_err(|why| why.get(lang).into())
+    // The model has one measure of room, so CPU and memory are played apart, and the worse counts.
+    let played = |by_memory| play(seen, action, by_memory, lang).map_err(|why| why.get(lang).to_owned());
+    let by_cpu = played(false)?;
+    let stuck =
+        |found: &WhatIf| found.pods.iter().chain(&found.stranded).filter(|pod| pod.runs != Runs::Yes).count();
+    if !by_cpu.pods.is_empty() && stuck(&by_cpu) == by_cpu.pods.len() {
+        return Ok(by_cpu);
+    }
+    Ok(std::cmp::max_by_key(played(true)?, by_cpu, stuck))
 }
 
-fn play(seen: &Situation, action: &Action, lang: Lang) -> Result<WhatIf, Text> {
-    complete(seen)?;
+fn play(seen: &Situation, action: &Action, by_memory: bool, lang: Lang) -> Result<WhatIf, Text> {
+    complete(seen, action)?;
     let index = Index::new(seen);
     let (nodes, scaled) = (nodes(seen, action)?, workload(seen, action)?);
     let hit = pods(seen, action, &nodes)?;
     // Pods without a claim are played too: they compete for room.
-    let slice = Slice { stand_ins: scaled.is_none(), ..index.slice(hit.clone(), scaled) };
+    let slice = Slice { stand_ins: scaled.is_none(), by_memory, ..index.slice(hit.clone(), scaled) };
     let unplayable =
         || say!("このクラスターはモデルで再現できません。", "The model cannot play this cluster.");
     let forecast = Forecast::new(&index.world(&slice).ok_or_else(unplayable)?).map_err(|bad| {
@@ -156,7 +164,7 @@ fn play(seen: &Situation, action: &Action, lang: Lang) -> Result<WhatIf, Text> {
 }
 
 /// What was not seen is not taken for well.
-fn complete(seen: &Situation) -> Result<(), Text> {
+fn complete(seen: &Situation, action: &Action) -> Result<(), Text> {
     let mounts = seen.pods.iter().any(|pod| pod.claim_names().next().is_some());
     let storage = [Kind::Pvc, Kind::Pv, Kind::VolumeAttachment].into_iter().filter(|_| mounts);
     let attaches = |volume: &crate::situation::Volume| {
@@ -164,6 +172,9 @@ fn complete(seen: &Situation) -> Result<(), Text> {
         driver.is_some_and(|driver| driver.is_none_or(|driver| driver.attaches != Some(false)))
     };
     let needed = storage.filter(|kind| *kind != Kind::VolumeAttachment || seen.volumes.iter().any(attaches));
+    let classes = matches!(action, Action::Scale { kind: Kind::StatefulSet, replicas: 1.., .. })
+        .then_some(Kind::StorageClass);
+    let needed = needed.chain(classes);
     let missing = [Kind::Pod, Kind::Node].into_iter().chain(needed).filter(|kind| !seen.lists(*kind));
     let missing = missing.map(Kind::short).collect::<Vec<_>>().join(", ");
     if !missing.is_empty() {
@@ -370,6 +381,7 @@ fn assumptions(seen: &Situation, action: &Action, pods: &[PodOutcome]) -> Vec<Te
                 "The control plane stays up, and nothing deletes the Node or taints it out-of-service."
             )
         }),
+        (!seen.lists(Kind::CsiNode)).then(|| say!("ノードにつなげるディスクの数に上限はないものとします。", "Nodes take any number of disks: no CSINode was seen.")),
         foreign.map(|names| say!("{names} は、消えたあとコントローラーが作り直すものとします。", "Once gone, these are made again by their controller: {names}.")),
         those(&|pod| pod.constraints.unmodelled).map(|names| {
             say!("{names} の Pod アフィニティと分散制約は満たせるものとします。", "The pod affinity and spread constraints of {names} can be met.")

@@ -12,7 +12,7 @@ pub(crate) use index::{Index, Slice};
 pub(crate) use objects::reaches;
 pub(crate) use workloads::stand_in;
 
-use crate::situation::{self as seen, Situation, text};
+use crate::situation::{self, Situation, text};
 use objects::{NOW, at, driver_name, name, namespace};
 use placement::Placement;
 use tsunagu_model::cluster::seen::{Attachment, Claim, Node, Pod, Seen};
@@ -44,7 +44,7 @@ impl<'s> Index<'s> {
         let owners = workloads::add(self, slice, &mut placement, &mut world.workloads)?;
         for (pod, owner) in slice.pods.iter().zip(owners) {
             let answers =
-                pod.on().and_then(|node| self.seen.nodes.get("", node)).is_some_and(seen::Node::ready);
+                pod.on().and_then(|node| self.seen.nodes.get("", node)).is_some_and(situation::Node::ready);
             world.pods.push(Pod { owner, ..objects::pod(pod, placement.spec(pod)?, answers)? });
         }
         for one in slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name)) {
@@ -111,7 +111,7 @@ impl<'s> Index<'s> {
         Some(name)
     }
 
-    fn attachment(&self, one: &seen::Attachment, world: &Seen) -> Option<Attachment> {
+    fn attachment(&self, one: &situation::Attachment, world: &Seen) -> Option<Attachment> {
         let (volume, node) = (name(text(&one.volume)?)?, name(text(&one.node)?)?);
         let mut found = match &one.meta.deleted {
             Some(deleted) => Attachment::detaching(volume, node, at(deleted.value)),
@@ -144,7 +144,7 @@ fn unwanted(world: &Seen, one: &Attachment, released: Option<Millis>) -> Option<
     }
 }
 
-pub(crate) fn named(forecast: &Forecast, pod: &seen::Pod) -> Option<PodId> {
+pub(crate) fn named(forecast: &Forecast, pod: &situation::Pod) -> Option<PodId> {
     forecast.world().pod_named(&namespace(pod)?, &Name::new(&pod.meta.name).ok()?)
 }
 

@@ -144,3 +144,46 @@ fn pods_of_one_name_are_told_apart_by_their_namespace() {
     assert_eq!((wait.namespace.as_str(), wait.ends), ("shop", Ends::Never));
     assert_eq!(tsunagu_why::pictures(&seen, wait).unwrap().now.nodes[0].name, "a");
 }
+
+#[test]
+fn pods_compete_for_memory_as_for_cpu() {
+    for (resource, amount) in [("cpu", "1200m"), ("memory", "2500Mi")] {
+        let found = drained(|all| {
+            all.extend(db("third", "a"));
+            all[POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into();
+        });
+        assert_eq!(found, [Runs::Never, Runs::Yes], "{resource}");
+    }
+}
+
+#[test]
+fn the_pods_of_an_operator_keep_apart_and_a_pod_pinned_by_name_stays() {
+    const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+    let apart = drained(|all| {
+        all[OTHER_POD]["metadata"] = json!({"namespace": "shop", "name": "db-1", "labels": {"app": "db"}});
+        all[OTHER_POD]["spec"]["volumes"] = json!([]);
+        all[POD]["metadata"]["labels"] = json!({"app": "db"});
+        all[POD]["metadata"]["ownerReferences"][0]["kind"] = "Cluster".into();
+        let term =
+            json!({"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "db"}}});
+        all[POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term]);
+    });
+    let terms = json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["a"]}]}]);
+    let pinned =
+        drained(|all| all[POD]["spec"]["affinity"]["nodeAffinity"][REQUIRED]["nodeSelectorTerms"] = terms);
+    assert_eq!([apart, pinned], [[Runs::Never]; 2]);
+}
+
+#[test]
+fn an_ephemeral_volume_holds_nobody_back_and_a_crash_ends_no_pod() {
+    let ephemeral = drained(|all| {
+        all[POD]["spec"]["volumes"] = json!([{"name": "tmp", "ephemeral": {}}]);
+        all[POD + 1]["metadata"]["name"] = "db-0-tmp".into();
+        all[VOLUME]["spec"]["claimRef"]["name"] = "db-0-tmp".into();
+        all[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a"]);
+    });
+    let crashed = drained(|all| {
+        all[POD]["status"]["containerStatuses"] = json!([{"state": {"terminated": {"reason": "Error"}}}])
+    });
+    assert_eq!([ephemeral, crashed], [[Runs::Yes]; 2]);
+}

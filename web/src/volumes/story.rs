@@ -3,7 +3,7 @@
 use super::LESSON;
 use super::log::use_log;
 use super::picture::Picture;
-use crate::lesson::{LessonEvent, LessonProps};
+use crate::lesson::{LessonEvent, LessonProps, use_change};
 use crate::parts::{Choice, ChoiceOption, Icon, Log, Shape, Tools, Verdict};
 use std::rc::Rc;
 use tsunagu_model::volume::chapter::{Press, newest};
@@ -97,11 +97,8 @@ pub(super) fn Story(props: &LessonProps) -> Html {
     let story = use_reducer(|| Playback::open(&state));
     let lines = use_log(&story.timeline, lang);
     let outcome = story.timeline.last().map_or("ok", Step::slug);
-    let untouched = use_mut_ref(|| true);
-    use_effect_with((story.timeline.past().len(), outcome), move |&(step, outcome)| {
-        if !untouched.replace(false) {
-            on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome });
-        }
+    use_change((story.timeline.past().len(), outcome), move |&(step, outcome)| {
+        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     let dispatcher = story.dispatcher();
     let world = story.timeline.now();

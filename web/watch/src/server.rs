@@ -119,5 +119,6 @@ async fn page(
 }
 
 async fn recording(State(session): State<Arc<Session>>) -> impl IntoResponse {
-    ([(header::CONTENT_TYPE, "application/jsonl")], session.recording().save())
+    let saved = spawn_blocking(move || session.recording().save()).await;
+    ([(header::CONTENT_TYPE, "application/jsonl")], saved.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR))
 }

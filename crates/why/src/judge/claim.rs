@@ -2,10 +2,9 @@
 
 use super::pod::Life;
 use super::{Judge, claim_name, lines, namespace, object};
-use crate::Lines;
 use crate::answer::{Answer, Cause, Ends, say};
-use crate::message::{Fault, What};
-use crate::situation::{Claim, Event, Kind, Node, Pod, Volume, text};
+use crate::message::What;
+use crate::situation::{Claim, Event, Kind, Pod, text};
 use tsunagu_model::cluster::Quantity;
 
 /// How long a provisioner may take until it says that it has begun.

@@ -2,11 +2,11 @@
 
 use super::node::Life as NodeLife;
 use super::pod::Life;
-use super::{Judge, forced, lines, namespace, object};
+use super::{Judge, forced, lines, namespace, object, workload};
 use crate::Lines;
 use crate::answer::{Answer, Cause, Ends, Text, say};
 use crate::message::{Fault, What};
-use crate::situation::{Attachment, Claim, Event, Kind, Pod, text};
+use crate::situation::{Attachment, Claim, Event, Kind, Pod, many_nodes, text};
 
 impl<'s> Judge<'s> {
     /// Nobody wants the volume there any more, and it is still there.
@@ -258,9 +258,7 @@ impl<'s> Judge<'s> {
             &[object(Kind::Node, node), object(Kind::Pod, &holder.meta.name)],
             &[at],
         );
-        let shared = |claim: Option<&Claim>| {
-            claim.and_then(|claim| text(&claim.modes)).is_some_and(|modes| modes.contains('X'))
-        };
+        let shared = |claim: Option<&Claim>| claim.is_some_and(|claim| many_nodes(&claim.modes));
         let free =
             itself && pod.claims.is_some() && self.claims(pod).into_iter().all(|(_, claim)| shared(claim));
         let answer = match workload(pod) {

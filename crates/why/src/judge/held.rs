@@ -2,11 +2,10 @@
 
 use super::node::Life as NodeLife;
 use super::pod::Life;
-use super::{Judge, forced, lines, namespace, object};
-use crate::Lines;
-use crate::answer::{Answer, Cause, Ends, Text, say};
-use crate::message::{Fault, What};
-use crate::situation::{Attachment, Claim, Event, Kind, Pod, text};
+use super::{Judge, namespace, object};
+use crate::answer::{Answer, Cause, Ends, say};
+use crate::message::What;
+use crate::situation::{Attachment, Event, Kind, Pod, text};
 
 impl<'s> Judge<'s> {
     /// A pod waits for a volume that is attached elsewhere. `event` says so, if one does.

@@ -1,13 +1,10 @@
 //! A claim that none of the volumes made by hand will have.
 
 use super::claim::{SILENT, larger};
-use super::pod::Life;
-use super::{Judge, claim_name, lines, namespace, object};
-use crate::Lines;
+use super::{Judge, claim_name, lines, object};
 use crate::answer::{Answer, Cause, Ends, say};
-use crate::message::{Fault, What};
-use crate::situation::{Claim, Event, Kind, Node, Pod, Volume, text};
-use tsunagu_model::cluster::Quantity;
+use crate::message::What;
+use crate::situation::{Claim, Kind, Volume, text};
 
 impl<'s> Judge<'s> {
     /// The claim names the volume that it wants.

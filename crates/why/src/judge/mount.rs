@@ -4,7 +4,7 @@ use super::node::Life as NodeLife;
 use super::{Judge, lines, namespace, object, older};
 use crate::answer::{Answer, Cause, Ends, say};
 use crate::message::{Fault, What};
-use crate::situation::{Event, Kind, Pod, Volume, text};
+use crate::situation::{Event, Kind, Pod, Volume, many_nodes, text};
 use crate::world::reaches;
 
 /// How long the same fault lasts until nobody calls it passing.
@@ -392,12 +392,7 @@ impl<'s> Judge<'s> {
                 text(&one.node) != Some(here) && one.attached.as_ref().is_some_and(|attached| attached.value)
             });
             here_too = here_too.or(mine);
-            let shared = self
-                .seen
-                .volumes
-                .get("", volume)
-                .and_then(|one| text(&one.modes))
-                .is_some_and(|modes| modes.contains('X'));
+            let shared = self.seen.volumes.get("", volume).is_some_and(|one| many_nodes(&one.modes));
             if mine.is_none() && other.is_some() && !shared && !here.is_empty() {
                 return self.held(pod, Some(volume), None);
             }

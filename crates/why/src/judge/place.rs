@@ -1,14 +1,12 @@
 //! A pod without a node.
 
-use super::node::{Life as NodeLife, cordoned};
-use super::pod::Life;
+use super::node::Life as NodeLife;
 use super::{Judge, lines, namespace, object};
 use crate::Lines;
 use crate::answer::{Answer, Cause, Ends, say};
 use crate::message::What;
 use crate::schedule::{Reason, reasons};
-use crate::situation::{Claim, Event, Kind, Node, Places, Pod, text};
-use crate::world::reaches;
+use crate::situation::{Event, Kind, Pod, text};
 
 impl<'s> Judge<'s> {
     pub(super) fn unplaced(&self, pod: &'s Pod) -> Answer {

@@ -6,8 +6,7 @@ use super::{Judge, claim_name, lines, namespace, object};
 use crate::Lines;
 use crate::answer::{Answer, Cause, Ends, say};
 use crate::message::{Fault, What};
-use crate::situation::{Claim, Event, Kind, Node, Pod, Volume, text};
-use tsunagu_model::cluster::Quantity;
+use crate::situation::{Claim, Event, Kind, text};
 
 impl<'s> Judge<'s> {
     pub(super) fn no_such_class(&self, claim: &'s Claim, class: &str, at: Lines) -> Answer {

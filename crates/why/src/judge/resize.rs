@@ -2,12 +2,10 @@
 
 use super::claim::larger;
 use super::pod::Life;
-use super::{Judge, claim_name, lines, namespace, object};
-use crate::Lines;
+use super::{Judge, claim_name, namespace, object};
 use crate::answer::{Answer, Cause, Ends, say};
-use crate::message::{Fault, What};
-use crate::situation::{Claim, Event, Kind, Node, Pod, Volume, text};
-use tsunagu_model::cluster::Quantity;
+use crate::message::What;
+use crate::situation::{Claim, Event, Kind, Node, Pod, text};
 
 impl<'s> Judge<'s> {
     /// A bound claim that asks for more than it has.

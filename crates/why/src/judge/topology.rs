@@ -1,13 +1,11 @@
 //! A pod that cannot run where its disk is, or can be made.
 
-use super::node::{Life as NodeLife, cordoned};
-use super::pod::Life;
+use super::node::cordoned;
 use super::{Judge, lines, namespace, object};
 use crate::Lines;
 use crate::answer::{Answer, Cause, Ends, say};
-use crate::message::What;
-use crate::schedule::{Reason, reasons};
-use crate::situation::{Claim, Event, Kind, Node, Places, Pod, text};
+use crate::schedule::Reason;
+use crate::situation::{Claim, Kind, Node, Places, Pod, text};
 use crate::world::reaches;
 
 impl<'s> Judge<'s> {

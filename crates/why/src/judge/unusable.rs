@@ -1,14 +1,10 @@
 //! A pod that gets no node because of one of its claims.
 
-use super::node::{Life as NodeLife, cordoned};
 use super::pod::Life;
 use super::{Judge, lines, namespace, object};
 use crate::Lines;
 use crate::answer::{Answer, Cause, Ends, say};
-use crate::message::What;
-use crate::schedule::{Reason, reasons};
-use crate::situation::{Claim, Event, Kind, Node, Places, Pod, text};
-use crate::world::reaches;
+use crate::situation::{Claim, Kind, Pod, text};
 
 impl<'s> Judge<'s> {
     /// A claim of the pod has to be bound first.

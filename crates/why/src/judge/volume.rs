@@ -3,7 +3,7 @@
 use super::{Judge, lines, object};
 use crate::answer::{Answer, Cause, Ends, say};
 use crate::message::What;
-use crate::situation::{Kind, Volume, text};
+use crate::situation::{Kind, Volume, many_nodes, text};
 
 impl<'s> Judge<'s> {
     /// A volume for one node that is on two: the controller gives it to the second only after it
@@ -11,7 +11,7 @@ impl<'s> Judge<'s> {
     fn attached_twice(&self, volume: &'s Volume) -> Option<Answer> {
         let name = &volume.meta.name;
         let modes = text(&volume.modes)?;
-        if modes.is_empty() || modes.split(',').any(|mode| mode == "RWX" || mode == "ROX") {
+        if modes.is_empty() || many_nodes(&volume.modes) {
             return None;
         }
         let attached = self

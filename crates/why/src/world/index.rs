@@ -35,6 +35,8 @@ pub(crate) struct Slice<'s> {
     pub(crate) scaled: Option<&'s Workload>,
     /// Whether a pod is made again whose controller the model does not have.
     pub(crate) stand_ins: bool,
+    /// Whether its pods compete for memory, and not for CPU.
+    pub(crate) by_memory: bool,
 }
 
 impl<'s> Index<'s> {

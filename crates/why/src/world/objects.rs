@@ -1,7 +1,7 @@
 //! Single objects in the model's words.
 
 use crate::constraints::{NOT_READY, OUT_OF_SERVICE, UNREACHABLE};
-use crate::situation::{self as seen, Object, text};
+use crate::situation::{self, Object, text};
 use tsunagu_model::cluster::seen::{Claim, Node, Pod, Volume};
 use tsunagu_model::cluster::{
     ClaimName, Class, Effect, HOSTNAME, Label, Modes, Operator, PodPhase, PodSpec, Quantity, Requirement,
@@ -16,7 +16,7 @@ pub(super) const NOW: Millis = Millis::hours(24 * 3650);
 /// For a time that was not seen, and for all that are earlier, in seconds.
 const LONG_AGO: u64 = 30 * 24 * 3600;
 
-pub(super) fn at(when: seen::When) -> Millis {
+pub(super) fn at(when: situation::When) -> Millis {
     NOW - Millis::secs(when.ago.map_or(LONG_AGO, |ago| ago.min(LONG_AGO)))
 }
 
@@ -44,7 +44,7 @@ fn modes(short: Option<&str>) -> Modes {
     Modes::of(&short.unwrap_or("RWO").split(',').map(one).collect::<Vec<_>>())
 }
 
-pub(super) fn volume(volume: &seen::Volume, driver: Name) -> Option<Volume> {
+pub(super) fn volume(volume: &situation::Volume, driver: Name) -> Option<Volume> {
     let name = Name::new(&volume.meta.name).ok()?;
     let (namespace, claim) = text(&volume.claim).and_then(|claim| claim.split_once('/')).unzip();
     let claim_ref = namespace.zip(claim).and_then(|(namespace, name)| {
@@ -77,7 +77,7 @@ pub(super) fn volume(volume: &seen::Volume, driver: Name) -> Option<Volume> {
 
 /// Where a volume can be used. A description has lost which conditions belong to which term: those
 /// on one label are taken as alternatives.
-fn affinity(volume: &seen::Volume) -> Option<Vec<Term>> {
+fn affinity(volume: &situation::Volume) -> Option<Vec<Term>> {
     volume.affinity.clone().or_else(|| {
         let mut expressions: Vec<Requirement> = Vec::new();
         for (key, values) in &volume.places.as_ref()?.value {
@@ -96,11 +96,11 @@ fn affinity(volume: &seen::Volume) -> Option<Vec<Term>> {
 }
 
 /// Whether a volume can be used on a node.
-pub(crate) fn reaches(volume: &seen::Volume, node: &seen::Node) -> bool {
+pub(crate) fn reaches(volume: &situation::Volume, node: &situation::Node) -> bool {
     affinity(volume).is_none_or(|terms| terms.iter().any(|term| term.holds(&labels(node))))
 }
 
-pub(super) fn claim(claim: &seen::Claim, volume: Option<Name>) -> Option<Claim> {
+pub(super) fn claim(claim: &situation::Claim, volume: Option<Name>) -> Option<Claim> {
     let mut found = match volume {
         Some(volume) => Claim::bound(namespace(claim)?, name(&claim.meta.name)?, volume),
         None => Claim::pending(namespace(claim)?, name(&claim.meta.name)?),
@@ -117,7 +117,7 @@ pub(super) fn claim(claim: &seen::Claim, volume: Option<Name>) -> Option<Claim> 
     Some(found)
 }
 
-pub(super) fn class(class: &seen::Class) -> Option<Class> {
+pub(super) fn class(class: &situation::Class) -> Option<Class> {
     let late = text(&class.binding) == Some("WaitForFirstConsumer");
     let places = class.places.iter().flat_map(|places| &places.value);
     Some(Class {
@@ -131,7 +131,7 @@ pub(super) fn class(class: &seen::Class) -> Option<Class> {
     })
 }
 
-pub(super) fn labels(node: &seen::Node) -> Vec<Label> {
+pub(super) fn labels(node: &situation::Node) -> Vec<Label> {
     let mut labels: Vec<Label> = node.labels.iter().map(|(key, value)| Label::new(key, value)).collect();
     if Label::find(&labels, HOSTNAME).is_none() {
         labels.push(Label::new(HOSTNAME, &node.meta.name));
@@ -140,7 +140,7 @@ pub(super) fn labels(node: &seen::Node) -> Vec<Label> {
 }
 
 /// `lost`: when an event said that it does not answer.
-pub(super) fn node(node: &seen::Node, lost: seen::When) -> Option<Node> {
+pub(super) fn node(node: &situation::Node, lost: situation::When) -> Option<Node> {
     let (name, status) = (name(&node.meta.name)?, text(&node.status)?);
     let mut found = match status.starts_with("Ready") {
         true => Node::ready(name),
@@ -162,7 +162,7 @@ pub(super) fn node(node: &seen::Node, lost: seen::When) -> Option<Node> {
 }
 
 /// `answers`: whether its node does.
-pub(super) fn pod(pod: &seen::Pod, spec: PodSpec, answers: bool) -> Option<Pod> {
+pub(super) fn pod(pod: &situation::Pod, spec: PodSpec, answers: bool) -> Option<Pod> {
     let mut found = Pod::pending(spec);
     found.deleted = pod.meta.deleted.as_ref().map(|deleted| at(deleted.value));
     let Some(node) = pod.on() else { return Some(found) };

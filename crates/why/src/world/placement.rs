@@ -4,7 +4,7 @@
 use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
 use crate::constraints::Resources;
-use crate::situation::{self as seen, text};
+use crate::situation::{self, text};
 use tsunagu_model::cluster::seen::Node;
 use tsunagu_model::cluster::{Label, Limit, PodSpec};
 
@@ -14,9 +14,8 @@ const FRACTIONS: u64 = 111;
 
 pub(super) struct Placement<'s> {
     /// Each with what the pods outside the slice leave free.
-    nodes: Vec<(&'s seen::Node, Node, Option<Resources>)>,
-    /// The resource for which pods compete in the model: the one that the cluster is shorter of. Of
-    /// the other each pod only has to fit by itself.
+    nodes: Vec<(&'s situation::Node, Node, Option<Resources>)>,
+    /// The resource for which pods compete in the model. Of the other each pod only has to fit by itself.
     scarce: usize,
     /// The sets of nodes that have got a label, for a selector to ask for.
     labelled: Vec<Vec<bool>>,
@@ -24,15 +23,10 @@ pub(super) struct Placement<'s> {
 
 impl<'s> Placement<'s> {
     pub(super) fn new(index: &Index<'s>, slice: &Slice<'s>) -> Placement<'s> {
-        let used = |which: usize| {
-            let requested: u64 = index.requested.values().map(|sum| sum[which]).sum();
-            let all: u64 = index.seen.nodes.iter().filter_map(|node| Some(node.allocatable?[which])).sum();
-            requested as f64 / all.max(1) as f64
-        };
-        let scarce = usize::from(used(1) > used(0));
+        let scarce = usize::from(slice.by_memory);
         let ours: Vec<_> =
             slice.volumes.iter().flat_map(|volume| index.attachments(&volume.meta.name)).collect();
-        let node = |&node: &&'s seen::Node| {
+        let node = |&node: &&'s situation::Node| {
             let here = node.meta.name.as_str();
             let mut found = objects::node(node, index.lost.get(here).copied().unwrap_or_default())?;
             let requested = index.requested.get(here).copied().unwrap_or_default();
@@ -58,7 +52,7 @@ impl<'s> Placement<'s> {
         Placement { nodes: slice.nodes.iter().filter_map(node).collect(), scarce, labelled: Vec::new() }
     }
 
-    pub(super) fn spec(&mut self, pod: &seen::Pod) -> Option<PodSpec> {
+    pub(super) fn spec(&mut self, pod: &situation::Pod) -> Option<PodSpec> {
         let asks = &pod.constraints;
         let mut spec = PodSpec {
             namespace: namespace(pod)?,
@@ -78,8 +72,15 @@ impl<'s> Placement<'s> {
         Some(spec)
     }
 
+    /// For pods like this one. Each gets ephemeral volumes of its own, wherever it runs.
+    pub(super) fn template(&mut self, pod: &situation::Pod) -> Option<PodSpec> {
+        let mut spec = self.spec(pod)?;
+        spec.claims.retain(|claim| !pod.ephemeral.iter().any(|name| name == claim.as_str()));
+        Some(spec)
+    }
+
     /// Keeps a pod from the nodes of some others.
-    pub(super) fn avoid(&mut self, spec: &mut PodSpec, others: &[&seen::Pod]) {
+    pub(super) fn avoid(&mut self, spec: &mut PodSpec, others: &[&situation::Pod]) {
         let allowed =
             self.nodes.iter().map(|(node, ..)| others.iter().all(|pod| pod.on() != Some(&node.meta.name)));
         self.restrict(spec, allowed.collect());

@@ -3,7 +3,7 @@
 use super::objects::{self, name};
 use super::placement::Placement;
 use super::{Index, Slice};
-use crate::situation::{self as seen, Kind, Situation};
+use crate::situation::{self, Kind, Situation};
 use std::cmp::Reverse;
 use std::collections::HashMap;
 use tsunagu_model::cluster::seen::{Claim, Owner, Workload};
@@ -16,7 +16,7 @@ const MOST: u32 = 5000;
 /// Kind, namespace and name.
 pub(super) type WorkloadKey<'s> = (Kind, &'s str, &'s str);
 
-pub(super) fn key(pod: &seen::Pod) -> Option<WorkloadKey<'_>> {
+pub(super) fn key(pod: &situation::Pod) -> Option<WorkloadKey<'_>> {
     match pod.controller()? {
         // A Deployment's ReplicaSet has its name and a hash.
         (Kind::ReplicaSet, set) => Some((Kind::Deployment, &pod.meta.namespace, set.rsplit_once('-')?.0)),
@@ -25,21 +25,24 @@ pub(super) fn key(pod: &seen::Pod) -> Option<WorkloadKey<'_>> {
     }
 }
 
-impl seen::Workload {
+impl situation::Workload {
     pub(super) fn key(&self) -> WorkloadKey<'_> {
         let stateful = self.strategy == Some(WorkloadKind::StatefulSet);
         (if stateful { Kind::StatefulSet } else { Kind::Deployment }, &self.meta.namespace, &self.meta.name)
     }
 }
 
-fn manifest<'s>(seen: &'s Situation, (kind, namespace, name): WorkloadKey<'_>) -> Option<&'s seen::Workload> {
+fn manifest<'s>(
+    seen: &'s Situation,
+    (kind, namespace, name): WorkloadKey<'_>,
+) -> Option<&'s situation::Workload> {
     let table = if kind == Kind::StatefulSet { &seen.stateful_sets } else { &seen.deployments };
     table.get(namespace, name).filter(|one| one.strategy.is_some())
 }
 
 /// Whether a pod's controller is none of the model's: a Job, an operator, a StatefulSet whose pods do
 /// not wait for each other. A StatefulSet of this one pod can stand in for it.
-pub(crate) fn stand_in(seen: &Situation, pod: &seen::Pod) -> bool {
+pub(crate) fn stand_in(seen: &Situation, pod: &situation::Pod) -> bool {
     match key(pod) {
         Some(key) => manifest(seen, key).is_some_and(|one| one.parallel),
         None => pod.controller().is_some(),
@@ -56,7 +59,7 @@ pub(super) fn add<'s>(
     let alone = |pod| slice.stand_ins && stand_in(index.seen, pod);
     let mut added = HashMap::new();
     let keys = slice.pods.iter().filter(|pod| !alone(pod) && !pod.finished()).filter_map(|pod| key(pod));
-    for key in slice.scaled.map(seen::Workload::key).into_iter().chain(keys) {
+    for key in slice.scaled.map(situation::Workload::key).into_iter().chain(keys) {
         if added.contains_key(&key) {
             continue;
         }
@@ -70,14 +73,19 @@ pub(super) fn add<'s>(
         added.insert(key, (found.spec.template.name.clone(), revisions));
         workloads.push(found);
     }
-    let owner = |pod: &&'s seen::Pod| {
+    let owner = |pod: &&'s situation::Pod| {
         if pod.finished() {
             return None;
         }
         if alone(pod) {
-            let mut template = placement.spec(pod)?;
-            if let Some(key) = key(pod).filter(|_| template.apart) {
-                let others = index.replicas(key).iter().copied().filter(|other| other.on() != pod.on());
+            let mut template = placement.template(pod)?;
+            if template.apart {
+                let others = index.seen.pods.iter().filter(|other| {
+                    other.meta.namespace == pod.meta.namespace
+                        && other.on() != pod.on()
+                        && !other.finished()
+                        && pod.constraints.repel(&other.constraints)
+                });
                 placement.avoid(&mut template, &others.collect::<Vec<_>>());
             }
             if let Some((Kind::DaemonSet | Kind::Node, _)) = pod.controller() {
@@ -107,7 +115,7 @@ fn workload<'s>(
     // A pod has what admission added to the template: priority, tolerations, sidecars.
     let newest = pods.iter().copied().find(|pod| Some(&revision(pod)) == revisions.last());
     let like = newest.or(manifest.map(|one| &one.template))?;
-    let mut template = PodSpec { name: name(key.2)?, ..placement.spec(like)? };
+    let mut template = PodSpec { name: name(key.2)?, ..placement.template(like)? };
     let declared = manifest.iter().flat_map(|one| &one.claim_templates);
     let mut claims: Vec<ClaimSpec> =
         declared.filter_map(|one| Some(objects::claim(one, None)?.spec)).collect();
@@ -151,12 +159,12 @@ fn new(kind: WorkloadKind, replicas: u32, template: PodSpec, claims: Vec<ClaimSp
 }
 
 /// What tells the templates of a Deployment apart: the ReplicaSet.
-fn revision(pod: &seen::Pod) -> &str {
+fn revision(pod: &situation::Pod) -> &str {
     pod.controller().map_or("", |(_, name)| name)
 }
 
 /// The present one last: it is the youngest of those that keep a pod.
-fn revisions<'s>(pods: &[&'s seen::Pod]) -> Vec<&'s str> {
+fn revisions<'s>(pods: &[&'s situation::Pod]) -> Vec<&'s str> {
     let mut all: Vec<&str> = pods.iter().map(|pod| revision(pod)).collect();
     all.sort_unstable();
     all.dedup();
@@ -168,6 +176,6 @@ fn revisions<'s>(pods: &[&'s seen::Pod]) -> Vec<&'s str> {
 }
 
 /// The number at the end of a pod's name.
-fn ordinal(pod: &seen::Pod) -> Option<u32> {
+fn ordinal(pod: &situation::Pod) -> Option<u32> {
     pod.meta.name.rsplit('-').next()?.parse::<u16>().ok().map(u32::from)
 }
