@@ -40,6 +40,7 @@ pub const ARTICLE: Article = Article {
 pub fn LateBinding(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
+    let outcome = demo.run().outcome();
     use_change((demo.0.past().len(), outcome.as_str()), move |&(step, outcome)| {
         on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });

@@ -48,7 +48,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
     };
     let serve = async {
         if args.plain {
-            anstream::eprintln!("{}", words::waiting(session.status().borrow().snapshot.waits.len(), lang));
+            anstream::eprintln!("{}", session.status().borrow().snapshot.headline(lang));
             return pending().await;
         }
         let server = Server::bind(args.port).await?;

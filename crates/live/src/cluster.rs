@@ -24,7 +24,7 @@ const LIST: Duration = Duration::from_secs(60);
 #[derive(Clone)]
 pub struct Cluster {
     client: Client,
-    context: String,
+    source: Source,
     /// How far its clock is ahead of ours, in milliseconds.
     skew: Time,
 }
@@ -43,6 +43,7 @@ impl Cluster {
     /// # Errors
     /// When there is no such configuration, or its server does not answer.
     pub async fn connect(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<Cluster> {
+        let chosen = context.is_some();
         let (config, context) = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
             Ok(file) => {
                 let context = context.map(String::from).or(file.current_context.clone());
@@ -55,7 +56,9 @@ impl Cluster {
             },
         };
         let address = config.cluster_url.clone();
-        let mut cluster = Cluster { client: config.try_into()?, context, skew: 0 };
+        let kubeconfig = kubeconfig.map(|path| path.display().to_string());
+        let source = Source { context, chosen, kubeconfig, ..Source::default() };
+        let mut cluster = Cluster { client: config.try_into()?, source, skew: 0 };
         let date = cluster.ping().await.with_context(|| format!("{address} does not answer"))?;
         // The date has whole seconds, and took a while to come.
         cluster.skew = date.map(|date| date - cluster.now()).filter(|skew| skew.abs() > 3000).unwrap_or(0);
@@ -104,8 +107,7 @@ impl Cluster {
                 Err(error) => return Err(root(error).context(format!("cannot list {}", kind.plural))),
             }
         }
-        let source =
-            Source { context: self.context.clone(), namespace: namespace.map(Into::into), forbidden };
+        let source = Source { namespace: namespace.map(Into::into), forbidden, ..self.source.clone() };
         Ok(Recording::new(source, self.now(), objects))
     }
 

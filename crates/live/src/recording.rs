@@ -24,6 +24,12 @@ const FORMAT: &str = "tsunagu-recording/1";
 pub struct Source {
     /// The context of the kubeconfig.
     pub context: String,
+    /// Whether it was chosen by name, and may not be the current one.
+    #[serde(skip)]
+    pub(crate) chosen: bool,
+    /// The kubeconfig, if one was named.
+    #[serde(skip)]
+    pub(crate) kubeconfig: Option<String>,
     /// `None`: all namespaces.
     pub namespace: Option<String>,
     /// The resources that the user may not see, such as `nodes`.
@@ -145,6 +151,7 @@ impl Recording {
     /// The cluster at a moment.
     #[must_use]
     pub fn situation(&self, at: Time) -> Situation {
+        let source = self.source();
         let past = || self.changes.iter().take_while(|change| change.at <= at);
         let replayed = (at < self.head.to).then(|| {
             let mut objects = self.first.clone();
@@ -163,6 +170,8 @@ impl Recording {
             &listed,
             at / 1000,
         );
+        (seen.context, seen.kubeconfig) =
+            (source.chosen.then(|| source.context.clone()), source.kubeconfig.clone());
         seen.scope.clone_from(&self.source().namespace);
         seen
     }
@@ -189,7 +198,7 @@ impl Recording {
     /// Whether a text claims to be what [`Recording::save`] wrote.
     #[must_use]
     pub fn begins(text: &str) -> bool {
-        text.lines().next().is_some_and(|line| line.contains(FORMAT))
+        text.lines().next().is_some_and(|line| line.contains("\"tsunagu-recording/"))
     }
 
     /// Reads what [`Recording::save`] wrote.
@@ -199,13 +208,16 @@ impl Recording {
     pub fn open(text: &str) -> Result<Recording> {
         ensure!(Recording::begins(text), "line 1: this is not a file that `tsunagu watch` saved ({FORMAT})");
         let mut lines = text.lines();
-        let head: Head = serde_json::from_str(lines.next().unwrap_or_default()).context("line 1")?;
+        let mut head: Head = serde_json::from_str(lines.next().unwrap_or_default()).context("line 1")?;
+        ensure!(head.format == FORMAT, "line 1: this program reads {FORMAT}, not {}", head.format);
         let times = head.from..=head.to;
         let sound = head.from >= 0 && !times.is_empty() && head.to < 1 << 47;
         ensure!(
             sound && head.transitions.iter().all(|one| (0..=head.to).contains(&one.at)),
             "line 1: its times cannot be"
         );
+        // Who opens a file may well have another context.
+        head.source.chosen = true;
         let mut recording = Recording::new(head.source.clone(), head.from, Vec::new());
         for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.is_empty()) {
             let Change { at, change, object } =

@@ -10,7 +10,7 @@ use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
 use tsunagu_why::{NodeOverview, SaidAnswer, Situation};
-use tsunagu_words::Lang;
+use tsunagu_words::{Lang, watch as words};
 
 /// Answers change with time alone, too.
 const TICK: Duration = Duration::from_secs(2);
@@ -33,6 +33,15 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
+    /// How much waits. A namespace with nothing in it may be a slip of the pen, and is not called well.
+    #[must_use]
+    pub fn headline(&self, lang: Lang) -> String {
+        match self.seen.pods.is_empty() && self.waits.is_empty() {
+            true => words::empty(self.seen.scope.as_deref(), lang),
+            false => words::waiting(self.waits.len(), lang),
+        }
+    }
+
     fn new(at: Time, seen: Situation, lang: Lang) -> Arc<Snapshot> {
         Arc::new(Snapshot {
             at,

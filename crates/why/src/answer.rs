@@ -1,6 +1,8 @@
 //! What comes back to the person who pasted.
 
 use crate::lines::Lines;
+use crate::shell::{is_safe, quoted};
+use crate::situation::Situation;
 use serde::{Deserialize, Serialize};
 use tsunagu_words::Lang;
 
@@ -214,7 +216,7 @@ pub struct SaidAsk {
 }
 
 impl Answers {
-    pub(crate) fn new(answers: &[Answer], unread: &[Lines], lang: Lang) -> Answers {
+    pub(crate) fn new(answers: &[Answer], seen: &Situation, lang: Lang) -> Answers {
         let mut ask: Vec<SaidAsk> = Vec::new();
         for one in answers.iter().flat_map(|answer| &answer.ask) {
             let said = SaidAsk { command: one.command.clone(), settles: one.settles.get(lang).into() };
@@ -222,11 +224,17 @@ impl Answers {
                 ask.push(said);
             }
         }
-        Answers {
-            answers: answers.iter().map(|answer| answer.said(lang)).collect(),
-            ask,
-            unread: unread.to_vec(),
-        }
+        let mut answers: Vec<SaidAnswer> = answers.iter().map(|answer| answer.said(lang)).collect();
+        let options = [("kubeconfig", &seen.kubeconfig), ("context", &seen.context)];
+        let cluster: String = options
+            .iter()
+            .filter_map(|(name, value)| Some(format!(" --{name} {}", quoted(value.as_ref()?))))
+            .collect();
+        let of_ways =
+            answers.iter_mut().flat_map(|answer| &mut answer.ways).flat_map(|way| &mut way.commands);
+        let commands = of_ways.chain(ask.iter_mut().map(|ask| &mut ask.command));
+        commands.filter(|command| command.starts_with("kubectl")).for_each(|command| *command += &cluster);
+        Answers { answers, ask, unread: seen.unread.clone() }
     }
 }
 
@@ -304,8 +312,8 @@ impl Answer {
         after: Option<[u64; 2]>,
         risk: Option<Text>,
     ) -> Answer {
-        // What the paste does not name cannot be typed.
-        let commands = commands.iter().filter(|command| !command.contains('\u{1}')).cloned().collect();
+        // Also what the paste does not name cannot be typed.
+        let commands = commands.iter().filter(|command| is_safe(command)).cloned().collect();
         self.ways.push(Way { sentence, commands, after, risk });
         self
     }
@@ -313,7 +321,7 @@ impl Answer {
     pub(crate) fn ask(mut self, command: String, settles: Text) -> Answer {
         // Without a name kubectl shows all.
         let command = command.replace(" \u{1}pod", "").replace(" \u{1}pvc", "");
-        self.ask.push(Ask { command, settles });
+        self.ask.extend(is_safe(&command).then_some(Ask { command, settles }));
         self
     }
 }

@@ -20,10 +20,13 @@ pub type Resources = [u64; 2];
 pub struct Constraints {
     pub(crate) priority: i32,
     pub(crate) requests: Resources,
-    /// Required anti-affinity to pods like itself, by host.
+    /// Required anti-affinity to pods like itself by host, or a host port.
     pub(crate) one_per_node: bool,
     /// It has other required constraints on its neighbours, which the model does not play.
     pub(crate) unmodelled: bool,
+    /// `terminationGracePeriodSeconds`
+    pub(crate) grace: u32,
+    host_ports: Vec<u16>,
     labels: Vec<Label>,
     /// The pods with which it shares no host.
     repelled: Vec<Vec<Requirement>>,
@@ -68,13 +71,18 @@ impl Constraints {
             term.text_at(&["topologyKey"]) == Some(HOSTNAME)
                 && term.at(&["labelSelector"]).is_some_and(selects)
         };
+        let by_host = |term: &tree::Node<'_>| term.text_at(&["topologyKey"]) == Some(HOSTNAME);
+        let ports = pod.list_at(&["spec", "containers"]).iter().flat_map(|one| one.list_at(&["ports"]));
+        let host_ports: Vec<u16> = ports.filter_map(|port| port.parsed_at(&["hostPort"])).collect();
         let mut spread = pod.list_at(&["spec", "topologySpreadConstraints"]).iter();
         Constraints {
             priority: pod.parsed_at(&["spec", "priority"]).unwrap_or(0),
             requests: requests(pod),
-            one_per_node: required("podAntiAffinity").iter().any(one_per_node),
+            one_per_node: required("podAntiAffinity").iter().any(one_per_node) || !host_ports.is_empty(),
+            host_ports,
+            grace: pod.parsed_at(&["spec", "terminationGracePeriodSeconds"]).unwrap_or(30),
             unmodelled: !required("podAffinity").is_empty()
-                || !required("podAntiAffinity").iter().all(one_per_node)
+                || !required("podAntiAffinity").iter().all(by_host)
                 || spread.any(|one| one.text_at(&["whenUnsatisfiable"]) == Some("DoNotSchedule")),
             node_affinity: pod
                 .at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"])
@@ -82,7 +90,7 @@ impl Constraints {
             tolerations: pod.list_at(&["spec", "tolerations"]).iter().map(Toleration::read).collect(),
             repelled: required("podAntiAffinity")
                 .iter()
-                .filter(|term| one_per_node(term))
+                .filter(|term| by_host(term))
                 .filter_map(|term| term.at(&["labelSelector"]))
                 .map(selector)
                 .collect(),
@@ -106,9 +114,13 @@ impl Constraints {
             })
     }
 
-    /// Whether its anti-affinity keeps the pod from the node of another in its namespace.
-    pub(crate) fn repel(&self, other: &Constraints) -> bool {
-        self.repelled.iter().any(|selector| selector.iter().all(|wanted| wanted.holds(&other.labels)))
+    /// Whether two pods cannot share a node.
+    pub(crate) fn clash(&self, other: &Constraints, same_namespace: bool) -> bool {
+        let repels = |one: &Constraints, other: &Constraints| {
+            one.repelled.iter().any(|selector| selector.iter().all(|wanted| wanted.holds(&other.labels)))
+        };
+        self.host_ports.iter().any(|port| other.host_ports.contains(port))
+            || same_namespace && (repels(self, other) || repels(other, self))
     }
 
     /// How long the pod stays on a node that does not answer.
@@ -163,7 +175,7 @@ fn selector(node: &tree::Node<'_>) -> Vec<Requirement> {
     labels(node.at(&["matchLabels"])).into_iter().map(Requirement::is).chain(expressions).collect()
 }
 
-fn labels(node: Option<&tree::Node<'_>>) -> Vec<Label> {
+pub(crate) fn labels(node: Option<&tree::Node<'_>>) -> Vec<Label> {
     let pairs = node.map(tree::Node::pairs).unwrap_or_default();
     pairs.iter().map(|(key, value)| Label::new(key, value.text().unwrap_or_default())).collect()
 }

@@ -43,7 +43,9 @@ const PLAYED: usize = 30;
 pub(crate) fn answers(seen: &Situation) -> Vec<Answer> {
     let judge = Judge::new(seen);
     let mut answers = judge.etcd();
-    answers.extend(judge.waiting(seen.pods.iter(), MOST));
+    let (diskless, others): (Vec<_>, Vec<_>) =
+        seen.pods.iter().partition(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
+    answers.extend(judge.waiting(others.into_iter().chain(diskless), MOST));
     answers.extend(judge.refusals());
     if answers.is_empty() {
         answers = judge.healthy();

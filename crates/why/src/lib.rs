@@ -46,7 +46,7 @@ use tsunagu_words::Lang;
 /// Answers for everything in a situation that waits, in one language.
 #[must_use]
 pub fn answer(seen: &Situation, lang: Lang) -> Answers {
-    Answers::new(&judge::answers(seen), &seen.unread, lang)
+    Answers::new(&judge::answers(seen), seen, lang)
 }
 
 /// The answers about some objects, such as `pod/web-0`, `pvc/data` or `pv/old`, waiting or not.
@@ -56,5 +56,5 @@ pub fn answer(seen: &Situation, lang: Lang) -> Answers {
 pub fn answer_about<'o>(seen: &Situation, objects: &[&'o str], lang: Lang) -> Result<Answers, &'o str> {
     let answers: Result<Vec<_>, _> =
         objects.iter().map(|object| judge::about(seen, object).ok_or(*object)).collect();
-    Ok(Answers::new(&answers?, &seen.unread, lang))
+    Ok(Answers::new(&answers?, seen, lang))
 }

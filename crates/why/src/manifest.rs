@@ -1,6 +1,6 @@
 //! Objects in YAML and JSON.
 
-use crate::constraints::{Constraints, resources, terms};
+use crate::constraints::{Constraints, labels, resources, terms};
 use crate::event::about;
 use crate::message::Message;
 use crate::situation::{Claim, Fact, Kind, Meta, Pod, Said, Situation, When, Workload, fact};
@@ -230,6 +230,7 @@ fn volume(node: &Node<'_>, seen: &mut Situation, name: &str) {
     volume.provisioned =
         Some(node.text_at(&["metadata", "annotations", "pv.kubernetes.io/provisioned-by"]).is_some());
     let affinity = node.at(&["spec", "nodeAffinity", "required", "nodeSelectorTerms"]);
+    volume.labels = labels(node.at(&["metadata", "labels"]));
     volume.affinity = affinity.map(terms);
     volume.places = affinity.map(|at| {
         let terms = at.list().iter();
@@ -250,6 +251,7 @@ fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
     meta(node, &mut machine.meta);
     let ready = conditions.iter().find(|one| one.text_at(&["type"]) == Some("Ready"));
     machine.since = When::at(ready.and_then(|one| one.text_at(&["lastTransitionTime"])).and_then(date));
+    machine.most_pods = node.parsed_at(&["status", "allocatable", "pods"]);
     machine.allocatable = node.at(&["status", "allocatable"]).map(resources);
     let closed = node.text_at(&["spec", "unschedulable"]) == Some("true");
     machine.status = ready.and_then(|one| {

@@ -59,7 +59,7 @@ impl NodeOverview {
 /// Every pod with a claim, every claim and every volume that waits; what never ends comes first.
 #[must_use]
 pub fn waits(seen: &Situation, lang: Lang) -> Vec<SaidAnswer> {
-    Answers::new(&judge::storage_waits(seen), &[], lang).answers
+    Answers::new(&judge::storage_waits(seen), seen, lang).answers
 }
 
 /// Every node, by name.

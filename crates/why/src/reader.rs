@@ -119,6 +119,9 @@ impl<'t> Reader<'t> {
         let get = Get::read(command);
         self.seen.etcd.command(command);
         self.namespace = get.namespace.into();
+        if !get.context.is_empty() {
+            self.seen.context = Some(get.context.trim_matches(['"', '\'']).into());
+        }
         self.filtered = get.filtered;
         self.asked = if get.filtered { Vec::new() } else { get.kinds };
     }
@@ -170,8 +173,8 @@ impl<'t> Reader<'t> {
                 self.seen.listed.push(kind);
             }
             // The same list again, later.
-            if self.asked.contains(&kind)
-                && let Some(before) = self.tables.insert((kind, self.namespace.clone()), names.clone())
+            if let Some(before) = self.tables.insert((kind, self.namespace.clone()), names.clone())
+                && (self.asked.contains(&kind) || !before.is_disjoint(&names))
             {
                 self.seen.forget(kind, |meta| {
                     before.contains(&meta.name)

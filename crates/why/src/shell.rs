@@ -26,6 +26,7 @@ pub(crate) fn command(text: &str) -> Option<&str> {
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct Get<'t> {
     pub(crate) namespace: &'t str,
+    pub(crate) context: &'t str,
     pub(crate) kinds: Vec<Kind>,
     /// It shows only some of them: by name, by selector, or through a pipe.
     pub(crate) filtered: bool,
@@ -49,8 +50,9 @@ impl Get<'_> {
             };
             match flag {
                 "-n" | "--namespace" => get.namespace = value(),
+                "--context" => get.context = value(),
                 "-l" | "--selector" | "--field-selector" => get.filtered = true,
-                "-o" | "--output" | "--context" | "--kubeconfig" | "--sort-by" | "-L" => _ = value(),
+                "-o" | "--output" | "--kubeconfig" | "--sort-by" | "-L" => _ = value(),
                 _ if word.starts_with('-') => {}
                 _ => plain.push(word),
             }
@@ -61,6 +63,44 @@ impl Get<'_> {
         }
         get
     }
+}
+
+/// The options in the commands that answers offer.
+const OPTIONS: [&str; 13] = [
+    "-n",
+    "-o",
+    "-w",
+    "-A",
+    "--force",
+    "--grace-period=0",
+    "--replicas=0",
+    "--replicas=1",
+    "--ignore-daemonsets",
+    "--previous",
+    "--cluster",
+    "--type=json",
+    "-p",
+];
+
+fn is_plain(word: &str) -> bool {
+    !word.starts_with('-')
+        && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._/=:,@".contains(&byte))
+}
+
+/// Whether a command may be offered. Its names come from a paste, which may be a stranger's: none
+/// may mean anything to a shell, or be an option.
+pub(crate) fn is_safe(command: &str) -> bool {
+    let words = match command.split('\'').collect::<Vec<_>>()[..] {
+        [words] => words,
+        [words, _patch, ""] if words.ends_with(" -p ") => words,
+        _ => return false,
+    };
+    words.split(' ').all(|word| is_plain(word) || OPTIONS.contains(&word))
+}
+
+/// One word for a shell, whatever it holds.
+pub(crate) fn quoted(word: &str) -> String {
+    if is_plain(word) { word.into() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }
 
 #[cfg(test)]
@@ -74,7 +114,7 @@ mod tests {
         {
             assert_eq!(
                 Get::read(line),
-                Get { namespace: "shop", kinds: vec![Kind::Pod], filtered: false },
+                Get { namespace: "shop", kinds: vec![Kind::Pod], ..Get::default() },
                 "{line}"
             );
         }

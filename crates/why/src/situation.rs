@@ -6,7 +6,7 @@ pub use crate::constraints::{Constraints, Resources};
 use crate::lines::Lines;
 use crate::message::{Message, What};
 use std::collections::{HashMap, HashSet};
-use tsunagu_model::cluster::{Term, WorkloadKind, ZONE};
+use tsunagu_model::cluster::{Label, Term, WorkloadKind, ZONE};
 
 /// Something seen, and the line that says it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -220,6 +220,8 @@ objects! {
         places: Option<Places>,
         /// The same exactly, where a manifest was seen.
         affinity: Option<Vec<Term>>,
+        /// Its labels, among which older volumes have their zone.
+        labels: Vec<Label>,
         /// Its CSI driver.
         driver: Said,
         /// What the driver calls it.
@@ -235,6 +237,8 @@ objects! {
         taints: Option<Vec<Fact<String>>>,
         /// Since when it is Ready, or is not.
         since: When,
+        /// How many pods it takes.
+        most_pods: Option<usize>,
         /// What its pods may ask for together.
         allocatable: Option<Resources>,
         /// Its labels.
@@ -438,7 +442,9 @@ impl<T: Object> Table<T> {
         self.all.iter()
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    /// Whether none was seen.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
         self.all.is_empty()
     }
 
@@ -532,6 +538,10 @@ pub struct Situation {
     pub events: Vec<Event>,
     /// The kinds of which a whole list was seen: what is not in it does not exist.
     pub listed: Vec<Kind>,
+    /// The `--context` that was asked: the commands of an answer must not go to another cluster.
+    pub context: Option<String>,
+    /// Likewise the `--kubeconfig`.
+    pub kubeconfig: Option<String>,
     /// The one namespace that was looked at, where that is known.
     pub scope: Option<String>,
     /// The kind and the last name of a table with which the paste ends: it may have gone on.

@@ -5,7 +5,7 @@ use crate::judge::forecast::{seconds, sentence};
 use crate::situation::{Kind, Node, Pod, Situation, Workload};
 use crate::world::{Index, Slice, named, stand_in};
 use serde::Serialize;
-use tsunagu_model::cluster::{Command, Forecast, Impact, Rule, When, WorkloadKind};
+use tsunagu_model::cluster::{Command, Forecast, Impact, Operator, Rule, When, WorkloadKind};
 use tsunagu_words::Lang;
 use tsunagu_words::watch::Label;
 
@@ -151,6 +151,11 @@ fn play(seen: &Situation, action: &Action, by_memory: bool, lang: Lang) -> Resul
     };
     let impacts = forecast.impact(&commands).map_err(|_| unplayable())?;
     let mut pods: Vec<PodOutcome> = impacts.iter().filter_map(|impact| outcome(impact, lang)).collect();
+    for one in pods.iter_mut().filter(|_| !matches!(action, Action::LoseNode(_) | Action::LoseZone(_))) {
+        // The model's pods take the usual 30 s to end, at most.
+        let grace = seen.pods.get(&one.namespace, &one.pod).map_or(0, |pod| pod.constraints.grace);
+        one.within = one.within.map(|[from, to]| [from, to + u64::from(grace.saturating_sub(30))]);
+    }
     pods.sort_by_cached_key(|pod| (pod.runs, pod.namespace.clone(), pod.pod.clone()));
     let mut stranded = Vec::new();
     if let Action::Cordon(_) = action {
@@ -269,8 +274,8 @@ fn outcome(impact: &Impact, lang: Lang) -> Option<PodOutcome> {
         let text = match link.rule {
             // Here a selector stands for more than labels (`world::placement`).
             Rule::SelectorMismatch => say!(
-                "{count} 台のノードは、{next} の条件(ラベル、テイント、リソース)に合わない。",
-                "Nodes that {next} rules out by labels, taints or requests: {count}."
+                "{count} 台のノードは、{next} の条件(ラベル、テイント、リソース、ドライバー、同居する Pod)に合わない。",
+                "Nodes that {next} rules out by labels, taints, requests, drivers or neighbours: {count}."
             ),
             _ => sentence(world, link),
         };
@@ -297,15 +302,20 @@ fn outcome(impact: &Impact, lang: Lang) -> Option<PodOutcome> {
         let volumes = claims.filter_map(|claim| world.volume(claim.volume?));
         let mut places: Vec<&str> = volumes
             .flat_map(|one| one.spec.requirements())
+            .filter(|one| one.operator == Operator::In)
             .flat_map(|one| &one.values)
             .map(|value| &**value)
             .collect();
         places.dedup();
         let places = places.join(", ");
-        let text = say!(
-            "ディスクは {places} にあり、そこには置けるノードがありません。",
-            "Its disk is in {places}, where no node would take it."
-        );
+        let text = if places.is_empty() {
+            say!("置けるノードからは、ディスクに届きません。", "No node that would take it reaches its disk.")
+        } else {
+            say!(
+                "ディスクは {places} にあり、そこには置けるノードがありません。",
+                "Its disk is in {places}, where no node would take it."
+            )
+        };
         because.insert(0, text.get(lang).into());
     }
     if workload.is_none() {

@@ -187,3 +187,23 @@ fn an_ephemeral_volume_holds_nobody_back_and_a_crash_ends_no_pod() {
     });
     assert_eq!([ephemeral, crashed], [[Runs::Yes]; 2]);
 }
+
+#[test]
+fn nothing_that_keeps_a_pod_from_the_only_other_node_is_overlooked() {
+    let changes: [fn(&mut Vec<Value>); 5] = [
+        |all| all[A]["status"]["conditions"][0]["status"] = "Unknown".into(),
+        |all| all[B]["status"]["allocatable"]["pods"] = "1".into(),
+        |all| all.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": {"drivers": []}})),
+        |all| {
+            for pod in [POD, OTHER_POD] {
+                all[pod]["spec"]["containers"][0]["ports"] = json!([{"hostPort": 80}]);
+            }
+        },
+        |all| {
+            for (object, zone) in [(A, "one"), (VOLUME, "one"), (B, "two")] {
+                all[object]["metadata"]["labels"]["topology.kubernetes.io/zone"] = zone.into();
+            }
+        },
+    ];
+    assert_eq!(changes.map(drained), [[Runs::Never]; 5]);
+}

@@ -64,7 +64,7 @@ pub(crate) async fn document(view: View) -> String {
 fn Page(ViewProps { view }: &ViewProps) -> Html {
     let View { lang, source, snapshot, status, .. } = &**view;
     let lang = *lang;
-    let headline = words::waiting(snapshot.waits.len(), lang);
+    let headline = snapshot.headline(lang);
     let scope = source.namespace.as_deref().unwrap_or(Label::AllNamespaces.text(lang));
     html! {
         <html lang={lang.tag()}>

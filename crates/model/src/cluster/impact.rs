@@ -49,7 +49,7 @@ impl Forecast {
             commands.iter().try_for_each(|command| end.apply(command).map(drop))?;
             end.run(before.now + HORIZON, &mut Log::new());
             let end = Arc::new(end);
-            for (key, pod, successor) in end.successors(before) {
+            for (key, pod, successor) in end.successors(before, commands) {
                 let runs = successor.map(|id| &end.pods[id.index()]).filter(|pod| pod.ready);
                 let after = runs.and_then(|pod| pod.running_since).map(|since| since - before.now);
                 let why = if after.is_some() { Vec::new() } else { end.why_not_back(pod, successor) };
@@ -67,21 +67,22 @@ impl Forecast {
 
 impl World {
     /// Each pod that has stopped since an earlier moment with the one in its place, and each other new one.
-    fn successors(&self, before: &World) -> Vec<(Key, PodId, Option<PodId>)> {
+    fn successors(&self, before: &World, commands: &[Command]) -> Vec<(Key, PodId, Option<PodId>)> {
         let mut new: Vec<(PodId, &Pod)> =
             self.pods().skip(before.pods.len()).filter(|(_, pod)| pod.active()).collect();
         let answers =
             |world: &World, pod: &Pod| pod.on().is_none_or(|on| world.nodes[on.index()].answering());
+        let named = |id| commands.contains(&Command::DeletePod(id));
         let mut pairs = Vec::new();
-        for (id, was) in before.pods().filter(|(_, pod)| pod.active() && !pod.finished()) {
+        for (id, was) in before.pods().filter(|(id, pod)| (pod.active() || named(*id)) && !pod.finished()) {
             let is = &self.pods[id.index()];
             if is.active() && answers(self, is) {
                 continue;
             }
             let successor =
                 new.iter().position(|(_, pod)| self.replaces(pod, was)).map(|at| new.remove(at).0);
-            // What was lost already is not lost by this.
-            if answers(before, was) && (successor.is_some() || !self.unwanted(is)) {
+            // What was lost already is not lost by this, unless somebody counts on its coming back.
+            if (answers(before, was) || named(id)) && (successor.is_some() || !self.unwanted(is)) {
                 pairs.push((Key::Existing(id), id, successor));
             }
         }

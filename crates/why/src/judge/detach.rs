@@ -129,13 +129,27 @@ impl<'s> Judge<'s> {
         at: Lines,
     ) -> Answer {
         let name = self.name(pod);
-        let sentence = say!(
-            "{name} は、{node} が手放さないディスクを待っています。",
-            "{name} waits for a disk that {node} does not let go of."
-        );
+        let itself = holder.is_some_and(|holder| std::ptr::eq(holder, pod));
+        let sentence = if itself {
+            say!(
+                "{name} は、{node} でディスクをアンマウントできず、終われません。",
+                "{name} cannot end, because {node} cannot unmount its disk."
+            )
+        } else {
+            say!(
+                "{name} は、{node} が手放さないディスクを待っています。",
+                "{name} waits for a disk that {node} does not let go of."
+            )
+        };
         let answer =
             Answer::new(object(Kind::Pod, &pod.meta.name), Ends::Never, Cause::DetachFailed, sentence);
-        let answer = self.waits(pod, answer, event);
+        let answer = match event {
+            Some(event) if itself => {
+                let error = event.message.error();
+                answer.because(say!("ノードの返事: {error}", "The node says: {error}"), &[], &[event.lines])
+            }
+            _ => self.waits(pod, answer, event),
+        };
         let answer = match holder {
             Some(holder) => {
                 let other = self.name(holder);
@@ -238,7 +252,7 @@ impl<'s> Judge<'s> {
             self.waits(pod, answer, self.newest(pod, |event| event.message.what == What::UsedByPods))
         };
         let ending = self.life(holder) == Life::Ending;
-        let answer = if ending {
+        let answer = if ending && (!itself || pod.claim_names().next().is_some()) {
             answer.because(
                 say!(
                     "{other} は終了中のまま残り、ディスクはまだ {other} のものです。",
@@ -268,6 +282,7 @@ impl<'s> Judge<'s> {
             )),
             _ => answer,
         };
+        let answer = if holder.on().is_none() { self.ask_node(answer, holder) } else { answer };
         self.ways_from_dead(answer, holder, node)
     }
 
@@ -289,8 +304,8 @@ impl<'s> Judge<'s> {
             )
             .way(
                 say!(
-                    "{node} を使用停止(out-of-service)にする。戻すときはテイントを外します。",
-                    "Declare {node} out of service. Remove the taint when it returns."
+                    "{node} を使用停止(out-of-service)にする(1.26 以降)。戻すときはテイントを外します。",
+                    "Declare {node} out of service (1.26 and later). Remove the taint when it returns."
                 ),
                 &[format!(
                     "kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
@@ -353,7 +368,7 @@ impl<'s> Judge<'s> {
                         &[at],
                     )
                     .way(
-                        say!("{node} を使用停止(out-of-service)にすると、待たずに外れます。", "Declare {node} out of service: the disk is detached at once."),
+                        say!("{node} を使用停止(out-of-service)にすると、待たずに外れます(1.26 以降)。", "Declare {node} out of service (1.26 and later): the disk is detached at once."),
                         &[format!("kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute")],
                         Some([5, back]),
                         Some(say!("{node} の電源が切れていると確かめてから。", "Only if you are sure that {node} is off.")),

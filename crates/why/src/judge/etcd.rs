@@ -136,7 +136,7 @@ impl Judge<'_> {
             if lost {
                 let sentence = say!(
                     "etcd は書き込めません。{all} メンバーのうち {needed} が必要ですが、応答するのは {up} です。",
-                    "etcd accepts no writes: of {all} members {needed} are needed, and {up} answer."
+                    "etcd accepts no writes: of {all} members {needed} are needed, but only {up} can be reached."
                 );
                 let line = leaderless.map_or((0, 0), |endpoint| (endpoint.line, endpoint.line));
                 let answer = Answer::new(of(), Ends::Never, Cause::QuorumLost, sentence);

@@ -38,8 +38,18 @@ impl<'s> Judge<'s> {
                 _ => {}
             }
         }
+        // Nobody in a list that has the holder waits any more: the event may be of another time.
+        let stale = pod.meta.name.is_empty()
+            && self.seen.lists(Kind::Pod)
+            && !self.seen.pods.iter().any(|other| other.status.is_some() && self.life(other) == Life::Placed);
+        if let Some(holder) = holder.filter(|holder| stale && self.life(holder) == Life::Ending) {
+            return self.not_seen(pod, &holder.meta.name, event);
+        }
         if let Some(holder) = holder.filter(told) {
-            let (node, life) = self.home(holder);
+            let (node, life) = match place.and_then(|one| text(&one.node)).filter(|_| holder.on().is_none()) {
+                Some(node) => (node.to_owned(), self.node_life(node)),
+                None => self.home(holder),
+            };
             match self.life(holder) {
                 Life::Running => {
                     return match life {
@@ -182,6 +192,8 @@ impl<'s> Judge<'s> {
             &[self.seen_at(holder)],
         );
         let space = namespace(pod);
+        let unsure = node.is_empty() && self.seen.nodes.iter().any(super::node::silent);
+        let answer = if unsure { self.ask_node(answer, holder) } else { answer };
         let (mine, theirs) = (workload(pod), workload(holder));
         if job {
             let answer = answer.outlook(say!(
@@ -240,6 +252,18 @@ impl<'s> Judge<'s> {
         }
     }
 
+    /// The holder's node was not seen, and one does not answer.
+    pub(super) fn ask_node(&self, answer: Answer, holder: &Pod) -> Answer {
+        let other = self.name(holder);
+        answer.ask(
+            format!("kubectl get pod {other}{} -o wide", namespace(holder)),
+            say!(
+                "手を打つ前に: {other} が応答しないノードにあるかどうか",
+                "before you act: whether {other} is on the node that does not answer"
+            ),
+        )
+    }
+
     /// A pod has the volume, or had it, and the paste does not say how it stands.
     fn not_seen(&self, pod: &'s Pod, holder: &str, event: Option<&Event>) -> Answer {
         let name = self.name(pod);
@@ -293,7 +317,7 @@ impl<'s> Judge<'s> {
             say!("{other} がまだあるか", "whether {other} is still there"),
         );
         let command = if node.is_empty() {
-            "kubectl get nodes".to_owned()
+            "kubectl describe nodes".to_owned()
         } else {
             format!("kubectl describe node {node}")
         };

@@ -454,6 +454,11 @@ impl<'s> Judge<'s> {
                 "{name} は置かれたばかりで、ここまでに失敗はありません。",
                 "{name} got its node only just now, and nothing has failed so far."
             )
+        } else if timeout.is_none() {
+            say!(
+                "{name} は起動していません。ボリュームのせいかどうかは、ここにはありません。",
+                "{name} has not started. This does not say whether its volumes are the reason."
+            )
         } else {
             say!(
                 "{name} はボリュームを待っています。理由はここにはありません。",

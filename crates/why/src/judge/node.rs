@@ -71,7 +71,9 @@ impl<'s> Judge<'s> {
         }
         let mut silent = self.seen.nodes.iter().filter(|node| silent(node));
         match (silent.next(), silent.next()) {
-            (Some(node), None) if text(&pod.status) == Some("Terminating") => {
+            (Some(node), None)
+                if text(&pod.status) == Some("Terminating") && self.may_hold(&node.meta.name) =>
+            {
                 (node.meta.name.clone(), Life::Silent(lines(&node.status)))
             }
             _ => (String::new(), Life::Unknown),
@@ -102,6 +104,12 @@ impl<'s> Judge<'s> {
         let up =
             begun.filter(|begun| *begun > deleted).any(|begun| (begun - deleted).abs_diff(TOLERATED) <= 30);
         deleted < 60 && !up
+    }
+
+    /// Whether no attachment speaks against a disk being on this node.
+    fn may_hold(&self, node: &str) -> bool {
+        self.seen.attachments.is_empty()
+            || self.seen.attachments.iter().any(|one| text(&one.node) == Some(node))
     }
 
     fn lost_sight(&self, pod: &Pod) -> bool {

@@ -94,6 +94,9 @@ impl<'s> Judge<'s> {
         let closed = self.seen.nodes.iter().find(|node| closed(node));
         if let Some(node) = closed {
             let node_name = &node.meta.name;
+            let others = reasons.iter().filter(|(reason, ..)| *reason != Reason::Cordoned);
+            let words =
+                others.map(|(_, count, words)| format!("{count} {words}")).collect::<Vec<_>>().join(", ");
             let sentence = say!(
                 "{name} のディスクがある {node_name} は、新しい Pod を受け付けていません。",
                 "The disk of {name} is with {node_name}, which takes no new pods."
@@ -101,8 +104,8 @@ impl<'s> Judge<'s> {
             return Answer::new(of, Ends::Never, Cause::ZoneConflict, sentence)
                 .because(
                     say!(
-                        "ほかのノードからは、このディスクを使えません。",
-                        "On the other nodes its disk cannot be had."
+                        "ほかのノードには置けません: {words}",
+                        "The scheduler rules out the other nodes: {words}"
                     ),
                     &[],
                     &[at],
@@ -253,6 +256,9 @@ impl<'s> Judge<'s> {
             }
             None => answer,
         };
+        if place.is_some() {
+            return answer;
+        }
         answer.ask(
             "kubectl describe pv".into(),
             say!(

@@ -18,6 +18,8 @@ pub(crate) struct Index<'s> {
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// What the pods of each node ask for together.
     pub(super) requested: HashMap<&'s str, Resources>,
+    /// How many they are.
+    pub(super) pods_on: HashMap<&'s str, usize>,
     /// How many volumes are attached, by node and driver.
     pub(super) attached: HashMap<(&'s str, &'s str), u32>,
     /// When an event last said that a node does not answer.
@@ -48,6 +50,7 @@ impl<'s> Index<'s> {
             attachments: HashMap::new(),
             requested: HashMap::new(),
             attached: HashMap::new(),
+            pods_on: HashMap::new(),
             lost: HashMap::new(),
         };
         for pod in seen.pods.iter() {
@@ -56,6 +59,7 @@ impl<'s> Index<'s> {
                 index.replicas.entry(key).or_default().push(pod);
             }
             if let Some(node) = pod.on().filter(|_| !pod.finished()) {
+                *index.pods_on.entry(node).or_default() += 1;
                 let sum = index.requested.entry(node).or_default();
                 *sum = [0, 1].map(|which| sum[which] + pod.constraints.requests[which]);
             }

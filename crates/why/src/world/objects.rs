@@ -71,6 +71,7 @@ pub(super) fn volume(volume: &situation::Volume, driver: Name) -> Option<Volume>
         spec.size = size;
     }
     spec.class = text(&volume.class).and_then(self::name);
+    spec.labels.clone_from(&volume.labels);
     spec.affinity = affinity(volume);
     Some(found)
 }

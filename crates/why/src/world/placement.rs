@@ -5,6 +5,7 @@ use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
 use crate::constraints::Resources;
 use crate::situation::{self, text};
+use std::collections::HashSet;
 use tsunagu_model::cluster::seen::Node;
 use tsunagu_model::cluster::{Label, Limit, PodSpec};
 
@@ -72,18 +73,37 @@ impl<'s> Placement<'s> {
         Some(spec)
     }
 
-    /// For pods like this one. Each gets ephemeral volumes of its own, wherever it runs.
-    pub(super) fn template(&mut self, pod: &situation::Pod) -> Option<PodSpec> {
+    /// For pods like this one, of which the model itself keeps the `replicas` apart.
+    pub(super) fn template(
+        &mut self,
+        index: &Index<'s>,
+        pod: &situation::Pod,
+        replicas: &[&situation::Pod],
+    ) -> Option<PodSpec> {
         let mut spec = self.spec(pod)?;
+        // Each gets ephemeral volumes of its own, wherever it runs.
         spec.claims.retain(|claim| !pod.ephemeral.iter().any(|name| name == claim.as_str()));
+        let clashes = |other: &&situation::Pod| {
+            pod.constraints.clash(&other.constraints, other.meta.namespace == pod.meta.namespace)
+                && !other.finished()
+                && !replicas.iter().any(|one| std::ptr::eq(*one, *other))
+        };
+        let taken: HashSet<&str> =
+            index.seen.pods.iter().filter(clashes).filter_map(situation::Pod::on).collect();
+        let claims = pod.claim_names().filter_map(|name| index.seen.claims.get(&pod.meta.namespace, name));
+        let drivers: Vec<&str> = claims.filter_map(|claim| text(&index.volume_of(claim)?.driver)).collect();
+        let allowed = self.nodes.iter().map(|(node, ..)| {
+            let name = node.meta.name.as_str();
+            let has = |driver: &&str| {
+                node.drivers.as_ref().is_none_or(|all| all.value.iter().any(|(one, _)| one == driver))
+            };
+            let full = node
+                .most_pods
+                .is_some_and(|most| index.pods_on.get(name).is_some_and(|count| *count >= most));
+            pod.on() == Some(name) || !taken.contains(name) && !full && drivers.iter().all(has)
+        });
+        self.restrict(&mut spec, allowed.collect());
         Some(spec)
-    }
-
-    /// Keeps a pod from the nodes of some others.
-    pub(super) fn avoid(&mut self, spec: &mut PodSpec, others: &[&situation::Pod]) {
-        let allowed =
-            self.nodes.iter().map(|(node, ..)| others.iter().all(|pod| pod.on() != Some(&node.meta.name)));
-        self.restrict(spec, allowed.collect());
     }
 
     fn restrict(&mut self, spec: &mut PodSpec, allowed: Vec<bool>) {

@@ -78,16 +78,7 @@ pub(super) fn add<'s>(
             return None;
         }
         if alone(pod) {
-            let mut template = placement.template(pod)?;
-            if template.apart {
-                let others = index.seen.pods.iter().filter(|other| {
-                    other.meta.namespace == pod.meta.namespace
-                        && other.on() != pod.on()
-                        && !other.finished()
-                        && pod.constraints.repel(&other.constraints)
-                });
-                placement.avoid(&mut template, &others.collect::<Vec<_>>());
-            }
+            let mut template = placement.template(index, pod, &[pod])?;
             if let Some((Kind::DaemonSet | Kind::Node, _)) = pod.controller() {
                 template.node_name = pod.on().and_then(name);
             }
@@ -115,7 +106,8 @@ fn workload<'s>(
     // A pod has what admission added to the template: priority, tolerations, sidecars.
     let newest = pods.iter().copied().find(|pod| Some(&revision(pod)) == revisions.last());
     let like = newest.or(manifest.map(|one| &one.template))?;
-    let mut template = PodSpec { name: name(key.2)?, ..placement.template(like)? };
+    let mut template = PodSpec { name: name(key.2)?, ..placement.template(index, like, pods)? };
+    template.node_name = manifest.and_then(|one| name(one.template.on()?));
     let declared = manifest.iter().flat_map(|one| &one.claim_templates);
     let mut claims: Vec<ClaimSpec> =
         declared.filter_map(|one| Some(objects::claim(one, None)?.spec)).collect();
