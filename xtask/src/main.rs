@@ -13,11 +13,9 @@ cargo xtask build            build the page into dist/page/
 cargo xtask embed            build what goes into other pages into dist/embed/
 cargo xtask test [CHECK…]    run all checks, or those that are named
 cargo xtask cluster          run a real Kubernetes control plane here, with played nodes and disks
+cargo xtask cluster record   play all stories on it, or those named after, and write docs/on-cluster.md
 cargo xtask bench            what a command, a press, a long paste and a large cluster cost
 All of them first set up what is missing.";
-
-/// The program behind `cluster`.
-const LAB: &str = "cargo run --package tsunagu-lab --";
 
 fn main() -> Result<()> {
     let words: Vec<String> = env::args().skip(1).collect();
@@ -26,7 +24,7 @@ fn main() -> Result<()> {
         ["build"] => build(),
         ["embed"] => embed(),
         ["test", ref checks @ ..] => checks::run(checks),
-        ["cluster", ref rest @ ..] => run([&[LAB], rest].concat().join(" ").as_str()),
+        ["cluster", ref rest @ ..] => cluster(rest),
         ["bench"] => bench(),
         [] | ["help" | "--help" | "-h"] => {
             println!("{HELP}");
@@ -65,6 +63,14 @@ fn embed() -> Result<()> {
         fs::copy(root().join("web/embed").join(name), out.join(name)).with_context(|| name.to_owned())?;
     }
     println!("\ndist/embed/ is complete; docs/embedding.md says where it goes");
+    Ok(())
+}
+
+fn cluster(words: &[&str]) -> Result<()> {
+    run(format!("cargo run --package tsunagu-lab -- {}", words.join(" ")).trim_end())?;
+    if words.first() == Some(&"record") {
+        run("env TSUNAGU_BLESS=1 cargo test --package tsunagu-lab --test recorded")?;
+    }
     Ok(())
 }
 

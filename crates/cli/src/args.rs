@@ -48,6 +48,13 @@ pub(crate) enum Command {
         /// standard input
         #[arg(required = true)]
         files: Vec<PathBuf>,
+        /// Play them on a real control plane, in real time, and say where it departs from the model.
+        /// It is started on this machine; no cluster of yours is touched
+        #[arg(long)]
+        on_cluster: bool,
+        /// Leave out the stories that take longer there
+        #[arg(long, value_name = "MINUTES", default_value_t = 30, requires = "on_cluster")]
+        longest: u32,
         /// Print the result as JSON
         #[arg(long)]
         json: bool,
@@ -257,6 +264,7 @@ const RUN: &str = "\
 Examples:
   tsunagu run tests/stories
   tsunagu run one.yaml two.json --json
+  tsunagu run --on-cluster one.yaml
   tsunagu run - < one.yaml";
 
 const EXPLAIN: &str = "\

@@ -7,6 +7,7 @@ mod explain;
 mod files;
 mod link;
 mod live;
+mod on_cluster;
 mod rules;
 mod run;
 mod said;
@@ -27,7 +28,8 @@ fn main() -> ExitCode {
         Command::Why(args) => why::why(&args),
         Command::Watch(args) => live::block_on(watch::watch(&args)),
         Command::WhatIf(args) => what_if::what_if(&args),
-        Command::Run { files, json } => Ok(run::run(&files, json)),
+        Command::Run { files, json, on_cluster: true, longest } => on_cluster::run(&files, longest, json),
+        Command::Run { files, json, .. } => Ok(run::run(&files, json)),
         Command::Explain { file, spoken, time } => explain::explain(&file, spoken.lang(), time),
         Command::Rules { model, json, spoken } => Ok(rules::list(model.as_deref(), spoken.lang(), json)),
         Command::Link { file, base } => link::link(&file, base.as_deref()),

@@ -52,7 +52,7 @@ fn text(reports: &[Report], unread: &[Unread]) -> String {
     text
 }
 
-fn some(count: usize, one: &str, many: &str) -> String {
+pub(crate) fn some(count: usize, one: &str, many: &str) -> String {
     format!("{count} {}", if count == 1 { one } else { many })
 }
 

@@ -26,6 +26,7 @@ mod control_plane;
 mod lab;
 mod player;
 mod programs;
+pub mod stories;
 
 pub use lab::Lab;
 pub use player::{Call, Power};

@@ -1,8 +1,13 @@
 //! `cargo xtask cluster`. A program of its own, so that xtask need not compile a Kubernetes client.
 
-use anyhow::{Result, bail};
-use std::{env, thread, time::Duration};
-use tsunagu_lab::{Lab, Programs};
+use anyhow::{Context, Result, bail, ensure};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::{env, fs, path::Path, thread, time::Duration};
+use tsunagu_lab::stories::{self, LONGEST, Recording, Script};
+use tsunagu_lab::{Lab, Programs, VERSIONS};
+use tsunagu_story::Story;
+
+const STORIES: &str = "tests/stories";
 
 const TRY: &str = "
 kubectl get nodes,storageclasses
@@ -15,6 +20,8 @@ fn main() -> Result<()> {
     let words: Vec<String> = env::args().skip(1).collect();
     match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         [] => serve(),
+        ["record"] => record(&[STORIES]),
+        ["record", ref files @ ..] => record(files),
         // For `cargo xtask test`: prints the reason to skip, if there is one.
         ["missing"] => {
             Programs::find().err().inspect(|missing| println!("{missing}"));
@@ -36,4 +43,53 @@ fn serve() -> Result<()> {
         lab.check()?;
         thread::sleep(Duration::from_secs(1));
     }
+}
+
+/// Plays stories on every version at once, and keeps what the clusters did for `tests/recorded.rs`.
+fn record(paths: &[&str]) -> Result<()> {
+    let mut scripts = Vec::new();
+    for path in paths.iter().map(Path::new) {
+        for file in if path.is_dir() { tsunagu_story::files(path)? } else { vec![path.to_owned()] } {
+            let name = file.display().to_string();
+            ensure!(name.starts_with(STORIES), "{name} is not below {STORIES}");
+            let story = Story::read(&name, &fs::read(&file).context(name.clone())?)?;
+            // One that is asked for by name is played however long it takes.
+            match Script::of(&story, if path.is_dir() { LONGEST } else { Duration::MAX }) {
+                Ok(script) => scripts.push(script),
+                Err(reason) => ensure!(path.is_dir(), "{name}: {reason}"),
+            }
+        }
+    }
+    let minutes = scripts.iter().map(Script::length).max().unwrap_or_default().as_secs() / 60 + 1;
+    eprintln!(
+        "Playing {} stories on Kubernetes {}; the longest takes {minutes} min",
+        scripts.len(),
+        VERSIONS.join(" and ")
+    );
+    let versions = VERSIONS.into_iter().map(Programs::of).collect::<Result<Vec<_>, _>>()?;
+    let broken = AtomicBool::new(false);
+    let play = |programs: &Programs| {
+        stories::play(programs, &scripts, |script, recording| {
+            let kept = recording.and_then(|recording| keep(programs.version(), script, &recording));
+            broken.fetch_or(kept.is_err(), Ordering::Relaxed);
+            let told = kept.map_or_else(|error| format!("{error:#}"), |count| format!("departures: {count}"));
+            eprintln!("{} {}: {told}", programs.version(), script.file);
+        });
+    };
+    thread::scope(|scope| versions.iter().for_each(|programs| drop(scope.spawn(|| play(programs)))));
+    ensure!(!broken.into_inner(), "not all stories were played to their end");
+    Ok(())
+}
+
+/// Puts a recording into its version's file, which has a line for each story; how often it departs.
+fn keep(version: &str, script: &Script, recording: &Recording) -> Result<usize> {
+    let path = format!("tests/vectors/kubernetes-{version}.jsonl");
+    let file = fs::File::options().create(true).append(true).open(&path).context(path.clone())?;
+    file.lock()?;
+    let (old, new) = (fs::read_to_string(&path)?, serde_json::to_string(&(&script.file, recording))?);
+    let start = format!("[{:?},", script.file);
+    let mut lines: Vec<&str> = old.lines().filter(|line| !line.starts_with(&start)).chain([&*new]).collect();
+    lines.sort_unstable();
+    fs::write(&path, lines.join("\n") + "\n")?;
+    Ok(script.compare(recording)?.all_departures().count())
 }

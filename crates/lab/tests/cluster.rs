@@ -4,9 +4,11 @@ use anyhow::{Context, Result};
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Command, Stdio};
-use std::sync::LazyLock;
+use std::sync::{LazyLock, mpsc};
 use std::time::Duration;
+use tsunagu_lab::stories::{self, Script};
 use tsunagu_lab::{Call, Lab, Power, Programs};
+use tsunagu_story::Story;
 
 static LAB: LazyLock<Lab> =
     LazyLock::new(|| Lab::start(&Programs::find().expect("the programs")).expect("a cluster"));
@@ -108,5 +110,32 @@ fn nothing_is_left_even_after_kill_9() -> Result<()> {
         !folder.exists() && processes() == 0
     });
     assert!(gone, "{} or its processes are still there", folder.display());
+    Ok(())
+}
+
+/// Short stories in which no two controllers race. How long things took is not asked of a busy machine.
+#[test]
+#[ignore = "needs a control plane: cargo xtask test cluster"]
+fn short_stories_end_as_the_model_says() -> Result<()> {
+    let script = |name| {
+        let file = format!("{}/../../tests/stories/cluster/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
+        Ok(Script::of(&Story::read(name, &std::fs::read(file)?)?, Duration::from_secs(120))?)
+    };
+    let names = [
+        "R01-rollout-deadlock",
+        "R09-immediate-binding",
+        "R09-later-binding",
+        "R47-limit-one-pod",
+        "refusals",
+    ];
+    let scripts = names.into_iter().map(script).collect::<Result<Vec<_>>>()?;
+    let (done, results) = mpsc::channel();
+    stories::play(&Programs::find()?, &scripts, |script, recording| drop(done.send((script, recording))));
+    for _ in names {
+        let (script, recording) = results.try_recv()?;
+        let comparison = script.compare(&recording?)?;
+        assert_eq!(comparison.departures, [], "{}", script.file);
+        assert!(comparison.facts > 10, "{}", script.file);
+    }
     Ok(())
 }

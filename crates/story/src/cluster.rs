@@ -12,6 +12,7 @@ use crate::run::play;
 use crate::shape::Shapes;
 use crate::story::Story;
 use crate::unit::Unit;
+use std::collections::BTreeMap;
 use tsunagu_model::Timeline;
 use tsunagu_model::cluster::{
     Claim, ClaimId, ClassId, Command, Effect, Event, Move, Pod, PodId, Refusal, Rule as Reason, SnapshotId,
@@ -251,4 +252,28 @@ pub fn timeline(story: &Story, pace: Pace) -> Result<Option<Timeline<World>>, Ba
     let variant = [Pace::Usual, Pace::Earliest, Pace::Latest].iter().position(|one| *one == pace);
     let played = play::<Cluster>(story, variant.unwrap_or_default());
     played.map(|played| Some(played.timeline)).map_err(|fault| fault.of(&story.file))
+}
+
+/// What is so of each thing in a world, by the paths of `expect`, such as `pods.web-0.status`. What is
+/// absent is left out; a value with several members is a sorted list.
+#[must_use]
+pub fn facts(world: &World) -> BTreeMap<String, String> {
+    fn parts((path, fact): (String, Fact)) -> impl Iterator<Item = (String, Fact)> {
+        let fields = if let Fact::Record(fields) = fact { fields } else { Vec::new() };
+        fields
+            .into_iter()
+            .map(move |(key, fact)| (if path.is_empty() { key } else { format!("{path}.{key}") }, fact))
+    }
+    let written = |(path, fact)| {
+        let mut members: Vec<String> = match fact {
+            Fact::Absent => return None,
+            Fact::List(members) => members.iter().map(Fact::to_string).collect(),
+            Fact::Record(fields) => fields.iter().map(|(key, fact)| format!("{key}: {fact}")).collect(),
+            single => return Some((path, single.to_string())),
+        };
+        members.sort();
+        Some((path, format!("[{}]", members.join(", "))))
+    };
+    let kinds = parts((String::new(), facts::facts(world, &Labels::new())));
+    kinds.flat_map(parts).flat_map(parts).filter_map(written).collect()
 }

@@ -20,6 +20,6 @@ steps:
   - advance: {by: 1s}
   - create-claim: {name: data, storageClassName: "", storage: 10Gi, accessModes: [ReadWriteMany], volumeName: pv-file}
     because: 'storageClassName: ""'
-  - advance: {by: 1s}
+  - advance: {by: 20s}
 expect:
   claims: {data: {phase: Bound, volume: pv-file, storageClassName: absent}}

@@ -29,8 +29,8 @@ steps:
     expect: {outcome: ok, actor: person, volumes: {pv-1: {phase: Available, claim: data}}}
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
     because: it was so already
-  # The volume binder goes through all claims every 15 s.
-  - advance: {by: 15s}
+  # The volume binder goes through all claims every 15 s, and one that names its volume may need two rounds.
+  - advance: {by: 30s}
     expect: {claims: {data: {phase: Bound, volume: pv-1}}}
   # The other is given to whoever asks.
   - clear-claim-ref: {volume: pv-2}

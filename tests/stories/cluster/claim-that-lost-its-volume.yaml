@@ -14,13 +14,15 @@ given:
     - {name: robbed, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-b}
     - {name: bereft, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-c}
 steps:
-  - advance: {by: 1s}
+  - advance: {by: 20s}
   # The claim binds its volume again.
   - clear-claim-ref: {volume: pv-a}
   # Without the uid alone it is somebody else's.
   - clear-claim-ref: {volume: pv-b, uidOnly: true}
   - delete-volume: {volume: pv-c}
   - clear-claim-ref: {volume: pv-c, uidOnly: true}
+  # A real claim is Lost only when the volume binder comes round.
+  - advance: {by: 20s}
   - create-pod: {name: web, claims: [robbed]}
   - advance: {by: 1h}
     expect:

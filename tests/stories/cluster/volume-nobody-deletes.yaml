@@ -28,7 +28,7 @@ steps:
   - create-volume: {name: pv-host, driver: host, storage: 10Gi, accessModes: [ReadWriteOnce]}
     expect: {outcome: name-taken}
   - create-claim: {name: again, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-host}
-  - advance: {by: 1s}
+  - advance: {by: 20s}
     expect: {claims: {again: {phase: Bound, volume: pv-host}}}
   - delete-claim: {claim: again}
   - advance: {by: 1s}

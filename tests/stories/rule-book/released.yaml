@@ -16,6 +16,6 @@ steps:
   - advance: {by: 1m}
     expect: {claims: {data: {phase: Pending, waitsFor: volume-taken, waitEnds: never}}}
   - clear-claim-ref: {volume: pv-1, uidOnly: true}
-  - advance: {by: 15s}
+  - advance: {by: 30s}
 expect:
   claims: {data: {phase: Bound, volume: pv-1}}

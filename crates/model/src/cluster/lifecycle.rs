@@ -143,6 +143,7 @@ impl World {
                 }
             }
             Shift::NotAllDown => {
+                self.zones.hold_until(now + self.takes(|timings| timings.taint_again));
                 let waiting = self.nodes.iter_mut().filter(|node| node.not_ready.is_some());
                 waiting.for_each(|node| node.queued = Some(now));
             }

@@ -14,6 +14,10 @@ pub struct Timings {
     /// of 50 s, less the age of the last lease (up to 10 s), seen on a grid of 5 s.
     /// `pkg/controller/nodelifecycle`; v1.31 and before 40 s instead of 50.
     pub lost: Timing,
+    /// From the first node that answers after all were silent until one is tainted again: it is seen on
+    /// the grid of 5 s, and the new rate limiter begins empty (10 s). Seen on v1.33 and v1.34.
+    /// `pkg/controller/nodelifecycle/scheduler`, SwapLimiter
+    pub taint_again: Timing,
     /// Until the pod garbage collector comes round (20 s). `pkg/controller/podgc`
     pub collect: Timing,
     /// From the end of a Node until its pods are collected: 40 s of quarantine between two rounds.
@@ -56,6 +60,10 @@ pub struct Timings {
     /// Until the volume binder looks again at a claim that waits, after something else changed: it
     /// goes through all claims every 15 s. `PVClaimBinderSyncPeriod`
     pub binder: Timing,
+    /// What a claim that names its volume may wait beyond that: the binder's two workers both write the
+    /// volume's phase, and a claim whose worker loses is left for the next round. Seen on v1.33 and v1.34.
+    /// `pkg/controller/volume/persistentvolume/pv_controller.go`, bind and syncVolume
+    pub bind_conflict: Timing,
     /// Until the scheduler looks again at a pod whose event it missed: after 5 minutes, on a round
     /// of 30 s. `pkg/scheduler/backend/queue`, flushUnschedulableEntitiesLeftover
     pub flush: Timing,
@@ -65,6 +73,7 @@ impl Default for Timings {
     fn default() -> Timings {
         Timings {
             lost: Timing::secs(40, 50, 60),
+            taint_again: Timing::secs(10, 12, 15),
             collect: Timing::secs(0, 10, 20),
             orphaned: Timing::secs(40, 60, 80),
             report: Timing::secs(0, 5, 10),
@@ -84,6 +93,7 @@ impl Default for Timings {
             node_expand: Timing::secs(1, 45, 90),
             retry: Timing::exact(Millis::secs(1)),
             binder: Timing::secs(0, 7, 15),
+            bind_conflict: Timing::secs(0, 0, 15),
             flush: Timing::secs(300, 315, 330),
         }
     }

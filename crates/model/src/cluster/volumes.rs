@@ -79,8 +79,14 @@ impl World {
         // What others changed it finds when it comes round; what the scheduler writes into the claim
         // itself it is told.
         let told = claim.refused.is_none_or(|rule| rule == Rule::WaitsForFirstConsumer);
-        let looks = self.now + self.takes(|timings| timings.binder);
-        if !told && claim.looks.is_none() && looks > self.now {
+        let mut looks = self.now;
+        if !told {
+            looks = looks + self.takes(|timings| timings.binder);
+        }
+        if claim.spec.volume.is_some() && !claim.bound && self.match_for(id).is_some() {
+            looks = looks + self.takes(|timings| timings.bind_conflict);
+        }
+        if claim.looks.is_none() && looks > self.now {
             self.claims[id.index()].looks = Some(looks);
             return;
         }

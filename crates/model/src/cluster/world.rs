@@ -271,6 +271,12 @@ impl World {
         &self.classes
     }
 
+    /// The CSI drivers.
+    #[must_use]
+    pub fn drivers(&self) -> &[Driver] {
+        &self.drivers
+    }
+
     /// A node; `None` for an id of another world.
     #[must_use]
     pub fn node(&self, id: NodeId) -> Option<&Node> {

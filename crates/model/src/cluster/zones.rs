@@ -97,6 +97,11 @@ impl Zones {
         self.0.iter_mut().find(|outlook| outlook.zone == *zone)
     }
 
+    /// No node of any zone is tainted before then.
+    pub(super) fn hold_until(&mut self, moment: Millis) {
+        self.0.iter_mut().for_each(|outlook| outlook.next = moment);
+    }
+
     /// Looks at every zone: how many of its nodes are ready and how many are not.
     pub fn observe(&mut self, seen: &[(Option<Zone>, u32, u32)]) -> Shift {
         self.0.retain(|outlook| seen.iter().any(|zone| zone.0 == outlook.zone));

@@ -273,7 +273,7 @@ texts! {
             "A pod that was not placed waits for an event; if that is missed, it is tried again after 5 to 5½ minutes.";
         VolumesPending: "Pod を置くのは、実体ができてから。", "A pod is assigned when its volumes are made.";
         UnknownClass: "ない class では誰も作れない。class が書かれれば進む。", "Without its class nobody makes a volume; once the class is there it goes on.";
-        NoClass: "class のない要求には、空きの実体が要る。", "A claim without a class needs a free volume.";
+        NoClass: "class のない要求には、空きの実体が要る。探し直すのは 15 秒ごと。", "A claim without a class needs a free volume, and is looked at again every 15 s.";
         NoProvisioner:
             "no-provisioner の class では、管理者が置いた実体だけを使う。",
             "With no-provisioner there are only the volumes that an administrator made.";
@@ -348,8 +348,8 @@ texts! {
             "ファイルシステムは、書ける Pod に見せているノードの kubelet が大きくする。",
             "The kubelet that mounts it for a pod that may write makes the file system larger.";
         AttachedElsewhere:
-            "繋がっていると確かめられているあいだは、次のノードに繋がない。",
-            "While a volume is known to be at one node, the next one waits.";
+            "繋がっていると確かめられているあいだは、次のノードに繋がない。Multi-Attach のイベントは一度だけ書かれ、1 時間で消える。",
+            "While a volume is known to be at one node, the next one waits. The Multi-Attach event is written once, and is gone after an hour.";
         HeldElsewhere: "不確かな接続では、断るのはドライバーの役目。", "Where an attachment is uncertain, it is the driver that refuses.";
         LimitReached:
             "告げた数より実際に入る数が少ないと、繋ぐ段になって失敗する。",
@@ -407,8 +407,8 @@ texts! {
             "whenScaled が Delete なら、要求は Pod のあとに消える。増やすときは、それを待って空の実体から始める。",
             "With whenScaled: Delete a claim goes after its pod; scaling up waits for that and begins with an empty volume.";
         RolloutWaits:
-            "RollingUpdate は新しい Pod を待ってから古い Pod を消す。一つの実体を取り合うと、どちらも進まない。",
-            "A RollingUpdate waits for the new pod before it ends the old one; over one volume neither gets on.";
+            "RollingUpdate は新しい Pod を待ってから古い Pod を消す。一つの実体を取り合うと、どちらも進まない。古い Pod を消しても、古い版が実体を取り返すことがある。",
+            "A RollingUpdate waits for the new pod before it ends the old one; over one volume neither gets on. If the old pod is deleted, its version may take the volume back.";
         Tolerated: "何も書かない Pod は 300 秒許す。", "A pod that says nothing tolerates it for 300 s.";
         GracePeriod: "40 秒から 60 秒の沈黙で、ノードは失われたことになる。", "After 40 to 60 s of silence a node counts as lost.";
         EvictionStopped:
