@@ -153,7 +153,7 @@ fn until_rest(world: &World, length: Millis) -> Millis {
         advance(&mut later, rest(&trace) + LOOK_AHEAD, &mut trace);
     }
     let trouble = world.nodes().any(|(id, _)| later.node(id).is_some_and(|node| !node.answering()));
-    let waiting = later.pods().any(|(_, pod)| !pod.gone && !(pod.ready && pod.alive));
+    let waiting = later.pods().any(|(_, pod)| !(pod.gone || pod.ready && pod.alive));
     length.min(rest(&trace) - start + if trouble && waiting { QUIET_IN_TROUBLE } else { QUIET })
 }
 

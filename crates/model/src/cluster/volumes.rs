@@ -81,10 +81,10 @@ impl World {
         let told = claim.refused.is_none_or(|rule| rule == Rule::WaitsForFirstConsumer);
         let mut looks = self.now;
         if !told {
-            looks = looks + self.takes(|timings| timings.binder);
+            looks += self.takes(|timings| timings.binder);
         }
         if claim.spec.volume.is_some() && !claim.bound && self.match_for(id).is_some() {
-            looks = looks + self.takes(|timings| timings.bind_conflict);
+            looks += self.takes(|timings| timings.bind_conflict);
         }
         if claim.looks.is_none() && looks > self.now {
             self.claims[id.index()].looks = Some(looks);
