@@ -16,7 +16,28 @@ for (const [locale, width] of [['ja-JP', 1280], ['en-GB', 360]]) {
 test('without script the front page can be read in both languages', { ...plain, javaScriptEnabled: false, expects: /csp/ }, async ({ page }) => {
   const verdicts = await page.locator('[data-role="verdict"]').allInnerTexts();
   assert.deepEqual(verdicts.map(text => japanese.test(text)), [true, false]);
+  assert.match(await page.locator('noscript [lang="en"]:visible').innerText(), /needs JavaScript/);
 });
+
+test('an address that has to wait for the program says so', { url: '/page/?lang=en#why', wait: false, setup: ({ page }) => page.addInitScript(() => {
+  WebAssembly.instantiateStreaming = () => new Promise(() => {});
+}) }, async ({ page }) => {
+  assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
+});
+
+for (const locale of ['ja', 'en']) for (const width of [360, 688]) {
+  test(`no lesson's page scrolls sideways or squeezes a column: ${locale}, ${width} px`, { url: '/page/', locale, viewport: { width, height: 900 } }, async ({ page }) => {
+    const cards = await page.locator('.lessons a').all();
+    assert.ok(cards.length > 6);
+    for (const card of cards) {
+      await card.click();
+      await card.and(page.locator('[aria-current]')).waitFor();
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), page.url());
+      const squeezed = await page.locator('.article td:visible').evaluateAll(all => all.filter(cell => cell.offsetWidth < 40).map(cell => cell.textContent));
+      assert.deepEqual(squeezed, [], page.url());
+    }
+  });
+}
 
 test('another language leaves the lesson where it is, and is kept for the next visit', { url: '/page/' }, async ({ page }) => {
   const demo = lesson(page);

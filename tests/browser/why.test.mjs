@@ -121,6 +121,50 @@ test('the ticket is Markdown; a link gives the same answer, with other names if 
   assert.deepEqual([other.cause, other.ends, other.ways.length], [answer.cause, answer.ends, answer.ways.length]);
 });
 
+test('a link that is cut off or changed says so, and gives no answer', why, async ({ page, room }) => {
+  await paste(page, dead);
+  await action(page, 'link').click();
+  const link = await copied(page, 'copy-link');
+  for (const damaged of [link.slice(0, -1), link.slice(0, link.length / 2), link.replace('node-d', 'node-e')]) {
+    const other = await room.newPage();
+    await other.goto(damaged);
+    assert.match(await other.getByRole('alert').innerText(), /cut off or changed/);
+    assert.equal(await field(other).inputValue(), '');
+  }
+});
+
+test('pasted lines replace an untouched example or a selection, and otherwise go to the end', why, async ({ page }) => {
+  const pasteAt = async (range, text) => {
+    await field(page).focus();
+    await field(page).evaluate((area, range) => area.setSelectionRange(...range), range);
+    await paste(page, text);
+    return field(page).inputValue();
+  };
+  const chooseExample = async () => {
+    await page.locator('.examples button').first().click();
+    await page.evaluate(shown);
+  };
+  await chooseExample();
+  assert.equal(await pasteAt([5, 5], 'one\ntwo'), 'one\ntwo');
+  assert.equal(await pasteAt([1, 1], 'three\nfour'), 'one\ntwo\nthree\nfour');
+  assert.equal(await pasteAt([4, 13], '2\n3'), 'one\n2\n3\nfour');
+  assert.equal(await pasteAt([0, 0], 'n'), 'none\n2\n3\nfour', 'a word goes where the cursor is');
+  await action(page, 'clear').click();
+  await chooseExample();
+  await paste(page, dead);
+  assert.equal(await field(page).inputValue(), dead, 'also from outside the field');
+});
+
+test('an example hands the focus to its answer, and is still there after its lesson', why, async ({ page }) => {
+  await page.getByRole('button', { name: 'etcd without a leader' }).press('Enter');
+  await page.locator('.answers:focus .answer').waitFor();
+  await action(page, 'lesson').click();
+  await page.locator('[data-lesson="quorum"]').waitFor();
+  await page.goBack();
+  await page.locator('[data-cause="quorum-lost"]').waitFor();
+  assert.equal(await field(page).inputValue(), example('etcd-no-leader'));
+});
+
 test('a member list goes to the lesson quorum and comes back', why, async ({ page }) => {
   const list = [1, 2, 3].map(n => `a${n}, started, cp-${n}, https://10.0.0.${n}:2380, https://10.0.0.${n}:2379, false\n`).join('');
   await paste(page, list);

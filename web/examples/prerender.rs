@@ -7,6 +7,7 @@ use tsunagu_web::lesson::{LESSONS, LessonView, LessonViewProps};
 use tsunagu_web::page::{Page, PageProps};
 use tsunagu_web::style::{PAGE_STYLE, STYLE};
 use tsunagu_words::Lang;
+use tsunagu_words::why::Label;
 use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
 
 fn main() -> Result<(), Box<dyn Error>> {
@@ -22,12 +23,14 @@ fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
     let html = fs::read_to_string(&index)?;
     let place = r#"<div id="tsunagu">"#;
     let (before, after) = html.split_once(place).ok_or("index.html has no place for the page")?;
-    let mut both = String::new();
+    let (mut notices, mut both) = (String::new(), String::new());
     for lang in Lang::ALL {
         let page = draw::<Page>(move || PageProps { lang, theme: "auto", route: Default::default() });
-        both += &format!(r#"<div lang="{}">{page}</div>"#, lang.tag());
+        let (tag, no_script, loading) = (lang.tag(), Label::NoScript.text(lang), Label::Loading.text(lang));
+        notices += &format!(r#"<noscript><p class="notice" lang="{tag}">{no_script}</p></noscript>"#);
+        both += &format!(r#"<div lang="{tag}">{page}<p class="page loading">{loading}</p></div>"#);
     }
-    let html = [before, place, &both, after].concat();
+    let html = [before, place, &notices, &both, after].concat();
     fs::write(&index, html.replace("</head>", &format!("<style>{STYLE}{PAGE_STYLE}</style></head>")))?;
     Ok(())
 }

@@ -8,7 +8,6 @@ use crate::terminal;
 use crate::why::{Why, linked, preload};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
-use tsunagu_model::permalink::BadLink;
 use tsunagu_words::{Lang, Listing, bad_link, why};
 use yew::prelude::*;
 
@@ -170,10 +169,13 @@ pub fn Page(props: &PageProps) -> Html {
                                     if let Some(caveat) = terminal::caveat(code) {
                                         <p class="notice">{ caveat.text(lang) }</p>
                                     }
-                                    { answered(terminal::shown(code), lang) }
+                                    { answered(terminal::shown(code).map_err(|bad| bad_link(&bad, lang)), lang) }
                                 </>
                             },
-                            Route::Shared { fragment } => answered(Ok(linked(fragment)), lang),
+                            Route::Shared { fragment } => {
+                                let damaged = || why::Label::Damaged.text(lang).to_owned();
+                                answered(linked(fragment).map(Some).ok_or_else(damaged), lang)
+                            }
                             Route::Lesson { lesson, state } => html! {
                                 <>
                                     <h1 class="unseen">{ for shown(&route).map(|lesson| lesson.question.text(lang)) }</h1>
@@ -193,9 +195,9 @@ pub fn Page(props: &PageProps) -> Html {
     }
 }
 
-/// The field, and in it the text that the address leads to.
-fn answered(shown: Result<Option<String>, BadLink>, lang: Lang) -> Html {
-    let notice = shown.as_ref().err().map(|bad| bad_link(bad, lang));
+/// The field, and in it the text that the address leads to; or above it, why there is none.
+fn answered(shown: Result<Option<String>, String>, lang: Lang) -> Html {
+    let notice = shown.as_ref().err().cloned();
     let text = shown.ok().flatten().unwrap_or_default();
     html! {
         <>

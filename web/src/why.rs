@@ -32,6 +32,7 @@ use members::Members;
 use std::rc::Rc;
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
+use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -53,7 +54,8 @@ pub struct WhyProps {
 pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let lang = *lang;
     let input = use_state(|| None::<Rc<Input>>);
-    let example = use_state(|| text.clone());
+    let example = use_state(AttrValue::default);
+    let answers = use_node_ref();
     // Of several objects that wait one is looked at, and of its causes one is pointed at.
     let shown = use_state_eq(|| 0);
     let pointed = use_state_eq(|| None::<usize>);
@@ -69,6 +71,12 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
         }
     });
     let onpoint = use_callback(pointed.setter(), |at, pointed| pointed.set(at));
+    let onchoose =
+        use_callback((example.setter(), answers.clone()), |text: AttrValue, (example, answers)| {
+            // The pressed button goes away. In the field, the focus would bring up a phone's keyboard.
+            let _ = answers.cast::<HtmlElement>().map(|answers| answers.focus());
+            example.set(text);
+        });
     let judged = reply.clone().flatten().filter(|_| input.is_some());
     let marks = judged.as_deref().and_then(Judged::answer).map(marks::Marks::of).unwrap_or_default();
     let answered = |input: &Rc<Input>, judged: &Judged| {
@@ -99,7 +107,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     html! {
         <section class={classes!("why", input.is_none().then_some("empty"))} aria-label={Label::Title.text(lang)} data-why="">
             <div class="paste">
-                <Field {lang} {focus} text={(*example).clone()} input={(*input).clone()} {marks} pointed={*pointed} onpoint={&onpoint} {oninput} />
+                <Field {lang} {focus} {text} example={(*example).clone()} input={(*input).clone()} {marks} pointed={*pointed} onpoint={&onpoint} {oninput} />
                 if let Some(judged) = &judged {
                     <Evidence {lang} quotes={judged.quotes.clone()} pointed={*pointed} onpoint={&onpoint} />
                 }
@@ -107,10 +115,10 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
             <p class="unseen" role="status">
                 { for judged.as_deref().and_then(Judged::answer).map(|one| format!("{} {}", one.sentence, one.outlook)) }
             </p>
-            <div class="answers" aria-busy={busy.to_string()}>
+            <div ref={answers} class="answers" tabindex="-1" aria-busy={busy.to_string()}>
                 {
                     match (&*input, &reply) {
-                        (None, _) => html! { <Examples {lang} onchoose={move |text| example.set(text)} /> },
+                        (None, _) => html! { <Examples {lang} {onchoose} /> },
                         (Some(input), Some(Some(judged))) => answered(input, judged),
                         (_, Some(None)) => html! { <p class="notice" role="alert">{ code(Label::Failed.text(lang)) }</p> },
                         (_, None) => html! { <p class="nothing">{ Label::Reading.text(lang) }</p> },

@@ -75,6 +75,7 @@ texts! {
         // Before the guess.
         Before: "Kubernetes は、失った Pod を作り直す。node-b も空いている。", "Kubernetes replaces lost pods, and node-b is free.";
         Where: "では、{pod} が戻るのは線のどこ？", "So where on the line is {pod} back?";
+        WhereOfSet: "StatefulSet の {pod} が戻るのは線のどこ？", "{pod} belongs to a StatefulSet. Where on the line is it back?";
 
         // How it ends, and why.
         NeverAgain: "{pod} は、待っていても戻らない。", "{pod} never runs again by itself.";
@@ -276,7 +277,8 @@ pub fn verdict(
     let waited = |rule| scenes.waits.iter().any(|(_, wait)| *wait == Wait::For(rule));
     let early = outcome.back.is_some_and(|(_, to)| to < outage.acts);
     if saved.guess.is_none() {
-        let [sentence, reason] = [L::Before, L::Where].map(|label| of_pod(label, pod, lang));
+        let asks = if outage.workload == Workload::StatefulSet { L::WhereOfSet } else { L::Where };
+        let [sentence, reason] = [L::Before, asks].map(|label| of_pod(label, pod, lang));
         return Verdict { tone: Tone::Plain, sentence, reason };
     }
     let eleven = saved.guess.is_some_and(|guess| GUESSES[guess] == Some(11));

@@ -14,6 +14,10 @@ texts! {
         Private: "このページの中だけで読みます。どこにも送りません。", "Stays in this page. Nothing is sent.";
         Clear: "消す", "Clear";
         Examples: "例で試す：", "Or try one:";
+        Loading: "読み込んでいます…", "Loading…";
+        NoScript:
+            "図を動かすにも、貼った出力を読むにも、JavaScript が必要です。",
+            "This page needs JavaScript to run the lessons and to read what you paste.";
         Reading: "読んでいます…", "Reading…";
         Nothing:
             "原因が分かる行が見つかりません。`kubectl describe pod` の出力を、Events まで貼ってください。",
@@ -51,6 +55,9 @@ texts! {
         NoLink:
             "名前と状態だけでは同じ答えにならないので、リンクは作れません。チケット用のコピーを使ってください。",
             "Names and states alone do not give this answer, so there is no link. Copy it for the ticket instead.";
+        Damaged:
+            "リンクが途中で切れたか書き換わっているので、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
+            "This link was cut off or changed on its way, so its answer is not shown. Ask for the whole link, or paste the output below.";
         LinkHolds: "リンクに入るのは、下のオブジェクトと状態だけです。貼ったテキストは入りません。", "The link holds only these objects and states, never the text that you pasted.";
         Risk: "注意", "Risk";
         MultiAttach: "更新で Multi-Attach error", "Multi-Attach error in a rollout";

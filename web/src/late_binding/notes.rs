@@ -28,9 +28,9 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
         html! {
             <tr>
                 <td>{ words::route(route, lang) }</td>
-                <td>{ words::help(claim, lang) }</td>
-                <td>{ words::help(pod, lang) }</td>
-                <td>{ files.text(lang) }</td>
+                <td data-head={Note::OfClaim.text(lang)}>{ words::help(claim, lang) }</td>
+                <td data-head={Note::OfPod.text(lang)}>{ words::help(pod, lang) }</td>
+                <td data-head={Note::Files.text(lang)}>{ files.text(lang) }</td>
             </tr>
         }
     };

@@ -23,7 +23,8 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
             (None, 2..) => " ?",
             _ => "",
         };
-        html! { <td>{ words::back(&Saved { outage, guess: None }, &outcome, lang) }{ mark }</td> }
+        let head = words::remedy(outage.remedy, Failure::Network).text(lang);
+        html! { <td data-head={head}>{ words::back(&Saved { outage, guess: None }, &outcome, lang) }{ mark }</td> }
     };
     let row = |workload: Workload, shared: bool, failure: Failure| {
         let mode = if shared { AccessMode::ReadWriteMany } else { AccessMode::ReadWriteOnce };

@@ -23,9 +23,9 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
         html! {
             <tr key={text.as_str()}>
                 <td><a href={format!("#{}", Plan::text(text).link([]))}>{ words::picture(text, lang) }</a></td>
-                <td>{ votes.needed }{ " / " }{ votes.all }</td>
-                <td>{ words::weakness(&world, lang) }</td>
-                <td>{ words::domains(&world, spared, lang) }</td>
+                <td data-head={Label::NeededOfAll.text(lang)}>{ votes.needed }{ " / " }{ votes.all }</td>
+                <td data-head={Label::SmallestCut.text(lang)}>{ words::weakness(&world, lang) }</td>
+                <td data-head={Label::SparedSites.text(lang)}>{ words::domains(&world, spared, lang) }</td>
             </tr>
         }
     };
@@ -60,7 +60,7 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
             <h2>{ Label::Questions.text(lang) }</h2>
             <ul>{ for questions.into_iter().zip(words::answers(&whole, lang)).map(answer) }</ul>
             <h2>{ Label::GoesOn.text(lang) }</h2>
-            <ul>{ for Work::ALL.iter().map(work) }</ul>
+            <ul class="marked">{ for Work::ALL.iter().map(work) }</ul>
             <h2>{ Label::Runbook.text(lang) }</h2>
             <pre>{ words::runbook(&whole, lang) }</pre>
             <h2>{ Label::Loose.text(lang) }</h2>

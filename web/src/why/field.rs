@@ -21,6 +21,8 @@ pub(super) struct FieldProps {
     pub(super) focus: bool,
     /// A text that takes the place of what stands in it; empty: none does.
     pub(super) text: AttrValue,
+    /// The example that was just chosen; empty: none was.
+    pub(super) example: AttrValue,
     /// What it last told.
     pub(super) input: Option<Rc<Input>>,
     /// The lines on which an answer rests.
@@ -36,7 +38,7 @@ pub(super) struct FieldProps {
 /// Where a text is pasted, typed or dropped. The lines that matter are marked behind it.
 #[component]
 pub(super) fn Field(props: &FieldProps) -> Html {
-    let FieldProps { lang, focus, text, input, marks, pointed, onpoint, oninput } = props.clone();
+    let FieldProps { lang, focus, text, example, input, marks, pointed, onpoint, oninput } = props.clone();
     let editor = Editor { area: use_node_ref(), chunks: use_mut_ref(Vec::new), oninput };
     let before: i32 = input.iter().flat_map(|input| &input.chunks).map(|chunk| chunk.lines).sum();
     let (above, own) = marks.split(before);
@@ -61,6 +63,11 @@ pub(super) fn Field(props: &FieldProps) -> Html {
     use_effect_with((editor.clone(), text), |(editor, text)| {
         if !text.is_empty() {
             editor.replace(Vec::new(), &text.as_str().into());
+        }
+    });
+    use_effect_with((editor.clone(), example), |(editor, example)| {
+        if !example.is_empty() {
+            editor.show_example(example);
         }
     });
     let online = onpoint.reform(move |line| marks.cause_at(line));
@@ -136,8 +143,18 @@ fn pasted(editor: &Editor, event: &Event) {
             }
             editor.append(&text);
         });
-    } else if inside && editor.cursor() == editor.typed().length() && text.includes(" ", 0) {
-        editor.end_line();
+    } else if inside && area.selection_end() == Ok(Some(editor.cursor())) {
+        // A word goes where the cursor is; an output never goes into the middle of another.
+        let at_end = editor.cursor() == editor.typed().length();
+        if text.includes("\n", 0) || (at_end && text.includes(" ", 0)) {
+            if editor.is_example() {
+                area.select();
+            } else {
+                editor.end_line();
+                let end = editor.typed().length();
+                let _ = area.set_selection_range(end, end);
+            }
+        }
     }
 }
 

@@ -39,6 +39,8 @@ impl Chunk {
 thread_local! {
     /// Whoever looks at a lesson and comes back finds the paste again. It is never stored.
     static DRAFT: RefCell<Option<Rc<Input>>> = RefCell::default();
+    /// The example that was chosen last.
+    static EXAMPLE: RefCell<Option<Rc<Input>>> = RefCell::default();
 }
 
 #[wasm_bindgen]
@@ -91,6 +93,17 @@ impl Editor {
         self.oninput.emit(self.input());
     }
 
+    pub(super) fn show_example(&self, text: &str) {
+        self.write(&text.into());
+        EXAMPLE.set(self.input());
+        self.changed();
+    }
+
+    /// Whether all that is there is an example, as it was chosen.
+    pub(super) fn is_example(&self) -> bool {
+        EXAMPLE.with_borrow(|example| example.is_some() && *example == self.input())
+    }
+
     pub(super) fn restore(&self) {
         if let Some(draft) = DRAFT.with_borrow(Clone::clone) {
             self.replace(draft.chunks.clone(), &draft.typed);
@@ -117,7 +130,11 @@ impl Editor {
         }
     }
 
+    /// Adds an output. An example makes way: it is of another cluster.
     pub(super) fn append(&self, text: &JsString) {
+        if self.is_example() {
+            self.write(&"".into());
+        }
         if self.fits(text) {
             self.end_line();
             self.write(&self.typed().concat(text));

@@ -104,10 +104,10 @@ texts! {
         Examples: "クラスター", "Cluster";
         TwoSites: "2 拠点", "2 sites";
         ThreeSites: "3 拠点", "3 sites";
-        Lasts: "消える時間", "Gone for";
+        Lasts: "消える時間", "Gone";
         Minute: "1 分", "1 min";
         Quarter: "15 分", "15 min";
-        Good: "ずっと", "good";
+        Good: "ずっと", "for good";
         Plan: "消せるもの", "What can disappear";
         Impact: "誰に何が起きるか", "Who is hit";
         Off: "停止", "off";

@@ -15,7 +15,7 @@ texts! {
         Steps: "手順。押すと省ける", "The steps. Press one to leave it out";
         Runs: "もう動いている", "runs already";
         Next: "次の\nセッション", "next\nsession";
-        Drain: "仕事中にノードを drain", "Drain the node midway";
+        Drain: "ノードを drain", "Drain the node";
     }
 }
 
@@ -58,7 +58,7 @@ texts! {
 texts! {
     /// After the careful run: what the next press answers.
     enum Asks {
-        Unmount: "umount を省いても、永続ボリュームのファイルは残るだろうか。", "The volume is persistent. Would its files survive without the umount?";
+        Unmount: "手順は押すと省ける。umount を省いても、ファイルは残るだろうか。", "Press a step to leave it out. Would the files survive without the umount?";
         StopAgent: "GKE の手引きは、仕事を止めずに umount する。省いてもよいだろうか。", "GKE's guide unmounts without stopping the work. Is that step needed?";
         PodFinalizer: "GKE の手引きは、Pod の finalizer がマウントを守ると言う。本当だろうか。", "GKE's guide says that the pod's finalizer protects the mount. Does it?";
         Drain: "では、すべての手順を守れば安全だろうか。", "So is it safe when every step is made?";
