@@ -32,3 +32,10 @@ fn pastes_written_without_a_look_at_the_program_are_answered() {
     // An expert would dare to say more of these; each could be a part of something else.
     assert_eq!(others, ["B36", "B59", "B65", "B67"].map(|name| (name, Verdict::Unknown)));
 }
+
+#[test]
+fn a_message_below_a_description_is_not_taken_for_a_part_of_it() {
+    let cases = cases();
+    let [claim, message] = ["R101", "R75"].map(|name| cases.iter().find(|case| case.name == name).expect("a case"));
+    assert_eq!(message.judge(&format!("{}{}", claim.forms()[0].1, message.forms()[0].1), true), Verdict::Right);
+}
