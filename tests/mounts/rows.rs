@@ -8,14 +8,19 @@ use tsunagu_model::sandbox::{
 };
 
 /// What was asked, what was measured, what the model says.
-pub(crate) type Said = Vec<(&'static str, Value, Value)>;
+pub(crate) type Compared = Vec<(&'static str, Value, Value)>;
 
-pub(crate) fn say(said: &mut Said, what: &'static str, measured: impl Into<Value>, seen: impl Into<Value>) {
+pub(crate) fn say(
+    said: &mut Compared,
+    what: &'static str,
+    measured: impl Into<Value>,
+    seen: impl Into<Value>,
+) {
     said.push((what, measured.into(), seen.into()));
 }
 
-pub(crate) fn play(id: &str, result: &Value) -> Said {
-    let mut said = Said::new();
+pub(crate) fn play(id: &str, result: &Value) -> Compared {
+    let mut said = Compared::new();
     match id {
         _ if id.starts_with("RM-") => removal(id, result, &mut said),
         _ if id.starts_with("RACE-") => race(id, result, &mut said),
@@ -46,7 +51,7 @@ pub(crate) fn files(listing: &Value, folder: &str) -> usize {
     names.filter(|name| name.starts_with(folder) && !name.ends_with('/')).count()
 }
 
-fn removal(id: &str, result: &Value, said: &mut Said) {
+fn removal(id: &str, result: &Value, said: &mut Compared) {
     let (kind, again) = match id.strip_suffix("-b") {
         Some(first) => (first, true),
         None => (id, false),
@@ -124,7 +129,7 @@ fn removal(id: &str, result: &Value, said: &mut Said) {
     }
 }
 
-fn race(id: &str, result: &Value, said: &mut Said) {
+fn race(id: &str, result: &Value, said: &mut Compared) {
     let (nested, lazy) = (id.contains("nested"), id.contains("lazy"));
     let mut bench = Bench::new(linux("rslave"), Access::Bind);
     let volume = bench.volume("a", 20_000, nested);
@@ -140,7 +145,7 @@ fn race(id: &str, result: &Value, said: &mut Said) {
     say(said, "files_left_at_end", format!("{left:?}"), format!("{:?}", bench.wiped(volume)));
 }
 
-fn propagation(id: &str, result: &Value, said: &mut Said) {
+fn propagation(id: &str, result: &Value, said: &mut Compared) {
     let template = linux(id.rsplit('-').next().unwrap());
     let mut bench = Bench::on(template, Access::Bind, id.contains("hostshared"), false);
     let volume = bench.volume("a", 1, true);
@@ -210,7 +215,7 @@ fn propagation(id: &str, result: &Value, said: &mut Said) {
     }
 }
 
-fn busy(id: &str, result: &Value, said: &mut Said) {
+fn busy(id: &str, result: &Value, said: &mut Compared) {
     let mut bench = match id {
         "BUSY-privatecopy" => Bench::new(linux("rprivate"), Access::Bind),
         _ => Bench::new(linux(id), Access::Bind),
@@ -236,7 +241,7 @@ fn busy(id: &str, result: &Value, said: &mut Said) {
     say(said, "container_sees_volume_after", sees.clone(), bench.sees());
 }
 
-fn lazy(id: &str, result: &Value, said: &mut Said) {
+fn lazy(id: &str, result: &Value, said: &mut Compared) {
     let mut bench = Bench::new(linux(id), Access::Bind);
     let volume = bench.volume("a", 2, true);
     lingering(&mut bench, volume, said);
@@ -256,7 +261,7 @@ fn lazy(id: &str, result: &Value, said: &mut Said) {
 }
 
 /// An agent with its directory in the volume, a lazy umount, and a second pod with the volume.
-pub(crate) fn lingering(bench: &mut Bench, volume: tsunagu_model::sandbox::VolumeId, said: &mut Said) {
+pub(crate) fn lingering(bench: &mut Bench, volume: tsunagu_model::sandbox::VolumeId, said: &mut Compared) {
     let (pod, second) = (bench.pod, bench.second());
     bench.bind(volume);
     bench.work(pod);
@@ -269,7 +274,7 @@ pub(crate) fn lingering(bench: &mut Bench, volume: tsunagu_model::sandbox::Volum
     say(said, "the second pod writes", "ok", bench.write(second));
 }
 
-fn ready(id: &str, result: &Value, said: &mut Said) {
+fn ready(id: &str, result: &Value, said: &mut Compared) {
     let mut bench = Bench::new(linux("rslave"), Access::Bind);
     let volume = bench.volume("a", 1, true);
     let pod = bench.pod;
@@ -333,7 +338,7 @@ fn ready(id: &str, result: &Value, said: &mut Said) {
     }
 }
 
-fn tampering(id: &str, result: &Value, said: &mut Said) {
+fn tampering(id: &str, result: &Value, said: &mut Compared) {
     let slave = id.starts_with("SLAVE-");
     let sticky = id.ends_with("-sticky");
     let template = Template { sticky, ..linux(if slave { "rslave" } else { "rprivate" }) };

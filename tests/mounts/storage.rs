@@ -1,12 +1,12 @@
 //! Rows about what storage itself does: NFS, its squash, mounts upon mounts, owners and times.
 
 use crate::bench::{Bench, linux};
-use crate::rows::{Said, error_of, files, lingering, say};
+use crate::rows::{Compared, error_of, files, lingering, say};
 use serde_json::{Value, json};
 use tsunagu_model::sandbox::latency::{self, Stretch};
 use tsunagu_model::sandbox::{Access, Command, Event, Mark, Mode, Owner, Tamper, Target, Template};
 
-pub(crate) fn nfs(id: &str, result: &Value, said: &mut Said) {
+pub(crate) fn nfs(id: &str, result: &Value, said: &mut Compared) {
     let (version, kind) = id.split_once('-').unwrap();
     let mut bench = Bench::new(linux("rslave"), Access::Nfs);
     match kind {
@@ -95,7 +95,7 @@ pub(crate) fn nfs(id: &str, result: &Value, said: &mut Said) {
     }
 }
 
-fn stack(kind: &str, result: &Value, said: &mut Said) {
+fn stack(kind: &str, result: &Value, said: &mut Compared) {
     let access = if kind == "STACK" { Access::Nfs } else { Access::Bind };
     let mut bench = Bench::new(linux("rslave"), access);
     let (a, b) = (bench.volume("a", 1, true), bench.volume("b", 1, true));
@@ -121,7 +121,7 @@ fn umounts(bench: &mut Bench) -> Value {
     json!(answers)
 }
 
-fn squash(squash: bool, result: &Value, said: &mut Said) {
+fn squash(squash: bool, result: &Value, said: &mut Compared) {
     let eacces = |value: &Value| if *value == "EACCES" { "permission-denied" } else { "ok" };
     // A share of root's.
     let mut bench = Bench::on(linux("rslave"), Access::Nfs, true, squash);
@@ -145,7 +145,7 @@ fn squash(squash: bool, result: &Value, said: &mut Said) {
     say(said, "server_files_after", kept, bench.left(volume) > 0);
 }
 
-fn down(bench: &mut Bench, result: &Value, said: &mut Said) {
+fn down(bench: &mut Bench, result: &Value, said: &mut Compared) {
     let (volume, pod) = (bench.volume("a", 4, true), bench.pod);
     bench.bind(volume);
     bench.work(pod);
@@ -170,7 +170,7 @@ fn down(bench: &mut Bench, result: &Value, said: &mut Said) {
     say(said, "what was queued", queued, bench.wrote(pod, volume));
 }
 
-pub(crate) fn others(id: &str, result: &Value, said: &mut Said) {
+pub(crate) fn others(id: &str, result: &Value, said: &mut Compared) {
     let mut bench = Bench::new(linux("rslave"), Access::Bind);
     let volume = bench.volume("a", 1, true);
     let pod = bench.pod;
@@ -273,7 +273,7 @@ fn within(access: Access, stretch: Stretch, millis: &Value) -> bool {
     takes.earliest.0 as f64 <= millis && millis <= takes.latest.0 as f64
 }
 
-fn permissions(result: &Value, said: &mut Said) {
+fn permissions(result: &Value, said: &mut Compared) {
     let eacces = |value: &Value| if *value == "EACCES" { "permission-denied" } else { "ok" };
     let at_work = |squash: bool| {
         let mut bench = Bench::on(linux("rslave"), Access::Bind, true, squash);

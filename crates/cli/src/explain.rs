@@ -1,7 +1,7 @@
 //! `tsunagu explain`: a story told step by step.
 
 use crate::files::{self, Unread};
-use crate::said::Said;
+use crate::output::Output;
 use crate::style::{BAD, BOLD, DIM, GOOD, NAME};
 use anstyle::Style;
 use std::fmt::Write;
@@ -11,13 +11,13 @@ use tsunagu_words::Lang;
 use tsunagu_words::explain::Head;
 
 /// Expectations that do not hold are told like the others; to judge is the affair of `run`.
-pub(crate) fn explain(file: &Path, lang: Lang, time: bool) -> Result<Said, Unread> {
+pub(crate) fn explain(file: &Path, lang: Lang, time: bool) -> Result<Output, Unread> {
     let report = files::story(file)?.run(lang)?;
     let mut text = String::new();
     for line in report.explain(lang).iter().filter(|line| time || line.head != Head::Time.text(lang)) {
         told(&mut text, line, lang);
     }
-    Ok(Said::out(text))
+    Ok(Output::out(text))
 }
 
 fn told(out: &mut String, line: &Line, lang: Lang) {

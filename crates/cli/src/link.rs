@@ -1,14 +1,14 @@
 //! `tsunagu link`: the address that opens a story in the page.
 
 use crate::files::{self, Unread};
-use crate::said::Said;
+use crate::output::Output;
 use std::path::Path;
 use tsunagu_model::permalink::{self, BadLink};
 use tsunagu_model::volume::script::Script;
 use tsunagu_story::{Story, volume};
 
 /// A story of `volume` opens in its lesson, where it can be played on. Whatever the page cannot open is refused here.
-pub(crate) fn link(file: &Path, base: Option<&str>) -> Result<Said, Unread> {
+pub(crate) fn link(file: &Path, base: Option<&str>) -> Result<Output, Unread> {
     let story = files::story(file)?;
     let Some(script) = volume::script(&story) else {
         return Err(Unread::new(&story.file, "the page plays stories of `volume` only".to_owned()));
@@ -21,7 +21,7 @@ pub(crate) fn link(file: &Path, base: Option<&str>) -> Result<Said, Unread> {
     }
     // What stands behind a # in the base would come between.
     let page = base.map(|base| base.split('#').next().unwrap_or_default().to_owned() + "#");
-    Ok(Said::out(page.unwrap_or_default() + &code + "\n"))
+    Ok(Output::out(page.unwrap_or_default() + &code + "\n"))
 }
 
 fn played(story: &Story, script: &Script) -> Result<String, Unread> {

@@ -1,6 +1,6 @@
 //! `tsunagu`: says why a pod waits, runs stories, lists the rules and makes links to the page.
 //!
-//! Each command answers with what is to be [`Said`]; only [`Said::aloud`] writes.
+//! Each command answers with its [`Output`]; only [`Output::print`] writes.
 
 mod args;
 mod explain;
@@ -8,9 +8,9 @@ mod files;
 mod link;
 mod live;
 mod on_cluster;
+mod output;
 mod rules;
 mod run;
-mod said;
 mod style;
 mod watch;
 mod what_if;
@@ -18,7 +18,7 @@ mod why;
 
 use args::{Cli, Command};
 use clap::{CommandFactory, Parser};
-use said::Said;
+use output::Output;
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
@@ -35,7 +35,7 @@ fn main() -> ExitCode {
         Command::Link { file, base } => link::link(&file, base.as_deref()),
         Command::Completions { shell } => Ok(completions(shell)),
     };
-    said.unwrap_or_else(|unread| Said::unread(&[unread])).aloud()
+    said.unwrap_or_else(|unread| Output::unread(&[unread])).print()
 }
 
 /// What was typed. Installed under the name `kubectl-why` it is `kubectl why`.
@@ -50,8 +50,8 @@ fn typed() -> Vec<OsString> {
     words
 }
 
-fn completions(shell: clap_complete::Shell) -> Said {
+fn completions(shell: clap_complete::Shell) -> Output {
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut Cli::command(), "tsunagu", &mut script);
-    Said::out(String::from_utf8_lossy(&script))
+    Output::out(String::from_utf8_lossy(&script))
 }

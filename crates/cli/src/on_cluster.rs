@@ -1,8 +1,8 @@
 //! `tsunagu run --on-cluster`: where a real control plane departs from the model.
 
 use crate::files::{self, Unread};
+use crate::output::{FAILED, Output};
 use crate::run::some;
-use crate::said::{FAILED, Said};
 use crate::style::{BAD, GOOD};
 use serde_json::json;
 use std::collections::BTreeMap;
@@ -17,7 +17,7 @@ use tsunagu_words::Lang;
 /// Of each file, what came of it.
 type ByFile<T> = BTreeMap<String, T>;
 
-pub(crate) fn run(paths: &[PathBuf], minutes: u32, as_json: bool) -> Result<Said, Unread> {
+pub(crate) fn run(paths: &[PathBuf], minutes: u32, as_json: bool) -> Result<Output, Unread> {
     let (mut scripts, mut unplayed) = (Vec::new(), ByFile::new());
     // A slip in the last file is told now, not after half an hour.
     for path in paths {
@@ -33,7 +33,7 @@ pub(crate) fn run(paths: &[PathBuf], minutes: u32, as_json: bool) -> Result<Said
     let Some(longest) = scripts.iter().map(Script::length).max() else {
         let reasons =
             unplayed.iter().map(|(file, reason)| Unread::new(file, format!("not played: {reason}")));
-        return Ok(Said::unread(&reasons.collect::<Vec<_>>()));
+        return Ok(Output::unread(&reasons.collect::<Vec<_>>()));
     };
     let programs = Programs::find().map_err(|missing| Unread::new("--on-cluster", missing))?;
     let (version, minutes) = (programs.version(), longest.as_secs() / 60 + 1);
@@ -53,7 +53,7 @@ pub(crate) fn run(paths: &[PathBuf], minutes: u32, as_json: bool) -> Result<Said
             Err(error) => broken.push(Unread::new(file, format!("{error:#}"))),
         }
     }
-    let mut said = Said::unread(&broken);
+    let mut said = Output::unread(&broken);
     if said.code == 0 && played.values().any(|one| one.all_departures().next().is_some()) {
         said.code = FAILED;
     }

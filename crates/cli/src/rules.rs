@@ -1,6 +1,6 @@
 //! `tsunagu rules`: every rule with its place in the order and where it is written.
 
-use crate::said::Said;
+use crate::output::Output;
 use crate::style::{BOLD, DIM, NAME};
 use serde_json::{Value, json};
 use std::fmt::Write;
@@ -8,9 +8,9 @@ use tsunagu_story::{Entry, MODELS};
 use tsunagu_words::{Lang, Listing};
 
 /// The rules of one model, or of all.
-pub(crate) fn list(model: Option<&str>, lang: Lang, as_json: bool) -> Said {
+pub(crate) fn list(model: Option<&str>, lang: Lang, as_json: bool) -> Output {
     let models = MODELS.iter().filter(|entry| model.is_none_or(|name| name == entry.name));
-    Said::out(if as_json { json(models, lang) } else { text(models, lang) })
+    Output::out(if as_json { json(models, lang) } else { text(models, lang) })
 }
 
 fn text<'m>(models: impl Iterator<Item = &'m Entry>, lang: Lang) -> String {

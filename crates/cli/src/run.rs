@@ -1,7 +1,7 @@
 //! `tsunagu run`: which expectations do not hold.
 
 use crate::files::{self, Unread};
-use crate::said::{FAILED, Said};
+use crate::output::{FAILED, Output};
 use crate::style::{BAD, GOOD};
 use serde_json::{Value, json};
 use std::fmt::Write;
@@ -9,7 +9,7 @@ use std::path::PathBuf;
 use tsunagu_story::Report;
 use tsunagu_words::Lang;
 
-pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Said {
+pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Output {
     let (mut reports, mut unread) = (Vec::new(), Vec::new());
     for path in paths {
         let files = files::meant(path).unwrap_or_else(|bad| {
@@ -24,7 +24,7 @@ pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Said {
             }
         }
     }
-    let mut said = Said::unread(&unread);
+    let mut said = Output::unread(&unread);
     if said.code == 0 && !reports.iter().all(Report::holds) {
         said.code = FAILED;
     }

@@ -3,7 +3,7 @@
 use crate::args::Watch;
 use crate::files::{self, Unread};
 use crate::live;
-use crate::said::Said;
+use crate::output::Output;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fs;
 use std::future::pending;
@@ -14,7 +14,7 @@ use tsunagu_watch::{Server, clock};
 use tsunagu_words::Lang;
 use tsunagu_words::watch::{self as words, Label};
 
-pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
+pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
     let lang = args.spoken.lang();
     if let Some(file) = args.save.as_ref().filter(|file| file.exists()) {
         return Err(Unread::new(
@@ -30,7 +30,9 @@ pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
         }
     };
     if args.plain && cluster.is_none() {
-        return Ok(Said::out(recording.transitions().iter().map(|one| line(one, lang)).collect::<String>()));
+        return Ok(Output::out(
+            recording.transitions().iter().map(|one| line(one, lang)).collect::<String>(),
+        ));
     }
     anstream::eprint!("{}", live::forbidden(&recording, lang));
     let session = Session::new(recording, lang);
@@ -77,7 +79,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Said, Unread> {
         error = keep_saving => return Err(error),
     }
     save(args, &session.recording())?;
-    Ok(Said::default())
+    Ok(Output::default())
 }
 
 fn save(args: &Watch, recording: &Recording) -> Result<(), Unread> {

@@ -3,7 +3,7 @@
 use crate::args::{Verb, WhatIf};
 use crate::files::Unread;
 use crate::live;
-use crate::said::{FAILED, Said};
+use crate::output::{FAILED, Output};
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
 use tsunagu_why::situation::Kind;
@@ -11,7 +11,7 @@ use tsunagu_why::{Action, PodOutcome, Runs};
 use tsunagu_words::Lang;
 use tsunagu_words::watch::Label;
 
-pub(crate) fn what_if(args: &WhatIf) -> Result<Said, Unread> {
+pub(crate) fn what_if(args: &WhatIf) -> Result<Output, Unread> {
     let lang = args.spoken.lang();
     // A slip of the pen is told before the cluster is asked.
     action(&args.verb, "")?;
@@ -35,7 +35,7 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Said, Unread> {
         Err(why) => return Err(Unread::new("what-if", format!("{why}\n{err}").trim_end())),
     };
     let out = if args.json { format!("{:#}\n", serde_json::json!(found)) } else { text(&found, lang) };
-    Ok(Said { out, err, code: if found.safe() { 0 } else { FAILED } })
+    Ok(Output { out, err, code: if found.safe() { 0 } else { FAILED } })
 }
 
 /// As for kubectl, an object is `kind/name` or `kind name`.

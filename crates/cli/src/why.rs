@@ -3,17 +3,17 @@
 use crate::args::Why;
 use crate::files::Unread;
 use crate::live;
-use crate::said::{FAILED, Said};
+use crate::output::{FAILED, Output};
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
 use std::io::{self, IsTerminal};
 use std::path::Path;
 use tsunagu_why::situation::Kind;
-use tsunagu_why::{Answers, Ends, SaidAnswer, Situation, answer, answer_about};
+use tsunagu_why::{Answers, Ends, LocalizedAnswer, Situation, answer, answer_about};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 
-pub(crate) fn why(args: &Why) -> Result<Said, Unread> {
+pub(crate) fn why(args: &Why) -> Result<Output, Unread> {
     let lang = args.spoken.lang();
     let (objects, mut files): (Vec<_>, Vec<_>) = match &args.about[..] {
         // `pod web-0`, as kubectl takes it too.
@@ -43,7 +43,7 @@ pub(crate) fn why(args: &Why) -> Result<Said, Unread> {
         }
         if answers.answers.is_empty() && !args.json {
             err += &tsunagu_words::watch::empty(namespace, lang);
-            return Ok(Said { out: String::new(), err: err + "\n", code: 0 });
+            return Ok(Output { out: String::new(), err: err + "\n", code: 0 });
         }
         (answers, err)
     } else {
@@ -55,7 +55,7 @@ pub(crate) fn why(args: &Why) -> Result<Said, Unread> {
     } else {
         spoken(&answers, lang)
     };
-    Ok(Said { out, err, code })
+    Ok(Output { out, err, code })
 }
 
 /// About these objects; without any, about all that waits.
@@ -98,7 +98,7 @@ fn spoken(answers: &Answers, lang: Lang) -> String {
     text
 }
 
-fn one(text: &mut String, answer: &SaidAnswer, lang: Lang) {
+fn one(text: &mut String, answer: &LocalizedAnswer, lang: Lang) {
     let pick = |ja, en| if lang == Lang::Ja { ja } else { en };
     let (mark, style) = match answer.ends {
         Ends::Never => ("✗", BAD),

@@ -9,7 +9,7 @@ use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
-use tsunagu_why::{NodeOverview, SaidAnswer, Situation};
+use tsunagu_why::{LocalizedAnswer, NodeOverview, Situation};
 use tsunagu_words::{Lang, watch as words};
 
 /// Answers change with time alone, too.
@@ -27,7 +27,7 @@ pub struct Snapshot {
     /// All that was seen.
     pub seen: Situation,
     /// What waits.
-    pub waits: Vec<SaidAnswer>,
+    pub waits: Vec<LocalizedAnswer>,
     /// Which node has which disk.
     pub nodes: Vec<NodeOverview>,
 }

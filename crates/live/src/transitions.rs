@@ -3,7 +3,7 @@
 use crate::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use tsunagu_why::{Cause, Ends, SaidAnswer};
+use tsunagu_why::{Cause, Ends, LocalizedAnswer};
 
 /// How long an answer must hold to be told: every pod waits for a moment when it starts, and
 /// objects that change together arrive one by one.
@@ -49,7 +49,7 @@ struct Wait {
 }
 
 impl Tracker {
-    pub(crate) fn see(&mut self, now: Time, waits: &[SaidAnswer]) -> Vec<Transition> {
+    pub(crate) fn see(&mut self, now: Time, waits: &[LocalizedAnswer]) -> Vec<Transition> {
         let mut before = std::mem::take(&mut self.0);
         let mut transitions = Vec::new();
         let mut tell = |at, step, (namespace, object), sentence| {

@@ -117,7 +117,7 @@ pub struct Because {
 
 /// A way out.
 #[derive(Clone, Debug)]
-pub struct Way {
+pub struct Remedy {
     /// What is to be done.
     pub sentence: Text,
     /// What is to be typed; nothing where it is no matter of a command.
@@ -157,7 +157,7 @@ pub struct Answer {
     /// The chain of causes, from the object to the first cause.
     pub because: Vec<Because>,
     /// The ways out, least harm first.
-    pub ways: Vec<Way>,
+    pub ways: Vec<Remedy>,
     /// What would settle what is open.
     pub ask: Vec<Ask>,
 }
@@ -166,9 +166,9 @@ pub struct Answer {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answers {
     /// One for each object that waits, the most certain first; one that is healthy when none does.
-    pub answers: Vec<SaidAnswer>,
+    pub answers: Vec<LocalizedAnswer>,
     /// What was not seen, and would settle it.
-    pub ask: Vec<SaidAsk>,
+    pub ask: Vec<LocalizedAsk>,
     /// Lines that were not understood.
     pub unread: Vec<Lines>,
 }
@@ -176,7 +176,7 @@ pub struct Answers {
 /// An [`Answer`] in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub struct SaidAnswer {
+pub struct LocalizedAnswer {
     pub object: String,
     pub namespace: String,
     pub ends: Ends,
@@ -184,23 +184,23 @@ pub struct SaidAnswer {
     pub cause: Cause,
     pub sentence: String,
     pub outlook: String,
-    pub because: Vec<SaidBecause>,
-    pub ways: Vec<SaidWay>,
+    pub because: Vec<LocalizedBecause>,
+    pub ways: Vec<LocalizedRemedy>,
 }
 
 /// A [`Because`] in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub struct SaidBecause {
+pub struct LocalizedBecause {
     pub sentence: String,
     pub objects: Vec<String>,
     pub lines: Vec<Lines>,
 }
 
-/// A [`Way`] in one language.
+/// A [`Remedy`] in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub struct SaidWay {
+pub struct LocalizedRemedy {
     pub sentence: String,
     pub commands: Vec<String>,
     pub after: Option<[u64; 2]>,
@@ -210,21 +210,21 @@ pub struct SaidWay {
 /// An [`Ask`] in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub struct SaidAsk {
+pub struct LocalizedAsk {
     pub command: String,
     pub settles: String,
 }
 
 impl Answers {
     pub(crate) fn new(answers: &[Answer], seen: &Situation, lang: Lang) -> Answers {
-        let mut ask: Vec<SaidAsk> = Vec::new();
+        let mut ask: Vec<LocalizedAsk> = Vec::new();
         for one in answers.iter().flat_map(|answer| &answer.ask) {
-            let said = SaidAsk { command: one.command.clone(), settles: one.settles.get(lang).into() };
+            let said = LocalizedAsk { command: one.command.clone(), settles: one.settles.get(lang).into() };
             if !ask.iter().any(|known| known.command == said.command) {
                 ask.push(said);
             }
         }
-        let mut answers: Vec<SaidAnswer> = answers.iter().map(|answer| answer.said(lang)).collect();
+        let mut answers: Vec<LocalizedAnswer> = answers.iter().map(|answer| answer.localized(lang)).collect();
         let options = [("kubeconfig", &seen.kubeconfig), ("context", &seen.context)];
         let cluster: String = options
             .iter()
@@ -239,19 +239,19 @@ impl Answers {
 }
 
 impl Answer {
-    pub(crate) fn said(&self, lang: Lang) -> SaidAnswer {
-        let because = self.because.iter().map(|link| SaidBecause {
+    pub(crate) fn localized(&self, lang: Lang) -> LocalizedAnswer {
+        let because = self.because.iter().map(|link| LocalizedBecause {
             sentence: link.sentence.get(lang).into(),
             objects: link.objects.clone(),
             lines: link.lines.iter().copied().filter(|lines| lines.0 > 0).collect(),
         });
-        let ways = self.ways.iter().map(|way| SaidWay {
+        let ways = self.ways.iter().map(|way| LocalizedRemedy {
             sentence: way.sentence.get(lang).into(),
             commands: way.commands.clone(),
             after: way.after,
             risk: way.risk.as_ref().map(|risk| risk.get(lang).into()),
         });
-        SaidAnswer {
+        LocalizedAnswer {
             object: self.object.clone(),
             namespace: self.namespace.clone(),
             ends: self.ends,
@@ -314,7 +314,7 @@ impl Answer {
     ) -> Answer {
         // Also what the paste does not name cannot be typed.
         let commands = commands.iter().filter(|command| is_safe(command)).cloned().collect();
-        self.ways.push(Way { sentence, commands, after, risk });
+        self.ways.push(Remedy { sentence, commands, after, risk });
         self
     }
 

@@ -24,7 +24,7 @@ pub(crate) use node::cordoned;
 
 use crate::answer::{Answer, Cause, Ends, SOME_CLAIM, SOME_POD, say};
 use crate::message::What;
-use crate::situation::{Claim, Event, Kind, Object, Pod, Said, Situation, text};
+use crate::situation::{Claim, Event, Kind, Object, Pod, Situation, TextFact, text};
 use crate::world::Index;
 use std::collections::{BTreeMap, HashMap};
 use tsunagu_model::cluster::Timings;
@@ -353,7 +353,7 @@ impl<'s> Judge<'s> {
 }
 
 /// A pod that has ended, or a volume with which nothing is the matter.
-fn at_rest(kind: Kind, name: &str, status: &Said) -> Answer {
+fn at_rest(kind: Kind, name: &str, status: &TextFact) -> Answer {
     let status = text(status).unwrap_or_default();
     let sentence =
         say!("{name} は {status} で、何も待っていません。", "{name} is {status} and waits for nothing.");

@@ -39,7 +39,8 @@ mod answer;
 mod judge;
 
 pub use answer::{
-    Answer, Answers, Ask, Because, Cause, Ends, SaidAnswer, SaidAsk, SaidBecause, SaidWay, Text, Way,
+    Answer, Answers, Ask, Because, Cause, Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause,
+    LocalizedRemedy, Remedy, Text,
 };
 use tsunagu_words::Lang;
 

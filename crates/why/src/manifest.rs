@@ -3,7 +3,7 @@
 use crate::constraints::{Constraints, labels, resources, terms};
 use crate::event::about;
 use crate::message::Message;
-use crate::situation::{Claim, Fact, Kind, Meta, Pod, Said, Situation, When, Workload, fact};
+use crate::situation::{Claim, Fact, Kind, Meta, Pod, Situation, TextFact, When, Workload, fact};
 use crate::time::date;
 use crate::tree::Node;
 use tsunagu_model::cluster::WorkloadKind;
@@ -87,7 +87,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
     }
 }
 
-fn said(node: &Node<'_>, keys: &[&str]) -> Said {
+fn said(node: &Node<'_>, keys: &[&str]) -> TextFact {
     let found = node.at(keys)?;
     fact(found.text()?, found.line)
 }
@@ -132,7 +132,7 @@ pub(crate) fn short_modes<'a>(modes: impl Iterator<Item = &'a str>) -> String {
     short.collect::<Vec<_>>().join(",")
 }
 
-fn modes(node: &Node<'_>) -> Said {
+fn modes(node: &Node<'_>) -> TextFact {
     let at = node.at(&["spec", "accessModes"])?;
     fact(short_modes(at.list().iter().filter_map(Node::text)), at.line)
 }

@@ -1,6 +1,6 @@
 //! A whole cluster at a glance: what waits for storage, and which node has which disk.
 
-use crate::answer::{Answers, SaidAnswer};
+use crate::answer::{Answers, LocalizedAnswer};
 use crate::judge;
 use crate::picture::{NodeState, PodPicture, PodState};
 use crate::situation::{Kind, Pod, Situation, many_nodes, text};
@@ -58,7 +58,7 @@ impl NodeOverview {
 
 /// Every pod with a claim, every claim and every volume that waits; what never ends comes first.
 #[must_use]
-pub fn waits(seen: &Situation, lang: Lang) -> Vec<SaidAnswer> {
+pub fn waits(seen: &Situation, lang: Lang) -> Vec<LocalizedAnswer> {
     Answers::new(&judge::storage_waits(seen), seen, lang).answers
 }
 

@@ -6,7 +6,7 @@ mod sketch;
 
 pub use quorum::quorum_link;
 
-use crate::answer::{Cause, Ends, SaidAnswer};
+use crate::answer::{Cause, Ends, LocalizedAnswer};
 use crate::judge::workload;
 use crate::message::What;
 use crate::situation::{self, Attachment, Claim, Fact, Kind, Meta, Node, Pod, Situation, Volume, fact, text};
@@ -100,12 +100,12 @@ const LOOKS: u64 = 60;
 /// The pictures of an answer. There are none where no disk is on its way to a pod: all is well, storage
 /// is not the cause, a claim grows, a finalizer stays.
 #[must_use]
-pub fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
+pub fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
     played(seen, answer).or_else(|| sketch::pictures(seen, answer))
 }
 
 /// Where another node has the disk, the model plays what comes.
-fn played(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
+fn played(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
     let part = part(seen, answer)?;
     let forecast = Forecast::new(&world(&part)?).ok()?;
     let pod = named(&forecast, part.pods.iter().next()?)?;
@@ -154,7 +154,7 @@ fn frames(forecast: &Forecast, pod: PodId, commands: &[Command]) -> Option<Vec<F
 }
 
 /// The object of a kind that is nearest to the first cause, but for one.
-fn about<'a>(answer: &'a SaidAnswer, kind: &str, not: &str) -> Option<&'a str> {
+fn about<'a>(answer: &'a LocalizedAnswer, kind: &str, not: &str) -> Option<&'a str> {
     let objects = answer.because.iter().rev().flat_map(|because| &because.objects);
     objects.filter_map(|object| object.strip_prefix(kind)).find(|name| !["", "?", not].contains(name))
 }
@@ -165,7 +165,7 @@ fn waits(pod: &Pod) -> bool {
 }
 
 /// What the answer rests on: the pod that waits, which is the first; who has the disk; both nodes.
-pub(crate) fn part(seen: &Situation, answer: &SaidAnswer) -> Option<Situation> {
+pub(crate) fn part(seen: &Situation, answer: &LocalizedAnswer) -> Option<Situation> {
     if !matches!(answer.cause, Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait) {
         return None;
     }

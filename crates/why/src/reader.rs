@@ -194,10 +194,14 @@ impl<'t> Reader<'t> {
                 && text.starts_with("Name:")
                 && self.lines.get(self.at + 1).is_some_and(|next| heads(&next.text));
             // A message that was copied by itself, below the description.
-            let apart = !entries.is_empty() && (!text.starts_with(' ') || self.lines[self.at - 1].text.is_empty())
-                && !describe::begins(text, line.number) && event::row(text, line.number).is_none()
-                && !text.contains(" True ") && Message::read(text).what != What::Other;
-            if new || apart
+            let apart = !entries.is_empty()
+                && (!text.starts_with(' ') || self.lines[self.at - 1].text.is_empty())
+                && !describe::begins(text, line.number)
+                && event::row(text, line.number).is_none()
+                && !text.contains(" True ")
+                && Message::read(text).what != What::Other;
+            if new
+                || apart
                 || Header::read(text).is_some()
                 || (yaml::begins(line) && !text.starts_with(' '))
                 || command(text).is_some()

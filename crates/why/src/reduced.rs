@@ -4,7 +4,7 @@
 mod names;
 mod print;
 
-use crate::answer::SaidAnswer;
+use crate::answer::LocalizedAnswer;
 use crate::situation::Situation;
 pub use names::Names;
 use print::{Item, items, print};
@@ -14,7 +14,7 @@ use tsunagu_words::Lang;
 /// paste is in it: each line is written anew, and what a driver said in its own words is left out.
 /// `None` where that does not lead to the same cause and the same end.
 #[must_use]
-pub fn reduced(seen: &Situation, answer: &SaidAnswer, names: Names) -> Option<String> {
+pub fn reduced(seen: &Situation, answer: &LocalizedAnswer, names: Names) -> Option<String> {
     let names = names::Dictionary::new(names);
     let object = match answer.object.split_once('/') {
         Some((kind, name)) => format!("{kind}/{}", names.of(name)),

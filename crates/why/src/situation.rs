@@ -18,24 +18,24 @@ pub struct Fact<T> {
 }
 
 /// A text that may not have been seen.
-pub type Said = Option<Fact<String>>;
+pub type TextFact = Option<Fact<String>>;
 
 /// Labels and the values that a node may have for each.
 pub type Places = Fact<Vec<(String, Vec<String>)>>;
 
 /// The text, if it was seen.
 #[must_use]
-pub fn text(said: &Said) -> Option<&str> {
+pub fn text(said: &TextFact) -> Option<&str> {
     said.as_ref().map(|fact| fact.value.as_str())
 }
 
 /// Whether shortened access modes allow several nodes.
-pub(crate) fn many_nodes(modes: &Said) -> bool {
+pub(crate) fn many_nodes(modes: &TextFact) -> bool {
     text(modes).is_some_and(|modes| modes.split(',').any(|mode| matches!(mode, "RWX" | "ROX")))
 }
 
 /// Makes a fact of a text.
-pub(crate) fn fact(value: impl Into<String>, line: u32) -> Said {
+pub(crate) fn fact(value: impl Into<String>, line: u32) -> TextFact {
     Some(Fact { value: value.into(), line })
 }
 
@@ -124,23 +124,23 @@ objects! {
     /// A pod.
     Pod {
         /// The word in the column STATUS of `kubectl get pods`.
-        status: Said,
+        status: TextFact,
         /// Whether its phase is Succeeded or Failed, which that word does not always tell.
         terminal: Option<bool>,
         /// Whether its containers run and are ready.
         ready: Option<Fact<bool>>,
         /// Its node; an empty text when it has none yet.
-        node: Said,
+        node: TextFact,
         /// The claims that it mounts.
         claims: Option<Vec<Fact<String>>>,
         /// Those of them that are made for it and go with it.
         ephemeral: Vec<String>,
         /// What controls it, such as `replicaset/web-5d7`.
-        owner: Said,
+        owner: TextFact,
         /// Whether any of its containers runs.
         runs: Option<bool>,
         /// The node that was cleared for it: pods with lower priority go.
-        nominated: Said,
+        nominated: TextFact,
         /// When its last container ended.
         ended: Option<When>,
         /// Whether its containers run, but the cluster has lost sight of them.
@@ -148,11 +148,11 @@ objects! {
         /// The labels that its node must have.
         selector: Vec<Fact<(String, String)>>,
         /// Who is to place it.
-        scheduler: Said,
+        scheduler: TextFact,
         /// What holds it back from the scheduler.
         gates: Option<Fact<Vec<String>>>,
         /// Why the scheduler has not placed it, or why a container waits.
-        message: Said,
+        message: TextFact,
         /// Whether the scheduler has ever looked at it.
         considered: Option<bool>,
         /// Whether the description of its node has it among those that have not ended.
@@ -176,25 +176,25 @@ objects! {
     /// A claim (PersistentVolumeClaim).
     Claim {
         /// Pending, Bound, Lost or Terminating.
-        status: Said,
+        status: TextFact,
         /// Its volume; empty when it has none.
-        volume: Said,
+        volume: TextFact,
         /// What it has.
-        capacity: Said,
+        capacity: TextFact,
         /// What it asks for.
-        request: Said,
+        request: TextFact,
         /// Its access modes, shortened as kubectl does: RWO,RWX.
-        modes: Said,
+        modes: TextFact,
         /// Its class; empty when it names none.
-        class: Said,
+        class: TextFact,
         /// Filesystem or Block.
-        volume_mode: Said,
+        volume_mode: TextFact,
         /// The pods that use it.
         used_by: Option<Fact<Vec<String>>>,
         /// The node that the scheduler chose for it.
-        selected_node: Said,
+        selected_node: TextFact,
         /// Who is to make its volume.
-        provisioner: Said,
+        provisioner: TextFact,
         /// What its conditions say: type and message.
         conditions: Vec<Fact<String>>,
         /// Whether it wants volumes with certain labels.
@@ -203,19 +203,19 @@ objects! {
     /// A volume (PersistentVolume).
     Volume {
         /// Available, Bound, Released, Failed or Terminating.
-        status: Said,
+        status: TextFact,
         /// The claim that it belongs to, as namespace/name.
-        claim: Said,
+        claim: TextFact,
         /// Its class; empty when it has none.
-        class: Said,
+        class: TextFact,
         /// Its size.
-        capacity: Said,
+        capacity: TextFact,
         /// Its access modes, shortened.
-        modes: Said,
+        modes: TextFact,
         /// Retain or Delete.
-        reclaim: Said,
+        reclaim: TextFact,
         /// Filesystem or Block.
-        volume_mode: Said,
+        volume_mode: TextFact,
         /// What a node's labels must be: key and allowed values.
         places: Option<Places>,
         /// The same exactly, where a manifest was seen.
@@ -223,16 +223,16 @@ objects! {
         /// Its labels, among which older volumes have their zone.
         labels: Vec<Label>,
         /// Its CSI driver.
-        driver: Said,
+        driver: TextFact,
         /// What the driver calls it.
-        handle: Said,
+        handle: TextFact,
         /// Whether a provisioner made it.
         provisioned: Option<bool>,
     }
     /// A node.
     Node {
         /// The word in the column STATUS of `kubectl get nodes`.
-        status: Said,
+        status: TextFact,
         /// Its taints, as key=value:effect.
         taints: Option<Vec<Fact<String>>>,
         /// Since when it is Ready, or is not.
@@ -251,9 +251,9 @@ objects! {
     /// A class (StorageClass).
     Class {
         /// Who makes its volumes.
-        provisioner: Said,
+        provisioner: TextFact,
         /// Immediate or WaitForFirstConsumer.
-        binding: Said,
+        binding: TextFact,
         /// Whether it is the default.
         default: Option<bool>,
         /// Whether its volumes can grow.
@@ -264,17 +264,17 @@ objects! {
     /// An attachment (VolumeAttachment).
     Attachment {
         /// The driver.
-        driver: Said,
+        driver: TextFact,
         /// The volume.
-        volume: Said,
+        volume: TextFact,
         /// The node.
-        node: Said,
+        node: TextFact,
         /// Whether the volume is attached there.
         attached: Option<Fact<bool>>,
         /// Why it could not be attached.
-        attach_error: Said,
+        attach_error: TextFact,
         /// Why it could not be detached.
-        detach_error: Said,
+        detach_error: TextFact,
     }
     /// A CSIDriver.
     Driver {
@@ -661,7 +661,7 @@ impl Situation {
             [one] => Some((one.namespace.clone(), one.name.clone())),
             _ => None,
         };
-        let waits = |status: &Said| {
+        let waits = |status: &TextFact| {
             text(status).is_some_and(|status| {
                 matches!(status, "Pending" | "ContainerCreating" | "PodInitializing")
                     || status.starts_with("Init:")

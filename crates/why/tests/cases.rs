@@ -36,6 +36,10 @@ fn pastes_written_without_a_look_at_the_program_are_answered() {
 #[test]
 fn a_message_below_a_description_is_not_taken_for_a_part_of_it() {
     let cases = cases();
-    let [claim, message] = ["R101", "R75"].map(|name| cases.iter().find(|case| case.name == name).expect("a case"));
-    assert_eq!(message.judge(&format!("{}{}", claim.forms()[0].1, message.forms()[0].1), true), Verdict::Right);
+    let [claim, message] =
+        ["R101", "R75"].map(|name| cases.iter().find(|case| case.name == name).expect("a case"));
+    assert_eq!(
+        message.judge(&format!("{}{}", claim.forms()[0].1, message.forms()[0].1), true),
+        Verdict::Right
+    );
 }

@@ -6,7 +6,7 @@ pub(crate) mod sentences;
 use crate::fill::{fill, told};
 use crate::{Lang, Tone};
 pub use guide::{Departure, Label, Note, outcome, step};
-use sentences::{Acts, Happened, Harmed, Helps, Part, Reason, Refused, Rests, Stands, Way};
+use sentences::{Acts, Happened, Harmed, Helps, Part, Reason, Refused, Rests, Stands, Teardown};
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::latency::{Basis, Stretch};
 use tsunagu_model::sandbox::matrix::{Help, Route};
@@ -324,19 +324,19 @@ pub fn actor(actor: Actor, lang: Lang) -> &'static str {
 #[must_use]
 pub fn route(route: Route, lang: Lang) -> &'static str {
     let way = match route {
-        Route::DeleteClaim => Way::DeleteClaim,
-        Route::ExpireDelete => Way::ExpireDelete,
-        Route::DeleteForeground => Way::DeleteForeground,
-        Route::ExpireForeground => Way::ExpireForeground,
-        Route::ExpireRetain => Way::ExpireRetain,
-        Route::ExpireSandbox => Way::ExpireSandbox,
-        Route::Suspend => Way::Suspend,
-        Route::DeleteSandbox => Way::DeleteSandbox,
-        Route::DeletePod => Way::DeletePod,
-        Route::Drain => Way::Drain,
-        Route::Evict => Way::Evict,
-        Route::NodeDeath => Way::NodeDeath,
-        Route::Restart => Way::Restart,
+        Route::DeleteClaim => Teardown::DeleteClaim,
+        Route::ExpireDelete => Teardown::ExpireDelete,
+        Route::DeleteForeground => Teardown::DeleteForeground,
+        Route::ExpireForeground => Teardown::ExpireForeground,
+        Route::ExpireRetain => Teardown::ExpireRetain,
+        Route::ExpireSandbox => Teardown::ExpireSandbox,
+        Route::Suspend => Teardown::Suspend,
+        Route::DeleteSandbox => Teardown::DeleteSandbox,
+        Route::DeletePod => Teardown::DeletePod,
+        Route::Drain => Teardown::Drain,
+        Route::Evict => Teardown::Evict,
+        Route::NodeDeath => Teardown::NodeDeath,
+        Route::Restart => Teardown::Restart,
     };
     way.text(lang)
 }

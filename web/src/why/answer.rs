@@ -2,7 +2,7 @@ use super::happen::Happen;
 use super::ticket;
 use crate::clipboard;
 use crate::parts::{Command, Icon, Shape};
-use tsunagu_why::{Ends, Pictures, SaidAnswer, SaidAsk, SaidBecause, SaidWay};
+use tsunagu_why::{Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause, LocalizedRemedy, Pictures};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 use yew::platform::spawn_local;
@@ -14,7 +14,7 @@ pub(crate) struct AnswerViewProps {
     /// The language.
     pub(crate) lang: Lang,
     /// The answer.
-    pub(crate) answer: SaidAnswer,
+    pub(crate) answer: LocalizedAnswer,
     /// What can be drawn of it.
     #[prop_or_default]
     pub(crate) pictures: Option<Pictures>,
@@ -26,7 +26,7 @@ pub(crate) struct AnswerViewProps {
     pub(crate) children: Html,
     /// What was not seen, and the command that would show it.
     #[prop_or_default]
-    pub(crate) ask: Vec<SaidAsk>,
+    pub(crate) ask: Vec<LocalizedAsk>,
     /// The cause that is pointed at.
     #[prop_or_default]
     pub(crate) pointed: Option<usize>,
@@ -40,7 +40,7 @@ pub(crate) struct AnswerViewProps {
 pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
     let AnswerViewProps { lang, answer, pictures, figure, children, ask, pointed, onpoint } = props;
     let lang = *lang;
-    let cause = |(at, because): (usize, &SaidBecause)| {
+    let cause = |(at, because): (usize, &LocalizedBecause)| {
         let point = |to: Option<usize>| onpoint.reform(move |()| to);
         html! {
             <li key={at}>
@@ -58,7 +58,7 @@ pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
     };
     let frames = pictures.iter().flat_map(|all| all.ways.iter().flatten().chain(&all.itself));
     let span = frames.map(|frame| frame.at).max().unwrap_or(0);
-    let way = |(at, way): (usize, &SaidWay)| {
+    let way = |(at, way): (usize, &LocalizedRemedy)| {
         let happen = pictures.as_ref().and_then(|all| {
             let frames = all.ways.get(at).filter(|frames| !frames.is_empty())?.clone();
             Some(html! { <Happen {lang} now={all.now.clone()} {frames} {span} play=true /> })
@@ -104,7 +104,7 @@ pub fn shape(ends: Ends) -> Shape {
 }
 
 /// What waits for what, and whether that ends.
-pub fn headline(answer: &SaidAnswer) -> Html {
+pub fn headline(answer: &LocalizedAnswer) -> Html {
     html! {
         <h2 data-role="verdict">
             <Icon shape={shape(answer.ends)} />
@@ -114,7 +114,7 @@ pub fn headline(answer: &SaidAnswer) -> Html {
 }
 
 /// What to do for a way out, what it risks, and how long it takes.
-pub fn instructions(way: &SaidWay, lang: Lang) -> Html {
+pub fn instructions(way: &LocalizedRemedy, lang: Lang) -> Html {
     html! {
         <>
             <strong>{ &way.sentence }</strong>
@@ -137,7 +137,7 @@ pub fn slug(value: impl serde::Serialize) -> String {
 #[derive(Clone, PartialEq, Properties)]
 struct WayOutProps {
     lang: Lang,
-    way: SaidWay,
+    way: LocalizedRemedy,
     /// What comes of it, drawn.
     happen: Option<Html>,
 }

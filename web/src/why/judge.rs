@@ -1,7 +1,7 @@
 //! Reading a paste and answering, in a worker of its own: a long one must not stop the typing.
 
 use serde::{Deserialize, Serialize};
-use tsunagu_why::{Answers, Names, Pictures, SaidAnswer};
+use tsunagu_why::{Answers, LocalizedAnswer, Names, Pictures};
 use tsunagu_words::Lang;
 
 /// How many lines of a cause are quoted, and how many letters of each.
@@ -32,7 +32,7 @@ pub(super) struct Judged {
 }
 
 impl Judged {
-    pub(super) fn answer(&self) -> Option<&SaidAnswer> {
+    pub(super) fn answer(&self) -> Option<&LocalizedAnswer> {
         self.answers.answers.get(self.shown)
     }
 }
@@ -63,7 +63,7 @@ pub fn respond(question: &str, text: &str) -> Option<String> {
     .ok()
 }
 
-fn quotes(text: &str, answer: &SaidAnswer) -> Vec<Vec<String>> {
+fn quotes(text: &str, answer: &LocalizedAnswer) -> Vec<Vec<String>> {
     let lines: Vec<&str> = text.lines().collect();
     let quote = |number: u32| {
         Some(lines.get((number as usize).checked_sub(1)?)?.trim().chars().take(QUOTED.1).collect())

@@ -1,6 +1,6 @@
 //! The lines on which an answer rests, marked behind a text.
 
-use tsunagu_why::SaidAnswer;
+use tsunagu_why::LocalizedAnswer;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ pub(super) const PADDING: i32 = 12;
 pub(super) struct Marks(Vec<(usize, i32, i32)>);
 
 impl Marks {
-    pub(super) fn of(answer: &SaidAnswer) -> Marks {
+    pub(super) fn of(answer: &LocalizedAnswer) -> Marks {
         let all = answer.because.iter().enumerate().flat_map(|(cause, because)| {
             because.lines.iter().map(move |&(first, last)| (cause, first as i32, last as i32))
         });

@@ -1,11 +1,11 @@
 //! An answer as Markdown, for a ticket or a chat.
 
 use std::fmt::Write;
-use tsunagu_why::{SaidAnswer, SaidAsk};
+use tsunagu_why::{LocalizedAnswer, LocalizedAsk};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 
-pub(super) fn markdown(answer: &SaidAnswer, ask: &[SaidAsk], lang: Lang) -> String {
+pub(super) fn markdown(answer: &LocalizedAnswer, ask: &[LocalizedAsk], lang: Lang) -> String {
     let mut text = format!("**{}** {}\n\n", answer.sentence, answer.outlook);
     // Writing into a string does not fail.
     for (at, because) in answer.because.iter().enumerate() {

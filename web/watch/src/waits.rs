@@ -3,7 +3,7 @@
 use crate::page::{View, ViewProps};
 use tsunagu_web::parts::{Icon, Shape};
 use tsunagu_web::why::{Happen, headline, instructions, shape, slug};
-use tsunagu_why::{Ends, Pictures, SaidAnswer, SaidWay};
+use tsunagu_why::{Ends, LocalizedAnswer, LocalizedRemedy, Pictures};
 use tsunagu_words::watch::{self as words, Label};
 use tsunagu_words::{Lang, why};
 use yew::prelude::*;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// How many are listed at a time.
 const LISTED: usize = 8;
 
-fn id(answer: &SaidAnswer) -> String {
+fn id(answer: &LocalizedAnswer) -> String {
     format!("{}/{}", answer.namespace, answer.object)
 }
 
@@ -22,7 +22,7 @@ pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
     let Some(open) = waits.iter().find(|one| route.wait == Some(id(one))).or(waits.get(skip)) else {
         return html! {};
     };
-    let row = |one: &SaidAnswer| {
+    let row = |one: &LocalizedAnswer| {
         html! {
             <li id={id(one)} data-ends={slug(one.ends)}>
                 <a href={route.with(|to| (to.wait, to.way) = (Some(id(one)), None))} aria-current={(id(one) == id(open)).then_some("true")}>
@@ -47,7 +47,7 @@ pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
 }
 
 /// The time until a wait ends at the latest. `watch.js` counts it down.
-fn countdown(answer: &SaidAnswer, lang: Lang) -> Html {
+fn countdown(answer: &LocalizedAnswer, lang: Lang) -> Html {
     let (value, label) = match (answer.ends, answer.within) {
         (Ends::Never, _) => ("∞".into(), Label::Never),
         (_, Some([_, latest])) => (format!("{}:{:02}", latest / 60, latest % 60), Label::AtMost),
@@ -57,7 +57,7 @@ fn countdown(answer: &SaidAnswer, lang: Lang) -> Html {
     html! { <span class="countdown"><strong data-seconds={seconds}>{ value }</strong><small>{ label.text(lang) }</small></span> }
 }
 
-fn answer(view: &View, answer: &SaidAnswer) -> Html {
+fn answer(view: &View, answer: &LocalizedAnswer) -> Html {
     let lang = view.lang;
     let pictures = tsunagu_why::pictures(&view.snapshot.seen, answer);
     html! {
@@ -77,8 +77,8 @@ fn answer(view: &View, answer: &SaidAnswer) -> Html {
 
 fn way_out(
     view: &View,
-    answer: &SaidAnswer,
-    (at, way): (usize, &SaidWay),
+    answer: &LocalizedAnswer,
+    (at, way): (usize, &LocalizedRemedy),
     pictures: Option<&Pictures>,
 ) -> Html {
     let (lang, route) = (view.lang, &view.route);

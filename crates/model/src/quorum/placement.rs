@@ -217,12 +217,12 @@ pub struct Placement {
     pub(super) members: Vec<Member>,
     pub(super) links: Vec<Link>,
     /// The links as pairs of members, ready to be asked.
-    pub(super) ways: Vec<Way>,
+    pub(super) ways: Vec<MemberLink>,
 }
 
 /// A link between two members.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Way {
+pub(super) struct MemberLink {
     pub(super) a: MemberId,
     pub(super) b: MemberId,
     pub(super) link: u16,
@@ -280,13 +280,13 @@ impl Placement {
         for (number, link) in self.links.iter().enumerate() {
             let link_number = number as u16;
             match link.ends {
-                Ends::Members(a, b) => self.ways.push(Way { a, b, link: link_number }),
+                Ends::Members(a, b) => self.ways.push(MemberLink { a, b, link: link_number }),
                 Ends::Domains(one, other) => {
                     for (a, b) in pairs(self.members.len()) {
                         let bound =
                             |member: MemberId, domain| self.members[member.index()].needs.bound_to(domain);
                         if (bound(a, one) && bound(b, other)) || (bound(b, one) && bound(a, other)) {
-                            self.ways.push(Way { a, b, link: link_number });
+                            self.ways.push(MemberLink { a, b, link: link_number });
                         }
                     }
                 }

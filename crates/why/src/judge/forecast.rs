@@ -19,7 +19,7 @@ impl<'s> Judge<'s> {
         let pod = self.seen.pods.get(&answer.namespace, answer.object.strip_prefix("pod/")?)?;
         let Some(slice) = self.playable(pod, answer.cause) else {
             // Less was seen: the ways out are tried on the pods, disk and nodes that the answer names.
-            let forecast = Forecast::new(&world(&part(self.seen, &answer.said(Lang::En))?)?).ok()?;
+            let forecast = Forecast::new(&world(&part(self.seen, &answer.localized(Lang::En))?)?).ok()?;
             times(&forecast, named(&forecast, pod)?, answer, false);
             return Some(());
         };

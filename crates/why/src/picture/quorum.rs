@@ -1,6 +1,6 @@
 //! The members of etcd in a paste, as a state of the lesson `quorum`.
 
-use crate::answer::{Cause, Ends, SaidAnswer};
+use crate::answer::{Cause, Ends, LocalizedAnswer};
 use crate::situation::Situation;
 use tsunagu_model::quorum::{
     self, Command, Domain, DomainId, Domains, Kind, Link, Member, MemberId, Needs, Numbered, Placement, Plan,
@@ -12,7 +12,7 @@ use tsunagu_model::time::Millis;
 /// answer. Of a member list alone all run that were ever started. `None` where the members that were
 /// seen do not lead to the answer.
 #[must_use]
-pub fn quorum_link(seen: &Situation, answer: &SaidAnswer) -> Option<String> {
+pub fn quorum_link(seen: &Situation, answer: &LocalizedAnswer) -> Option<String> {
     let etcd = &seen.etcd;
     let count = etcd.members.len().max(etcd.endpoints.len());
     if answer.object != "etcd" || answer.cause == Cause::MemberMismatch || count >= Domains::MOST {

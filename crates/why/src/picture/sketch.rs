@@ -2,7 +2,7 @@
 //! there. They show what the answer says, and nothing between now and its end.
 
 use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, about, waits};
-use crate::answer::{Cause, Ends, SaidAnswer};
+use crate::answer::{Cause, Ends, LocalizedAnswer};
 use crate::message::What;
 use crate::situation::{Kind, Pod, Situation, text};
 
@@ -15,7 +15,7 @@ enum Disk {
     OwnNode,
 }
 
-pub(super) fn pictures(seen: &Situation, answer: &SaidAnswer) -> Option<Pictures> {
+pub(super) fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
     let subject = |kind| answer.object.strip_prefix(kind).or_else(|| about(answer, kind, ""));
     let pod = subject("pod/").and_then(|name| seen.pods.get(&answer.namespace, name.trim_end_matches('?')));
     let name = pod.map_or("", |pod| pod.meta.name.as_str());

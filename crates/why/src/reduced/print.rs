@@ -1,7 +1,7 @@
 //! Facts as rows of `kubectl get` and lines of `kubectl describe`. What was not seen has no column and no line.
 
 use super::names::Dictionary;
-use crate::answer::SaidAnswer;
+use crate::answer::LocalizedAnswer;
 use crate::kubectl::{age, table};
 use crate::message::Message;
 use crate::situation::{self, Kind, Meta, Object, Situation, Table, When, text};
@@ -48,7 +48,7 @@ pub(super) fn print(seen: &Situation, items: &[Item]) -> String {
 }
 
 /// All that may have to do with an answer.
-pub(super) fn items(seen: &Situation, answer: &SaidAnswer, names: &Dictionary) -> Vec<Item> {
+pub(super) fn items(seen: &Situation, answer: &LocalizedAnswer, names: &Dictionary) -> Vec<Item> {
     if answer.object == "etcd" {
         return vec![Item { needed: true, output: Output::Text(etcd(&seen.etcd, names)) }];
     }
@@ -272,7 +272,7 @@ impl Printer<'_> {
         self.describe(Kind::VolumeAttachment, &one.meta, &entries);
     }
 
-    fn events(&mut self, seen: &Situation, answer: &SaidAnswer) {
+    fn events(&mut self, seen: &Situation, answer: &LocalizedAnswer) {
         let rests = |event: &situation::Event| {
             let mut all = answer.because.iter().flat_map(|because| &because.lines);
             all.any(|lines| lines.0 <= event.lines.1 && event.lines.0 <= lines.1)

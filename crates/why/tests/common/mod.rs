@@ -4,7 +4,7 @@
 
 use serde_json::Value;
 use std::path::PathBuf;
-use tsunagu_why::{Answers, SaidAnswer, answer, read};
+use tsunagu_why::{Answers, LocalizedAnswer, answer, read};
 use tsunagu_words::Lang;
 
 pub struct Case {
@@ -80,7 +80,7 @@ impl Case {
     }
 
     /// The answer about the object that waits.
-    pub fn about<'a>(&self, answers: &'a Answers) -> Option<&'a SaidAnswer> {
+    pub fn about<'a>(&self, answers: &'a Answers) -> Option<&'a LocalizedAnswer> {
         answers
             .answers
             .iter()

@@ -461,7 +461,7 @@ texts! {
 
 texts! {
     /// A way to the end of a pod.
-    pub(crate) enum Way {
+    pub(crate) enum Teardown {
         DeleteClaim: "クレームを消す（既定の background）", "the claim is deleted, in the background";
         ExpireDelete: "クレームの期限切れ（Delete）", "the claim expires (Delete)";
         DeleteForeground: "クレームを消す（foreground）", "the claim is deleted, in the foreground";

@@ -9,7 +9,7 @@ use std::process::ExitCode;
 /// The answer of a command. Styles are in the text as ANSI codes; they are taken out where nobody
 /// sees them.
 #[derive(Debug, Default)]
-pub(crate) struct Said {
+pub(crate) struct Output {
     /// For standard output.
     pub(crate) out: String,
     /// For standard error.
@@ -23,14 +23,14 @@ pub(crate) const FAILED: u8 = 1;
 /// The exit code when a file cannot be read, as clap has it for arguments.
 pub(crate) const UNREAD: u8 = 2;
 
-impl Said {
-    pub(crate) fn out(text: impl Into<String>) -> Said {
-        Said { out: text.into(), ..Said::default() }
+impl Output {
+    pub(crate) fn out(text: impl Into<String>) -> Output {
+        Output { out: text.into(), ..Output::default() }
     }
 
     /// Nothing but what could not be read; good when that is nothing.
-    pub(crate) fn unread(unread: &[Unread]) -> Said {
-        let mut said = Said::default();
+    pub(crate) fn unread(unread: &[Unread]) -> Output {
+        let mut said = Output::default();
         for one in unread {
             let _ = writeln!(said.err, "{BAD}error:{BAD:#} {one}");
             said.code = UNREAD;
@@ -40,7 +40,7 @@ impl Said {
 
     /// Writes it. A reader that has gone away (`| head -1`) has read what it wanted to: that is no
     /// failure, and the exit code is the command's own.
-    pub(crate) fn aloud(self) -> ExitCode {
+    pub(crate) fn print(self) -> ExitCode {
         // There is nowhere left to say that standard error cannot be written.
         let _ = anstream::stderr().write_all(self.err.as_bytes());
         let mut out = anstream::stdout().lock();
