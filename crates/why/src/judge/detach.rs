@@ -242,10 +242,11 @@ impl<'s> Judge<'s> {
                 "{name} waits for a disk on {node}, which does not answer."
             ),
         };
-        let answer =
-            Answer::new(object(Kind::Pod, &pod.meta.name), Ends::Never, Cause::NodeDead, sentence).outlook(
-                say!("{node} が戻らないかぎり終わりません。", "This does not end unless {node} comes back."),
-            );
+        let answer = Answer::new(object(Kind::Pod, &pod.meta.name), Ends::Never, Cause::NodeDead, sentence)
+            .outlook(say!(
+                "{node} が戻るか、人が手を打つまで終わりません。",
+                "This does not end unless {node} comes back, or you act."
+            ));
         let answer = if itself {
             answer
         } else {

@@ -40,8 +40,8 @@ impl<'s> Judge<'s> {
         let boot = self.latest(&[|times| times.boot.latest]);
         Answer::new(object(Kind::Pod, &pod.meta.name), Ends::Never, Cause::NodeDead, sentence)
             .outlook(say!(
-                "{node} が戻らないかぎり終わりません。",
-                "This does not end unless {node} comes back."
+                "{node} が戻るか、人が手を打つまで終わりません。",
+                "This does not end unless {node} comes back, or you act."
             ))
             .because(
                 say!(
