@@ -51,6 +51,7 @@ const off = text => Math.abs(text.split('\n').length - 200);
 row('real cases of about 200 lines', (await paste(cases().map(one => one.text).sort((a, b) => off(a) - off(b)).slice(0, 15)))[0], 100);
 const [times, gaps] = await paste(Array(3).fill(long(101_000)));
 row('10 MB, answer', times, 2000);
+// A page that does nothing but take 10 MB from the clipboard already stands still for about 130 ms.
 row('10 MB, longest frame', gaps, 100);
 row('10,000 lines, answer', (await paste([long(10_000)]))[0]);
 await page.locator('.long .window').click();

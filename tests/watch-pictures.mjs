@@ -48,7 +48,7 @@ try {
   kubectl('delete pod -l app=web --force --grace-period=0');
   await page.locator('#waits li[data-ends="itself"] a').click();
   await page.locator('[data-ends="itself"] [data-action="try"]').click();
-  await shown('Played in the model', 'node-death');
+  await shown('A forecast', 'node-death');
 } finally {
   watch.kill();
   await browser.close();

@@ -20,8 +20,7 @@ texts! {
         Never: "終わらない", "never ends";
         AtMost: "以内", "at most";
         Unknown: "不明", "not known";
-        Try: "モデルで試す", "Try it in the model";
-        Untouched: "モデルでの予測です。クラスターには何もしていません。", "Played in the model: nothing was done to the cluster.";
+        Untouched: "予測です。クラスターには何もしていません。", "A forecast: nothing was done to the cluster.";
         Nodes: "ノード", "Nodes";
         NoDisk: "なし", "no disk";
         Cordoned: "cordon 中", "cordoned";
@@ -84,7 +83,7 @@ pub fn held_by(node: &str, lang: Lang) -> String {
 
 /// Below the picture of a way out; `later` says when it looks so.
 #[must_use]
-pub fn in_the_model(later: &str, lang: Lang) -> String {
+pub fn forecast(later: &str, lang: Lang) -> String {
     let untouched = Label::Untouched.text(lang);
     match lang {
         Lang::Ja => format!("{later}のようす。{untouched}"),

@@ -75,9 +75,11 @@ texts! {
 #[must_use]
 pub fn within(seconds: u64, lang: Lang) -> String {
     match (lang, seconds) {
-        (Lang::Ja, 0..=90) => format!("{seconds} 秒以内"),
+        (Lang::Ja, 0) => "すぐに".into(),
+        (Lang::En, 0) => "at once".into(),
+        (Lang::Ja, 1..=90) => format!("{seconds} 秒以内"),
         (Lang::Ja, _) => format!("{} 分以内", seconds.div_ceil(60)),
-        (Lang::En, 0..=90) => format!("within {seconds} s"),
+        (Lang::En, 1..=90) => format!("within {seconds} s"),
         (Lang::En, _) => format!("within {} min", seconds.div_ceil(60)),
     }
 }

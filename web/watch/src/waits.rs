@@ -88,11 +88,11 @@ fn way_out(
             { instructions(way, lang) }
             if let Some(end) = pictures.and_then(|all| all.ways.get(at)?.last()) {
                 <a class="pill" data-action="try" aria-current={tried.then_some("true")} href={route.with(|to| (to.wait, to.way) = (Some(id(answer)), (!tried).then_some(at)))}>
-                    <Icon shape={Shape::Play} />{ Label::Try.text(lang) }
+                    <Icon shape={Shape::Play} />{ why::Label::SeeIt.text(lang) }
                 </a>
                 if tried {
                     <Happen {lang} now={end.picture.clone()} />
-                    <p class="caption">{ words::in_the_model(&why::later(end.at, lang), lang) }</p>
+                    <p class="caption">{ words::forecast(&why::later(end.at, lang), lang) }</p>
                 }
             }
         </li>

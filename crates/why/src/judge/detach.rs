@@ -294,6 +294,16 @@ impl<'s> Judge<'s> {
             "{node} の電源が切れていると確かめてから。動いていると、2 つの Pod が同じディスクに書き込みます。",
             "Only if you are sure that {node} is off: else two pods write to one disk."
         );
+        let (force, wait) = match holder.claims.as_deref() {
+            Some([]) => (say!("{other} を強制削除する。", "Delete {other} by force."), 0),
+            _ => (
+                say!(
+                    "{other} を強制削除する。ディスクが外れるのは 6 分後です。",
+                    "Delete {other} by force. The disk is detached 6 minutes later."
+                ),
+                forced(),
+            ),
+        };
         let boot = self.latest(&[|times| times.boot.latest]);
         let back = self.moving();
         answer
@@ -315,12 +325,9 @@ impl<'s> Judge<'s> {
                 Some(off.clone()),
             )
             .way(
-                say!(
-                    "{other} を強制削除する。ディスクが外れるのは 6 分後です。",
-                    "Delete {other} by force. The disk is detached 6 minutes later."
-                ),
+                force,
                 &[format!("kubectl delete pod {other}{space} --force --grace-period=0")],
-                Some([forced(), forced() + back]),
+                Some([wait, wait + back]),
                 Some(off),
             )
     }
