@@ -471,9 +471,13 @@ impl Message {
             .find(|(name, _)| *name == "error")
             .map_or(self.text.as_str(), |(_, error)| error);
         let error = error.trim_start_matches([' ', ':', '"', ',']);
-        let inner = error.rsplit_once("desc = ").map_or(error, |(_, inner)| inner);
-        inner.trim()
+        rpc_description(error).trim()
     }
+}
+
+/// The driver's own words in `rpc error: code = … desc = …`; any other error as it is.
+pub(crate) fn rpc_description(error: &str) -> &str {
+    error.rsplit_once("desc = ").map_or(error, |(_, inner)| inner)
 }
 
 /// Whether a text has a form, and what is filled in there.

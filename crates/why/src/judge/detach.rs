@@ -5,7 +5,7 @@ use super::pod::Life;
 use super::{Judge, forced, lines, namespace, object, workload};
 use crate::Lines;
 use crate::answer::{Answer, Cause, Ends, Text, say};
-use crate::message::{Fault, What};
+use crate::message::{Fault, What, rpc_description};
 use crate::situation::{Attachment, Claim, Event, Kind, Pod, many_nodes, text};
 
 impl<'s> Judge<'s> {
@@ -196,7 +196,7 @@ impl<'s> Judge<'s> {
     ) -> Answer {
         let name = self.name(pod);
         let node = text(&one.node).unwrap_or_default();
-        let error = error.rsplit_once("desc = ").map_or(error, |(_, inner)| inner);
+        let error = rpc_description(error);
         let sentence = say!(
             "{name} のディスクを、ストレージが {node} から外せません。",
             "The storage cannot detach the disk of {name} from {node}."
@@ -389,7 +389,7 @@ impl<'s> Judge<'s> {
     pub(super) fn left_behind(&self, one: &'s Attachment) -> Option<Answer> {
         let error = one.detach_error.as_ref()?;
         let (volume, node) = (text(&one.volume).unwrap_or_default(), text(&one.node).unwrap_or_default());
-        let said = error.value.rsplit_once("desc = ").map_or(error.value.as_str(), |(_, inner)| inner);
+        let said = rpc_description(&error.value);
         let sentence = say!(
             "ストレージが {volume} を {node} から外せません。",
             "The storage cannot detach {volume} from {node}."

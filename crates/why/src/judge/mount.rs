@@ -1,14 +1,12 @@
 //! A pod that has a node and waits there for its volumes.
 
+use super::claim::LONG;
 use super::node::Life as NodeLife;
 use super::{Judge, lines, namespace, object, older};
 use crate::answer::{Answer, Cause, Ends, say};
-use crate::message::{Fault, What};
+use crate::message::{Fault, What, rpc_description};
 use crate::situation::{Event, Kind, Pod, Volume, many_nodes, text};
 use crate::world::reaches;
-
-/// How long the same fault lasts until nobody calls it passing.
-const LONG: u64 = 600;
 
 impl<'s> Judge<'s> {
     pub(super) fn placed(&self, pod: &'s Pod) -> Answer {
@@ -398,8 +396,7 @@ impl<'s> Judge<'s> {
             }
         }
         if let Some((one, error)) = here_too.and_then(|one| Some((one, one.attach_error.as_ref()?))) {
-            let error_text =
-                error.value.rsplit_once("desc = ").map_or(error.value.as_str(), |(_, inner)| inner);
+            let error_text = rpc_description(&error.value);
             let sentence = say!(
                 "{name} のディスクを、ストレージが {here} につなげません。",
                 "The storage does not attach the disk of {name} to {here}."

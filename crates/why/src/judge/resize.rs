@@ -4,7 +4,7 @@ use super::claim::larger;
 use super::pod::Life;
 use super::{Judge, claim_name, namespace, object};
 use crate::answer::{Answer, Cause, Ends, say};
-use crate::message::What;
+use crate::message::{What, rpc_description};
 use crate::situation::{Claim, Event, Kind, Node, Pod, text};
 
 impl<'s> Judge<'s> {
@@ -28,8 +28,7 @@ impl<'s> Judge<'s> {
         });
         let small = wants.filter(|wants| larger(&wants.value, has));
         let refused = claim.conditions.iter().find(|one| one.value.contains("ResizeError"));
-        let refused =
-            refused.map(|one| (one.value.rsplit("desc = ").next().unwrap_or_default(), (one.line, one.line)));
+        let refused = refused.map(|one| (rpc_description(&one.value), (one.line, one.line)));
         if let Some((error, at)) = failed.map(|event| (event.message.error(), event.lines)).or(refused) {
             let sentence = say!("PVC {name} を大きくできません。", "The claim {name} cannot grow.");
             return Some(
