@@ -96,7 +96,7 @@ pub(crate) fn logged(line: &str, number: u32) -> Option<Event> {
         .split_once("message=\"")
         .or_else(|| line.split_once("Note:\""))
         .map_or(line, |(_, message)| message);
-    event.message = Message::read(message.trim_end_matches('"'));
+    event.message = Message::of_event(&event.reason, message.trim_end_matches('"'));
     (event.message.what != What::Other).then_some(event)
 }
 

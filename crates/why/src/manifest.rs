@@ -397,7 +397,7 @@ fn event(node: &Node<'_>, seen: &mut Situation) {
     let line = message.map_or(node.line, |message| message.line);
     let mut event = about(Kind::named(part("kind")), part("namespace"), part("name"), (line, line));
     event.reason = node.text_at(&["reason"]).unwrap_or_default().into();
-    event.message = Message::read(message.and_then(Node::text).unwrap_or_default());
+    event.message = Message::of_event(&event.reason, message.and_then(Node::text).unwrap_or_default());
     (event.last, event.first) = (When::at(last), When::at(first));
     seen.events.push(event);
 }

@@ -212,7 +212,7 @@ impl<'t> Reader<'t> {
             self.at += 1;
             if let Some((mut event, message)) = event::row(text, line.number) {
                 let (message, last) = self.continued(message);
-                event.message = Message::read(&message);
+                event.message = Message::of_event(&event.reason, &message);
                 event.lines.1 = last.max(line.number);
                 events.push(event);
             } else if let Some(entry) = describe::entry(text, line.number) {
@@ -283,7 +283,7 @@ impl<'t> Reader<'t> {
         let before = self.at;
         let (more, last) = self.continued("");
         if self.at > before {
-            event.message = Message::read(&format!("{}{more}", event.message.text));
+            event.message = Message::of_event(&event.reason, &format!("{}{more}", event.message.text));
             event.lines.1 = last;
         }
         self.push(event);
@@ -313,7 +313,7 @@ impl<'t> Reader<'t> {
             self.at += 1;
             if let Some((mut event, message)) = event::row(text, line.number) {
                 let (message, last) = self.continued(message);
-                event.message = Message::read(&message);
+                event.message = Message::of_event(&event.reason, &message);
                 event.lines.1 = last.max(line.number);
                 self.push(event);
             } else if let Some(event) = event::logged(text, line.number) {

@@ -1,5 +1,7 @@
 //! Why the scheduler found no node: `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) …`.
 
+use crate::message::forms::REASONS;
+
 /// A reason for which nodes are left out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Reason {
@@ -34,31 +36,6 @@ impl Reason {
     }
 }
 
-/// Fixed words of the scheduler's plugins (pkg/scheduler/framework/plugins). The first of
-/// `VolumePlace` is that of 1.33 and later, the second that of earlier versions.
-const REASONS: &[(Reason, &str)] = &[
-    (Reason::VolumePlace, "match persistentvolume's node affinity"),
-    (Reason::VolumePlace, "had volume node affinity conflict"),
-    (Reason::VolumePlace, "had no available volume zone"),
-    (Reason::VolumePlace, "novolumezoneconflict"),
-    (Reason::NoVolume, "find available persistent volumes to bind"),
-    (Reason::TooMany, "exceed max volume count"),
-    (Reason::TooMany, "maxvolumecount"),
-    (Reason::SinglePod, "readwriteoncepod access mode"),
-    (Reason::Full, "did not have enough free storage"),
-    (Reason::Lost, "bound to non-existent pv"),
-    (Reason::Unbound, "unbound immediate persistentvolumeclaims"),
-    (Reason::Unbound, "unbound persistentvolumeclaims"),
-    (Reason::Unbound, "persistentvolumeclaim is not bound"),
-    (Reason::Unbound, "waiting for ephemeral volume controller"),
-    (Reason::Dead, "node.kubernetes.io/unreachable"),
-    (Reason::Dead, "node.kubernetes.io/not-ready"),
-    (Reason::Dead, "were not ready"),
-    (Reason::Cordoned, "were unschedulable"),
-    (Reason::Cordoned, "node.kubernetes.io/unschedulable"),
-    (Reason::Taint, "taint"),
-];
-
 /// Each reason with the number of nodes and its words.
 pub(crate) fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
     // What preemption could do, and what each plugin says at the end, are no reasons.
@@ -76,8 +53,8 @@ pub(crate) fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
         let count = part[..digits].parse().unwrap_or(0);
         let words = part[digits..].trim().trim_start_matches("node(s) ");
         let small = words.to_ascii_lowercase();
-        let known = REASONS.iter().find(|(_, form)| small.contains(form));
-        reasons.push((known.map_or(Reason::Other, |known| known.0), count, words.into()));
+        let known = REASONS.iter().find(|known| small.contains(known.form));
+        reasons.push((known.map_or(Reason::Other, |known| known.what), count, words.into()));
     }
     // Each node has at least one reason; a list that lacks some was cut off.
     let total = message
@@ -117,6 +94,13 @@ fn split(list: &str) -> Vec<&str> {
 #[cfg(test)]
 mod tests {
     use super::{Reason, reasons};
+
+    #[test]
+    fn old_schedulers_name_the_predicate() {
+        let message = "0/3 nodes are available: 1 VolumeBindingNoMatch, 2 VolumeNodeAffinityConflict.";
+        let found: Vec<_> = reasons(message).into_iter().map(|one| one.0).collect();
+        assert_eq!(found, [Reason::NoVolume, Reason::VolumePlace]);
+    }
 
     #[test]
     fn each_reason_has_its_nodes() {

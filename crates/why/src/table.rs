@@ -159,7 +159,7 @@ fn named(word: &str) -> bool {
 pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, seen: &mut Situation) -> Row {
     if header.kind == Kind::Event {
         let Some((mut event, message)) = event::row(line, number) else { return Row::Nothing };
-        event.message = Message::read(message);
+        event.message = Message::of_event(&event.reason, message);
         if event.namespace.is_empty() {
             event.namespace = namespace.into();
         }

@@ -1,5 +1,6 @@
 //! Other names for the same things.
 
+use crate::message::forms::REASONS;
 use std::cell::RefCell;
 
 /// What a reduced situation calls its objects.
@@ -23,7 +24,7 @@ const SCHEDULER: &str = "node(s) node nodes pod pods pod's didn't did not no mat
     persistent persistentvolume's persistentvolumeclaim persistentvolumeclaims pvc(s) pv(s) conflict available \
     unavailable zone find found bind bound unbound immediate non-existent exceed max count readwriteoncepod \
     enough free storage ready unschedulable untolerated taint taints taint(s) tolerate insufficient cpu memory \
-    too many ports requested satisfy existing novolumezoneconflict maxvolumecount";
+    too many ports requested satisfy existing";
 
 const TREES: [&str; 16] = [
     "ash", "birch", "cedar", "elm", "fir", "ginkgo", "hazel", "ivy", "larch", "maple", "oak", "pine",
@@ -108,7 +109,8 @@ impl Dictionary {
         let end = ["preemption:", "no new claims"].iter().filter_map(|words| text.find(words)).min();
         let word = |word: &str| {
             let (bare, mark) = word.split_at(word.trim_end_matches([',', '.']).len());
-            if bare.parse::<u16>().is_ok() || SCHEDULER.split(' ').any(|own| own.eq_ignore_ascii_case(bare)) {
+            let mut own = SCHEDULER.split(' ').chain(REASONS.iter().flat_map(|row| row.form.split(' ')));
+            if bare.parse::<u16>().is_ok() || own.any(|own| own.eq_ignore_ascii_case(bare)) {
                 word.to_owned()
             } else if word.contains(['{', '}']) {
                 self.of(word)

@@ -1,0 +1,58 @@
+//! Makes the tables of `docs/messages.md`; what stands above them is written by hand.
+
+use super::Form;
+use super::forms::{EVENT_REASONS, FAULTS, MESSAGES, REASONS};
+use std::fmt::Debug;
+use std::{env, fs};
+
+const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/messages.md");
+const MARK: &str = "<!-- The rest is made from forms.rs. -->\n";
+const ENUMS: &str = concat!(include_str!("../message.rs"), include_str!("../schedule.rs"));
+
+/// The documentation of a variant, with the number of its line.
+fn meaning(of: &str, variant: &impl Debug) -> (usize, &'static str) {
+    let (_, variants) = ENUMS.split_once(&format!("enum {of} {{")).expect("the enum");
+    let (above, _) = variants.split_once(&format!("    {variant:?},")).expect("the variant");
+    (above.lines().count(), above.rsplit_once("/// ").expect("its documentation").1.trim())
+}
+
+fn table<T: Debug>(title: &str, of: &str, forms: &[Form<T>]) -> String {
+    let mut rows: Vec<_> = forms.iter().map(|form| (meaning(of, &form.what), form)).collect();
+    rows.sort_by_key(|(meaning, _)| *meaning);
+    let mut text = format!(
+        "\n## {title}\n\n| Form | Meaning | Component | Versions | Source |\n|---|---|---|---|---|\n"
+    );
+    for ((_, meaning), Form { form, origin: [component, versions, source], .. }) in rows {
+        let has_none = matches!(*versions, "not found" | "common words" | "gRPC status");
+        assert_eq!(source.is_empty(), has_none, "the source of: {form}");
+        let source = match source.split_once('#') {
+            Some((repository, number)) => {
+                format!("[{source}](https://github.com/{repository}/issues/{number})")
+            }
+            None if has_none => "–".into(),
+            None => format!("`{source}`"),
+        };
+        text += &format!("| `{form}` | {meaning} | {component} | {versions} | {source} |\n");
+    }
+    text
+}
+
+#[test]
+fn it_has_the_present_tables() {
+    let known = fs::read_to_string(FILE).expect("docs/messages.md");
+    let (by_hand, _) = known.split_once(MARK).expect("the mark above the tables");
+    let text = [
+        by_hand,
+        MARK,
+        &table("Messages", "What", MESSAGES),
+        &table("Event reasons, where the message is only `rpc error: …`", "What", EVENT_REASONS),
+        &table("Errors inside a message", "Fault", FAULTS),
+        &table("Why the scheduler leaves a node out", "Reason", REASONS),
+    ]
+    .concat();
+    if env::var_os("TSUNAGU_BLESS").is_some() {
+        fs::write(FILE, text).expect("it can be written");
+    } else {
+        assert!(known == text, "docs/messages.md is old: TSUNAGU_BLESS=1 cargo test -p tsunagu-why --lib");
+    }
+}
