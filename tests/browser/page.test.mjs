@@ -25,17 +25,39 @@ test('an address that has to wait for the program says so', { url: '/page/?lang=
   assert.match(await page.locator('body').innerText(), /^Tsunagu\s+Loading…$/);
 });
 
-for (const locale of ['ja', 'en']) for (const width of [360, 688]) {
-  test(`no lesson's page scrolls sideways or squeezes a column: ${locale}, ${width} px`, { url: '/page/', locale, viewport: { width, height: 900 } }, async ({ page }) => {
+/** In the page: what has too little room in a lesson, at first and after each press that stands out. */
+const cramped = async root => {
+  const all = selector => [...root.querySelectorAll(selector)];
+  const box = one => one.getBoundingClientRect();
+  const faults = new Set();
+  for (let step = 0; step < 20; step++) {
+    if (root.scrollWidth > root.clientWidth) faults.add('wider than its column');
+    for (const one of all('.object header > * + *, [data-control="guess"] label + label')) {
+      const before = one.previousElementSibling;
+      if (box(one).top < box(before).bottom && box(one).left - box(before).right < 6) faults.add(`"${before.textContent}" touches "${one.textContent}"`);
+    }
+    if (new Set(all('.frames .pod').map(pod => Math.round(box(pod).width))).size > 1) faults.add('ragged lanes');
+    for (const text of all('svg text')) if (box(text).right > box(root).right) faults.add(`"${text.textContent}" sticks out`);
+    root.querySelector('.next, [data-control="guess"]:not(:has(:checked)) input')?.click();
+    await new Promise(done => setTimeout(done));
+  }
+  return [...faults].map(fault => `${root.dataset.lesson}: ${fault}`);
+};
+
+for (const locale of ['ja', 'en']) for (const width of [320, 360, 688]) {
+  test(`no lesson's page scrolls sideways, squeezes a column or runs things together: ${locale}, ${width} px`, { url: '/page/', locale, viewport: { width, height: 900 } }, async ({ page }) => {
     const cards = await page.locator('.lessons a').all();
     assert.ok(cards.length > 6);
+    const faults = [];
     for (const card of cards) {
       await card.click();
       await card.and(page.locator('[aria-current]')).waitFor();
-      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), page.url());
+      if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) faults.push(`${page.url()} scrolls sideways`);
       const squeezed = await page.locator('.article td:visible').evaluateAll(all => all.filter(cell => cell.offsetWidth < 40).map(cell => cell.textContent));
       assert.deepEqual(squeezed, [], page.url());
+      faults.push(...await page.locator('[data-lesson]').evaluate(cramped));
     }
+    assert.deepEqual(faults, []);
   });
 }
 
