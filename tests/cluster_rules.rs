@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::small::{self, Failure, Outage, Remedy, Workload, World};
-use tsunagu_model::cluster::{Actor, Command, Event, Rule, What};
+use tsunagu_model::cluster::{Actor, Command, Event, Operation, PodId, Rule, What};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::Story;
 use tsunagu_words::{Lang, cluster as words};
@@ -53,6 +53,12 @@ fn walk(mut see: impl FnMut(&World, &[Event])) {
         }
     }
     let mut world = small::written(Workload::Pod, Pace::Usual, false);
+    let mut stalled = world.clone();
+    let mount = Operation::Mount(PodId::nth(0));
+    for command in [Command::Stall(mount), Command::Advance(Millis::minutes(1)), Command::Repair(mount)] {
+        let events = stalled.apply(&command).unwrap();
+        see(&stalled, &events);
+    }
     for _ in 0..20 {
         watch(&mut world, Millis::secs(1), &mut see);
         if let Some(flight) = world.flights().first() {

@@ -37,6 +37,7 @@ pub mod csi;
 mod event;
 mod eviction;
 mod forecast;
+mod goal;
 mod growth;
 mod id;
 mod impact;
@@ -66,6 +67,7 @@ mod set;
 pub mod small;
 mod snapshot;
 mod source;
+mod stall;
 pub mod static_provisioning;
 mod storage;
 mod terms;
@@ -82,6 +84,7 @@ pub use command::{Actor, Command, Move};
 pub use contents::Damage;
 pub use event::{About, Event, What};
 pub use forecast::{Forecast, HORIZON, WayOut, When};
+pub use goal::Goal;
 pub use growth::Condition;
 pub use id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
 pub use impact::Impact;
@@ -97,6 +100,7 @@ pub use scheduler::{SinglePods, VolumeZones};
 pub use selector::{Operator, Requirement, Term, one_of};
 pub use snapshot::{Snapshot, SnapshotClass, SnapshotSpec, Taken};
 pub use source::Source;
+pub use stall::Operation;
 pub use terms::{
     ClaimName, ClaimSpec, Class, Driver, Expand, HOSTNAME, Label, Limit, ManyNodes, NodeSpec, PodSpec,
     Tolerates, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,

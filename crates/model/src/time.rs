@@ -34,6 +34,12 @@ pub enum Pace {
 }
 
 impl Millis {
+    /// In whole seconds, rounded up.
+    #[must_use]
+    pub const fn as_secs(self) -> u64 {
+        self.0.div_ceil(1000)
+    }
+
     /// No time.
     pub const ZERO: Millis = Millis(0);
 

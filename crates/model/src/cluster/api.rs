@@ -74,6 +74,11 @@ impl World {
             Command::MissEvent(id) => self.miss_event(*id, log),
             Command::LoseAnswer(volume, node) => self.fault_call(*volume, *node, Fault::Lost, log),
             Command::FailCall(volume, node) => self.fault_call(*volume, *node, Fault::Failed, log),
+            Command::Stall(operation) => self.stall(*operation, log),
+            Command::Repair(operation) => {
+                self.repair(*operation, log);
+                Ok(())
+            }
             // Time and controllers are not asked here.
             Command::Advance(_) | Command::Settle(_) | Command::Tick | Command::Move(_) => Ok(()),
         }

@@ -5,6 +5,7 @@ use super::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
 use super::object::Effect;
 use super::quantity::Quantity;
 use super::snapshot::SnapshotSpec;
+use super::stall::Operation;
 use super::terms::{ClaimSpec, Class, NodeSpec, PodSpec, VolumeSpec, WorkloadKind, WorkloadSpec};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
@@ -104,6 +105,10 @@ pub enum Command {
     LoseAnswer(VolumeId, NodeId),
     /// That call fails and does nothing.
     FailCall(VolumeId, NodeId),
+    /// An operation fails from now on, for a reason outside the model.
+    Stall(Operation),
+    /// That reason is gone: the next try succeeds.
+    Repair(Operation),
     /// Let time pass, while the controllers do what they do.
     Advance(Millis),
     /// Let the controllers do what is to do until nothing moves, for so long at most.
@@ -230,6 +235,8 @@ impl Command {
             | Command::Connect(_)
             | Command::LoseAnswer(..)
             | Command::FailCall(..)
+            | Command::Stall(_)
+            | Command::Repair(_)
             | Command::MissEvent(_)
             | Command::FinishPod(..)
             | Command::Write { .. }

@@ -3,6 +3,7 @@
 use super::command::Actor;
 use super::id::{ClaimId, PodId, SnapshotId, VolumeId, WorkloadId};
 use super::rule::Rule;
+use super::stall::Operation;
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 
@@ -41,6 +42,8 @@ pub struct About {
     pub workload: Option<WorkloadId>,
     /// Why, where there is a reason.
     pub rule: Option<Rule>,
+    /// What is stalled.
+    pub operation: Option<Operation>,
     /// How many.
     pub count: u32,
     /// A name that leads nowhere.
@@ -315,4 +318,8 @@ whats! {
     AttachmentRemoved,
     /// The answer of a call that is under way is lost, or the call will fail.
     CallFaulted,
+    /// An operation fails from now on.
+    Stalled,
+    /// Its next try will succeed.
+    Repaired,
 }

@@ -1,13 +1,14 @@
 //! What will come of a cluster: each world that it may be is played on, and so is each thing that
 //! somebody could do about it.
 //!
-//! Left out: deleting objects that cannot be had back (claims, volumes, whole workloads), and all
+//! Left out of [`Forecast::ways_out`]: deleting objects that cannot be had back (claims, volumes, whole workloads), and all
 //! that needs new text from somebody (another size, another class).
 
 use super::command::Command;
 use super::contents::Damage;
-use super::id::{ClaimId, PodId, WorkloadId};
-use super::object::{Effect, Owner, Pod, VolumePhase, Workload};
+use super::goal::Goal;
+use super::id::{PodId, WorkloadId};
+use super::object::{Effect, Owner, VolumePhase};
 use super::seen::{BadSeen, Seen};
 use super::set::add;
 use super::terms::WorkloadKind;
@@ -102,25 +103,20 @@ impl Forecast {
         &self.worlds[1]
     }
 
-    /// When a pod is Ready, if nobody does anything; of one that is being deleted, when it is gone
-    /// and its replacement is Ready. `Within` no time: nothing waits.
+    /// The same cluster after a command; `None` if that is refused.
     #[must_use]
-    pub fn ready(&self, pod: PodId) -> When {
-        self.when(&[], |world| world.served(pod, self.world()))
+    pub fn with(mut self, command: &Command) -> Option<Forecast> {
+        self.worlds.iter_mut().try_for_each(|world| world.apply(command).map(drop)).ok()?;
+        Some(self)
     }
 
-    /// When a claim is bound, if nobody does anything; of one that is being deleted, when it is gone.
+    /// When a goal is reached, if nobody does anything. `Within` no time: nothing waits.
     #[must_use]
-    pub fn bound(&self, claim: ClaimId) -> When {
-        self.when(&[], |world| {
-            world.claim(claim).is_some_and(|claim| claim.gone || claim.bound && claim.deleted.is_none())
-        })
-    }
-
-    fn when(&self, commands: &[Command], holds: impl Fn(&World) -> bool) -> When {
-        let after = |world: &World| world.after(commands)?.until(world.now, &holds).map(|found| found.0);
-        let all: Vec<_> = self.worlds.iter().map(after).collect();
-        When::of(&all)
+    pub fn ready(&self, goal: impl Into<Goal>) -> When {
+        let goal = goal.into();
+        let reached = |world: &World| world.reached(goal, self.world());
+        let after = |world: &World| Some(world.clone().until(world.now, &reached)?.0);
+        When::of(&self.worlds.iter().map(after).collect::<Vec<_>>())
     }
 
     /// What ends a pod's wait, least harm first: no damage before damage, certain before uncertain,
@@ -129,7 +125,7 @@ impl Forecast {
     #[must_use]
     pub fn ways_out(&self, pod: PodId) -> Vec<WayOut> {
         let now = self.world();
-        if now.pod(pod).is_none() || now.served(pod, now) {
+        if now.pod(pod).is_none() || now.reached(pod.into(), now) {
             return Vec::new();
         }
         let mut ways: Vec<WayOut> = Vec::new();
@@ -149,14 +145,14 @@ impl Forecast {
         ways
     }
 
-    /// What comes of doing this for a pod; `None` if it does not help, or is refused.
+    /// What comes of doing this for a goal; `None` if it does not help, or is refused.
     #[must_use]
-    pub fn try_out(&self, pod: PodId, commands: Vec<Command>) -> Option<WayOut> {
-        let now = self.world();
+    pub fn try_out(&self, goal: impl Into<Goal>, commands: Vec<Command>) -> Option<WayOut> {
+        let (goal, now) = (goal.into(), self.world());
         let (mut all, mut damage, mut stops) = (Vec::new(), None, Vec::new());
         for world in &self.worlds {
             let begun = world.after(&commands)?;
-            let found = begun.until(world.now, &|world| world.served(pod, now));
+            let found = begun.until(world.now, &|world| world.reached(goal, now));
             all.push(found.as_ref().map(|found| found.0));
             if let Some((_, mut end)) = found {
                 // What is interrupted for a moment comes back by itself.
@@ -170,12 +166,12 @@ impl Forecast {
         (ready != When::Never).then_some(WayOut { commands, ready, damage, stops })
     }
 
-    /// The cluster, at the usual pace, at the moment when a pod has what it wants after these; `None`
+    /// The cluster, at the usual pace, at the moment when a goal is reached after these; `None`
     /// if they do not help, or are refused.
     #[must_use]
-    pub fn outcome(&self, pod: PodId, commands: &[Command]) -> Option<World> {
-        let now = self.world();
-        let found = now.after(commands)?.until(now.now, &|world| world.served(pod, now))?;
+    pub fn outcome(&self, goal: impl Into<Goal>, commands: &[Command]) -> Option<World> {
+        let (goal, now) = (goal.into(), self.world());
+        let found = now.after(commands)?.until(now.now, &|world| world.reached(goal, now))?;
         Some(found.1)
     }
 }
@@ -227,28 +223,6 @@ impl World {
             }
             self.now = self.next_wake().filter(|&at| at <= end)?;
         }
-    }
-
-    /// Whether a pod has what it wants, or another that took its place: it is Ready, or it came to
-    /// its end. `before`: the world in which that was asked.
-    fn served(&self, id: PodId, before: &World) -> bool {
-        let Some(pod) = self.pod(id) else { return false };
-        if pod.active() {
-            return pod.ready || pod.finished();
-        }
-        let asked_to_end = before.pod(id).is_some_and(|pod| pod.deleted.is_some());
-        let workload = pod.owner.and_then(|owner| self.workload(owner.workload));
-        match workload.filter(|workload| !workload.gone) {
-            Some(workload) => pod.gone && self.complete(workload),
-            None => pod.gone && asked_to_end,
-        }
-    }
-
-    /// Whether a workload has all its pods, of the present version and Ready.
-    fn complete(&self, workload: &Workload) -> bool {
-        let current = |pod: &&Pod| pod.owner.is_some_and(|owner| owner.revision == workload.revision);
-        let pods = workload.pods.iter().map(|id| &self.pods[id.index()]).filter(|pod| pod.active());
-        pods.filter(|pod| pod.ready).filter(current).count() as u32 >= workload.spec.replicas
     }
 
     /// The pods that ran before and do not run now, and of which the workload has fewer than before.

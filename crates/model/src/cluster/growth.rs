@@ -16,6 +16,7 @@ use super::object::{Claim, Volume, Work};
 use super::quantity::Quantity;
 use super::rule::{Refusal, Rule};
 use super::run::Plans;
+use super::stall::Operation;
 use super::terms::{Driver, Expand};
 use super::why::{Chain, Ends};
 use super::world::{Log, World, refuse};
@@ -250,6 +251,9 @@ impl World {
         let claim = &self.claims[id.index()];
         let Some((at, volume, driver)) = self.growing(claim) else { return };
         let about = About::claim(id).of(Some(at));
+        if self.why_stalled(Operation::Expand(id), None, chain) {
+            return;
+        }
         if driver.expand == Expand::Never {
             chain.end(Rule::NoResizer, about, Ends::Never);
         } else if volume.spec.size < claim.spec.size {

@@ -260,4 +260,6 @@ rules! {
     GracePeriod "grace-period" "kubernetes" "pkg/controller/nodelifecycle, node-monitor-grace-period";
     /// So many nodes are down that nobody is evicted.
     EvictionStopped "eviction-stopped" "kubernetes" "pkg/controller/nodelifecycle, handleDisruption";
+    /// An operation fails for a reason outside the controllers, and is tried again without end.
+    Stalled "stalled" "kubernetes" "pkg/util/goroutinemap/exponentialbackoff; --retry-interval-max of the CSI sidecars";
 }

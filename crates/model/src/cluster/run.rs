@@ -9,24 +9,25 @@ use crate::time::Millis;
 use alloc::vec::Vec;
 
 /// What controllers are about to do, each with its moment.
-#[derive(Default)]
-pub(super) struct Plans {
+pub(super) struct Plans<'w> {
+    world: &'w World,
     /// Those that are due, in the fixed order of controllers and things.
     due: Vec<Move>,
     /// The first moment at which another will be.
     wake: Option<Millis>,
-    now: Millis,
+
     /// No controller leads: only kubelets move.
     idle: bool,
 }
 
-impl Plans {
+impl Plans<'_> {
     pub(super) fn add(&mut self, when: Option<Millis>, made: Move) {
         if self.idle && made.controls() {
             return;
         }
+        let when = when.and_then(|at| self.world.delayed(made, at));
         match when {
-            Some(at) if at <= self.now => self.due.push(made),
+            Some(at) if at <= self.world.now => self.due.push(made),
             _ => self.wake = self.wake.into_iter().chain(when).min(),
         }
     }
@@ -64,8 +65,8 @@ impl World {
         world
     }
 
-    fn plans(&self, planner: Planner) -> Plans {
-        let mut plans = Plans { now: self.now, idle: self.idle(), ..Plans::default() };
+    fn plans(&self, planner: Planner) -> Plans<'_> {
+        let mut plans = Plans { world: self, idle: self.idle(), due: Vec::new(), wake: None };
         planner(self, &mut plans);
         plans
     }
@@ -138,7 +139,8 @@ impl World {
 
     /// Makes a move if it is due, which it may no longer be; whether it was.
     fn make(&mut self, made: Move, log: &mut Log) -> bool {
-        if (self.idle() && made.controls()) || self.when(made).is_none_or(|at| at > self.now) {
+        let when = || self.delayed(made, self.when(made)?);
+        if (self.idle() && made.controls()) || when().is_none_or(|at| at > self.now) {
             return false;
         }
         match made {

@@ -34,7 +34,7 @@
 //!
 //! **What is left out is taken for healthy or absent**, so whoever has seen only a part fills in
 //! what the rest depends on. Above all: if every node that is given is NotReady, the cluster
-//! evicts nobody ([`Rule::EvictionStopped`](super::Rule::EvictionStopped)); add a Ready node unless
+//! evicts nobody ([`Rule::EvictionStopped`]); add a Ready node unless
 //! all of them were seen.
 
 use super::modes::Modes;

@@ -60,6 +60,10 @@ impl World {
         }
         let id = VolumeId(self.volumes.len() as u32);
         self.volumes.push(Volume::new(spec.clone()));
+        // A claim knows its volume by name only: one that is Lost takes the new one (`syncBoundClaim`).
+        let lost =
+            self.claims.iter_mut().filter(|claim| claim.astray).filter_map(|claim| claim.volume.as_mut());
+        lost.filter(|old| self.volumes[old.index()].spec.name == spec.name).for_each(|old| *old = id);
         self.tell(log, Actor::Person, What::VolumeCreated, About::volume(id));
         self.changed();
         Ok(())

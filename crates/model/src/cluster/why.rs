@@ -1,10 +1,11 @@
 //! Why nothing happens: from what is seen down to the one fact that everything waits for.
 
-use super::attach::{Entry, LOOP, MAX_WAIT_FOR_UNMOUNT};
+use super::attach::{Entry, Kind, LOOP, MAX_WAIT_FOR_UNMOUNT};
 use super::event::About;
 use super::id::{ClaimId, PodId, VolumeId, WorkloadId};
 use super::object::{Node, Pod, PodPhase, Work, Workload};
 use super::rule::Rule;
+use super::stall::Operation;
 use super::terms::{Tolerates, WorkloadKind};
 use super::world::World;
 use crate::place::NodeId;
@@ -145,6 +146,8 @@ impl World {
                     }
                 } else if self.is_source(id) {
                     chain.link(Rule::ClaimIsSource, About::claim(id));
+                } else {
+                    self.why_stalled(Operation::FinalizeClaim(id), None, chain);
                 }
             }
             Some(claim) if !claim.bound || self.lost(id) => self.why_unbound(id, chain),
@@ -183,12 +186,14 @@ impl World {
         } else if pod.phase == PodPhase::Running && !pod.ready {
             self.why_not_evicted(id, on, chain);
         } else if let Some(since) = pod.mounted.filter(|_| !pod.alive && node.answering()) {
-            chain.end(Rule::Starting, about, Ends::after(since, self.timings.start));
+            if !self.why_stalled(Operation::Start(id), Some(on), chain) {
+                chain.end(Rule::Starting, about, Ends::after(since, self.timings.start));
+            }
         } else if !pod.alive {
             match self.mount_blocked(pod) {
                 Some((rule, volume)) => self.why_not_mounted(id, rule, volume, chain),
                 None if !node.answering() => self.why_silent(about, node, chain),
-                None => {}
+                None => _ = self.why_stalled(Operation::Mount(id), Some(on), chain),
             }
         }
     }
@@ -201,6 +206,11 @@ impl World {
     /// A pod that is deleted and not gone.
     fn why_not_ended(&self, id: PodId, pod: &Pod, node: &Node, chain: &mut Chain) {
         let about = About::pod(id).on(pod.on());
+        if self.why_stalled(Operation::FinalizePod(id), pod.on(), chain)
+            || node.answering() && self.why_stalled(Operation::Unmount(id), pod.on(), chain)
+        {
+            return;
+        }
         let since = pod.deleted.unwrap_or_default();
         let ends = if let Some(gone) = node.gone {
             Ends::after(gone, self.timings.orphaned)
@@ -258,10 +268,17 @@ impl World {
             chain.end(Rule::EventMissed, About::pod(id), Ends::after(since, self.timings.flush));
             return;
         }
+        if !self.stalls.is_empty()
+            && self.find_node(id).is_ok()
+            && self.why_stalled(Operation::Schedule(id), None, chain)
+        {
+            return;
+        }
         for &(rule, count) in &pod.unschedulable {
             chain.link(rule, About::pod(id).many(count as usize));
         }
-        match pod.unschedulable.first().map(|reason| reason.0) {
+        let leads_on = |rule: &Rule| matches!(rule, Rule::UnboundImmediate | Rule::SinglePodOnly);
+        match pod.unschedulable.iter().map(|reason| reason.0).find(leads_on) {
             Some(Rule::UnboundImmediate) => {
                 let unbound = |claim: &ClaimId| !self.claims[claim.index()].bound;
                 if let Some(claim) = self.claims_of(pod).flatten().find(unbound) {
@@ -283,6 +300,7 @@ impl World {
         let claim = &self.claims[id.index()];
         match (self.claim_waits(id), claim.work) {
             _ if chain.full() => {}
+            (None, _) if self.why_stalled(Operation::Provision(id), None, chain) => {}
             (Some(Rule::SourceNotReady), _) => {
                 chain.link(Rule::SourceNotReady, About::claim(id));
                 self.why_source(claim, chain);
@@ -320,6 +338,12 @@ impl World {
             (Rule::NodeGone, _) => {
                 let gone = node.gone.unwrap_or_default();
                 chain.end(rule, about, Ends::after(gone, self.timings.orphaned));
+            }
+            (Rule::SinglePodHere, Some(volume)) => {
+                chain.link(rule, about);
+                if let Some(user) = self.mounting(volume, node).next() {
+                    self.why_wanted(user, None, chain);
+                }
             }
             _ => chain.end(rule, about, Ends::Never),
         }
@@ -367,7 +391,7 @@ impl World {
     }
 
     /// A volume that is attached to a node that should let go.
-    fn why_not_detached(&self, entry: &Entry, chain: &mut Chain) {
+    pub(super) fn why_not_detached(&self, entry: &Entry, chain: &mut Chain) {
         let (volume, node) = (entry.volume, entry.node);
         if let Some(wish) = self.controller.wishes(node, volume).first() {
             self.why_wanted(wish.pod, Some(volume), chain);
@@ -376,10 +400,21 @@ impl World {
         }
     }
 
+    /// The pods of a node that have a volume mounted.
+    fn mounting(&self, volume: VolumeId, node: &Node) -> impl Iterator<Item = PodId> {
+        let has =
+            move |pod: &Pod| pod.mounted.is_some() && pod.volumes.iter().flatten().any(|one| *one == volume);
+        node.pods.iter().copied().filter(move |pod| has(&self.pods[pod.index()]))
+    }
+
     /// No pod wants it there, and yet it stays.
     fn why_kept(&self, volume: VolumeId, on: NodeId, chain: &mut Chain) {
         let about = About::volume(volume).on(Some(on));
         let node = &self.nodes[on.index()];
+        let mut users = self.mounting(volume, node);
+        if node.answering() && users.any(|pod| self.why_stalled(Operation::Unmount(pod), Some(on), chain)) {
+            return;
+        }
         let since = self.controller.entry(volume, on).and_then(|entry| entry.unwanted_since);
         let ends = if !self.controller.in_use(volume, on) {
             self.next_pass()
@@ -427,6 +462,13 @@ impl World {
         let many = self.modes_of(volume).many_nodes();
         let is = |call: &super::attach::Call| call.volume == volume && (!many || call.node == node);
         let Some(flight) = self.flights.iter().find(|flight| is(&flight.call)) else { return false };
+        let operation = match flight.call.kind {
+            Kind::Attach => Operation::Attach(volume, flight.call.node),
+            Kind::Detach => Operation::Detach(volume),
+        };
+        if self.why_stalled(operation, Some(flight.call.node), chain) {
+            return true;
+        }
         let timing = flight.call.kind.takes(&self.timings);
         let about = About::volume(volume).on(Some(flight.call.node));
         chain.end(Rule::CallUnderWay, about, Ends::after(flight.began, timing));

@@ -8,6 +8,7 @@ use super::object::{Attachment, Claim, Node, Pod, Volume, VolumePhase, Workload}
 use super::rule::{Refusal, Rule};
 use super::set::add;
 use super::snapshot::{Snapshot, SnapshotClass};
+use super::stall::Stall;
 use super::terms::{ClaimSpec, Class, Driver, HOSTNAME, Label, NodeSpec, VolumeSpec, ZONE};
 use super::timings::Timings;
 use super::zones::Zones;
@@ -75,6 +76,7 @@ pub struct World {
     pub(super) controller: AttachDetach,
     /// Calls under way, with their end and whether chance has a hand in them.
     pub(super) flights: Vec<Flight>,
+    pub(super) stalls: Vec<Stall>,
     /// When the attach/detach controller has a reason to look, and when it last did.
     pub(super) pass: Option<Millis>,
     pub(super) passed: Option<Millis>,
@@ -189,6 +191,7 @@ impl World {
             disks: Vec::new(),
             controller: AttachDetach::new(never_force),
             flights: Vec::new(),
+            stalls: Vec::new(),
             pass: None,
             passed: None,
             zones: Zones::default(),

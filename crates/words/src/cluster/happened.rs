@@ -155,5 +155,7 @@ texts! {
         CallFaulted:
             "{volume} と {node} についての呼び出しは、うまくいかない。",
             "The call about {volume} and {node} goes wrong.";
+        Stalled: "ある操作が、これから失敗し続ける。", "An operation fails from now on.";
+        Repaired: "失敗の原因が直った。", "What made it fail is repaired.";
     }
 }

@@ -206,6 +206,7 @@ texts! {
         EvictionStopped:
             "黙っているノードが多すぎて、追い出しが止まっている。",
             "Too many nodes are silent, so nobody is evicted.";
+        Stalled: "必要な操作が失敗し続けている。", "An operation that it needs fails again and again.";
     }
 }
 
@@ -414,5 +415,8 @@ texts! {
         EvictionStopped:
             "全部が黙ったなら、故障しているのはこちらのネットワークかもしれない。",
             "When everything is silent, it may be the network here that is broken.";
+        Stalled:
+            "失敗した操作は、原因が直るまで、間隔を延ばしながら繰り返される。",
+            "What fails is tried again, after ever longer delays, until its cause is repaired.";
     }
 }

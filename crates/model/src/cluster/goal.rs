@@ -1,0 +1,114 @@
+//! What somebody waits for, whether it has come, and why not.
+
+use super::event::About;
+use super::id::{ClaimId, PodId, VolumeId};
+use super::object::{Attachment, Pod, Workload};
+use super::rule::Rule;
+use super::stall::Operation;
+use super::why::{Chain, Ends, Link, closed};
+use super::world::World;
+use alloc::vec::Vec;
+
+/// What somebody waits for. One that is made anew under the same name counts as the same.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Goal {
+    /// That a pod is Ready; of one that is being deleted, that it is gone and its replacement is Ready.
+    Pod(PodId),
+    /// That a claim is bound and has its size; of one that is being deleted, that it is gone.
+    Claim(ClaimId),
+    /// That a volume has left the nodes where no pod wants it; of one that is to go, that it is gone.
+    Volume(VolumeId),
+}
+
+impl From<PodId> for Goal {
+    fn from(pod: PodId) -> Goal {
+        Goal::Pod(pod)
+    }
+}
+
+impl World {
+    /// `before`: the world in which it was asked.
+    pub(super) fn reached(&self, goal: Goal, before: &World) -> bool {
+        match goal {
+            Goal::Pod(id) => self.served(id, before),
+            Goal::Claim(id) => before.claim(id).is_some_and(|claim| match claim.deleted {
+                Some(_) => self.claims[id.index()].gone,
+                None => self.claim_named(&claim.spec.namespace, &claim.spec.name).is_some_and(|id| {
+                    let claim = &self.claims[id.index()];
+                    claim.bound && !claim.astray && claim.deleted.is_none() && !claim.wants_more()
+                }),
+            }),
+            Goal::Volume(id) => self.volume(id).is_some_and(|volume| {
+                let stays = volume.deleted.is_none() && !volume.disk_goes();
+                !volume.exists() || stays && self.left_behind(id).is_none()
+            }),
+        }
+    }
+
+    fn served(&self, id: PodId, before: &World) -> bool {
+        let Some(pod) = self.pod(id) else { return false };
+        if pod.active() {
+            return pod.ready || pod.finished();
+        }
+        let asked_to_end = before.pod(id).is_some_and(|pod| pod.deleted.is_some());
+        let anew =
+            || self.pod_named(&pod.spec.namespace, &pod.name).is_some_and(|id| self.pods[id.index()].ready);
+        let workload = pod.owner.and_then(|owner| self.workload(owner.workload));
+        match workload.filter(|workload| !workload.gone) {
+            Some(workload) => pod.gone && self.complete(workload),
+            None => pod.gone && (asked_to_end || anew()),
+        }
+    }
+
+    /// Whether a workload has all its pods, of the present version and Ready.
+    fn complete(&self, workload: &Workload) -> bool {
+        let current = |pod: &&Pod| pod.owner.is_some_and(|owner| owner.revision == workload.revision);
+        let pods = workload.pods.iter().map(|id| &self.pods[id.index()]).filter(|pod| pod.active());
+        pods.filter(|pod| pod.ready).filter(current).count() as u32 >= workload.spec.replicas
+    }
+
+    fn left_behind(&self, id: VolumeId) -> Option<&Attachment> {
+        self.attachments_of(id).find(|one| self.controller.wishes(one.node, id).is_empty())
+    }
+
+    /// Why a goal is not reached. The chain goes on from a pod that is gone to its workload, and from a
+    /// claim to the pod for which it waits.
+    #[must_use]
+    pub fn why_not(&self, goal: Goal) -> Vec<Link> {
+        match goal {
+            Goal::Pod(id) => match self.pod(id).filter(|pod| pod.gone).and_then(|pod| pod.owner) {
+                Some(owner) => self.why_workload(owner.workload),
+                None => self.why(id),
+            },
+            Goal::Claim(id) => {
+                let mut links = self.why_claim(id);
+                let mut pods = self.pods().filter(|(_, pod)| pod.active() && !pod.finished());
+                if let [link @ Link { rule: Rule::WaitsForFirstConsumer, .. }] = &mut links[..]
+                    && let Some((user, _)) =
+                        pods.find(|(_, pod)| self.claims_of(pod).any(|one| one == Some(id)))
+                {
+                    (link.about.pod, link.ends) = (Some(user), Ends::WithNext);
+                    links.extend(self.why(user));
+                }
+                links
+            }
+            Goal::Volume(id) => self.why_volume(id),
+        }
+    }
+
+    fn why_volume(&self, id: VolumeId) -> Vec<Link> {
+        let mut chain = Chain::default();
+        let Some(volume) = self.volume(id).filter(|volume| volume.exists()) else { return Vec::new() };
+        let node = self.left_behind(id).map(|one| one.node);
+        if volume.deleted.is_some() || volume.disk_goes() {
+            match self.volume_stays(id) {
+                Some(rule) => chain.link(rule, About { claim: volume.claim, ..About::volume(id).on(node) }),
+                None => _ = self.why_stalled(Operation::FinalizeVolume(id), None, &mut chain),
+            }
+        }
+        if let Some(entry) = node.and_then(|node| self.controller.entry(id, node)) {
+            self.why_not_detached(entry, &mut chain);
+        }
+        closed(chain)
+    }
+}

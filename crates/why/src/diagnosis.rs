@@ -1,0 +1,241 @@
+//! The model plays each [`Hypothesis`] on. Where all end alike, that is the answer; else it hangs on
+//! the questions that set them apart.
+
+use crate::answer::Ends;
+use crate::evidence::{Evidence, Subject};
+use crate::hypothesis::{Hypothesis, Sign};
+use crate::question::Question;
+use crate::situation::{Claim, Node, Pod, Volume, filled};
+use crate::{unnamed, world};
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{
+    About, Command, Forecast, Goal, HORIZON, Link, Rule, VolumeId, VolumePhase, When, World,
+};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::time::Millis;
+
+/// Long enough for each controller to look once, and too short for any call to end.
+const A_GLANCE: Millis = Millis(300);
+
+/// What the model makes of one hypothesis.
+pub(crate) struct Outcome {
+    pub(crate) hypothesis: Hypothesis,
+    pub(crate) goal: Goal,
+    pub(crate) forecast: Forecast,
+    pub(crate) ends: Ends,
+    /// Seconds, where it ends by itself.
+    pub(crate) within: Option<[u64; 2]>,
+    /// From the goal to the first cause.
+    pub(crate) chain: Vec<Link>,
+    /// The world of which the chain speaks.
+    pub(crate) world: World,
+}
+
+impl Outcome {
+    /// `None` for a hypothesis that contradicts itself.
+    fn of(hypothesis: Hypothesis, goal: Goal) -> Option<Outcome> {
+        let mut seen = world::world(&hypothesis.cluster)?;
+        seen.timings = hypothesis.timings.clone();
+        let mut forecast = Forecast::new(&seen).ok()?;
+        for failure in &hypothesis.failures {
+            forecast = forecast.with(&Command::Stall(failure.operation))?;
+            if !failure.lasts {
+                forecast = forecast.with(&Command::Repair(failure.operation))?;
+            }
+        }
+        let (ends, within) = match forecast.ready(goal) {
+            When::Never => (Ends::Never, None),
+            When::Perhaps(..) => (Ends::Unknown, None),
+            When::Within(from, to) => {
+                (Ends::Itself, Some([from.as_secs().saturating_sub(hypothesis.head_start), to.as_secs()]))
+            }
+        };
+        let mut world = forecast.world().clone();
+        world.apply(&Command::Advance(A_GLANCE)).ok()?;
+        let mut chain = world.why_not(goal);
+        // What it waits for now is not yet what it will wait for without end.
+        if ends == Ends::Never && !chain.last().is_some_and(|link| link.ends.never()) {
+            let mut later = world.clone();
+            later.apply(&Command::Settle(HORIZON)).ok()?;
+            let then = later.why_not(goal);
+            if !then.is_empty() {
+                (world, chain) = (later, then);
+            }
+        }
+        Some(Outcome { hypothesis, goal, forecast, ends, within, chain, world })
+    }
+
+    /// Whether a link is a failure that was only tried, and of which nothing was seen.
+    pub(crate) fn unseen(&self, link: &Link) -> bool {
+        let failure = link.about.operation.and_then(|operation| self.hypothesis.failure(operation));
+        failure.is_some_and(|failure| matches!(failure.sign, Sign::Unseen))
+    }
+
+    /// The link against which somebody can act. It is the last, but for what only adds to that: the update that
+    /// keeps a pod, the nodes that a disk rules out when the others are full.
+    pub(crate) fn cause_link(&self) -> Option<&Link> {
+        let mut links = self.chain.iter().rev().filter(|link| link.rule != Rule::RolloutWaits);
+        links.clone().find(|link| link.rule == Rule::TooManyVolumes).or_else(|| links.next())
+    }
+
+    /// The volume that a link's claim names, or else that comes nearest to it; and what keeps them apart.
+    pub(crate) fn misfit(&self, link: &Link) -> Option<(VolumeId, Rule)> {
+        let id = link.about.claim?;
+        let claim = self.world.claim(id).filter(|claim| !claim.bound && link.rule != Rule::Stalled)?;
+        if let Some(name) = &claim.spec.volume {
+            return Some((self.world.volume_named(name)?, link.rule));
+        }
+        let by_hand = matches!(link.rule, Rule::UnknownClass | Rule::NoClass | Rule::NoProvisioner);
+        let others =
+            self.world.passed_over(id).filter(|(volume, _)| by_hand && volume.phase != VolumePhase::Bound);
+        // The later a check, the more the volume has passed.
+        let (volume, rule) =
+            others.max_by_key(|(volume, rule)| (volume.spec.class == claim.spec.class, *rule))?;
+        Some((self.world.volume_named(&volume.spec.name)?, rule))
+    }
+
+    /// What a link speaks of, as the paste has it. What the model has made since has no name.
+    pub(crate) fn objects(&self, about: &About) -> Objects {
+        let cluster = &self.hypothesis.cluster;
+        let pod = about.pod.map(|id| cluster.pods.iter().nth(id.index()));
+        let mut objects = Objects {
+            pod: pod.flatten().cloned().unwrap_or_default(),
+            claim: about
+                .claim
+                .and_then(|id| cluster.claims.iter().nth(id.index()))
+                .cloned()
+                .unwrap_or_default(),
+            volume: about
+                .volume
+                .and_then(|id| cluster.volumes.iter().nth(id.index()))
+                .cloned()
+                .unwrap_or_default(),
+            node: about.node.map(|id| self.node(id)).unwrap_or_default(),
+        };
+        objects.pod.meta.name = unnamed::or(&objects.pod.meta.name, unnamed::NEXT_POD).into();
+        objects.volume.meta.name = unnamed::or(&objects.volume.meta.name, unnamed::VOLUME).into();
+        objects
+    }
+
+    /// Of one that is gone only the name is left, in a pod or an attachment.
+    pub(crate) fn node(&self, id: NodeId) -> Node {
+        let cluster = &self.hypothesis.cluster;
+        cluster.nodes.iter().nth(id.index()).cloned().unwrap_or_else(|| {
+            let mut names = cluster
+                .pods
+                .iter()
+                .filter_map(Pod::on)
+                .chain(cluster.attachments.iter().filter_map(|one| filled(&one.node)));
+            let name = names
+                .find(|name| world::name(name).and_then(|name| self.world.node_named(&name)) == Some(id));
+            let mut node = Node::default();
+            node.meta.name = name.unwrap_or(unnamed::SPARE_NODE).into();
+            node
+        })
+    }
+
+    /// The node of a link, if that does not answer, is out of service or gone.
+    pub(crate) fn dead_node(&self, link: &Link) -> Option<NodeId> {
+        link.about.node.filter(|id| {
+            link.rule != Rule::Stalled
+                && self.world.node(*id).is_some_and(|node| !node.ready() || node.out_of_service.is_some())
+        })
+    }
+
+    /// The volumes of a link's pod.
+    pub(crate) fn volumes(&self, link: &Link) -> Vec<&tsunagu_model::cluster::Volume> {
+        self.claims(link).filter_map(|id| self.world.volume(self.world.claim(id)?.volume?)).collect()
+    }
+
+    /// The claims of a link's pod.
+    pub(crate) fn claims(&self, link: &Link) -> impl Iterator<Item = tsunagu_model::cluster::ClaimId> {
+        let pod = link.about.pod.and_then(|id| self.world.pod(id)).into_iter();
+        pod.flat_map(|pod| {
+            pod.spec.claims.iter().filter_map(|name| self.world.claim_named(&pod.spec.namespace, name))
+        })
+    }
+
+    /// The nodes that reach all volumes of a link's pod.
+    pub(crate) fn nodes_near(&self, link: &Link) -> Vec<NodeId> {
+        let volumes = self.volumes(link);
+        let near = self.world.nodes().filter(|(_, node)| {
+            node.gone.is_none() && volumes.iter().all(|volume| volume.spec.reaches(&node.labels))
+        });
+        near.map(|(id, _)| id).collect()
+    }
+}
+
+/// The objects of a link; blank where it has none of a kind.
+pub(crate) struct Objects {
+    pub(crate) pod: Pod,
+    pub(crate) claim: Claim,
+    pub(crate) volume: Volume,
+    pub(crate) node: Node,
+}
+
+/// What the model makes of all hypotheses about one object.
+pub(crate) struct Diagnosis {
+    /// The likeliest first.
+    pub(crate) outcomes: Vec<Outcome>,
+}
+
+impl Diagnosis {
+    pub(crate) fn of(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnosis {
+        let all = Hypothesis::all(evidence, subject).into_iter();
+        Diagnosis { outcomes: all.filter_map(|(hypothesis, goal)| Outcome::of(hypothesis, goal)).collect() }
+    }
+
+    pub(crate) fn ends(&self) -> Ends {
+        agreed(&self.outcomes).0
+    }
+
+    /// The outcomes in which a question has this answer.
+    pub(crate) fn given(&self, question: &Question, answer: bool) -> impl Iterator<Item = &Outcome> + Clone {
+        self.outcomes.iter().filter(move |one| one.hypothesis.answer_to(question) == Some(answer))
+    }
+
+    /// The questions whose answer makes a difference to something, in the order in which they came up.
+    pub(crate) fn deciding<T: PartialEq>(&self, something: impl Fn(&Outcome) -> T) -> Vec<&Question> {
+        let mut questions: Vec<&Question> = Vec::new();
+        for (question, _) in self.outcomes.iter().flat_map(|one| &one.hypothesis.assumed) {
+            if !questions.contains(&question) {
+                questions.push(question);
+            }
+        }
+        questions.retain(|question| {
+            let [yes, no] =
+                [true, false].map(|answer| self.given(question, answer).map(&something).collect::<Vec<_>>());
+            yes.iter().any(|one| !no.contains(one)) || no.iter().any(|one| !yes.contains(one))
+        });
+        questions
+    }
+
+    /// The beginning of the chain, as far as it is the same in all.
+    pub(crate) fn certain(&self) -> &[Link] {
+        let Some(first) = self.outcomes.first() else { return &[] };
+        let shared = |(at, link): &(usize, &Link)| {
+            self.outcomes.iter().all(|other| {
+                other.chain.get(*at).is_some_and(|its| {
+                    (its.rule, its.about.operation, other.dead_node(its).is_some())
+                        == (link.rule, link.about.operation, first.dead_node(link).is_some())
+                })
+            })
+        };
+        &first.chain[..first.chain.iter().enumerate().take_while(shared).count()]
+    }
+}
+
+/// How all of these end, unless they differ; and within how many seconds those do that end by themselves.
+pub(crate) fn agreed<'o>(
+    outcomes: impl IntoIterator<Item = &'o Outcome> + Clone,
+) -> (Ends, Option<[u64; 2]>) {
+    let ends = outcomes
+        .clone()
+        .into_iter()
+        .map(|one| if one.hypothesis.untried.is_some() { Ends::Unknown } else { one.ends });
+    let within = outcomes.into_iter().filter_map(|one| one.within);
+    (
+        ends.reduce(|all, one| if all == one { all } else { Ends::Unknown }).unwrap_or_default(),
+        within.reduce(|all, one| [all[0].min(one[0]), all[1].max(one[1])]),
+    )
+}

@@ -1,0 +1,141 @@
+//! What the facts of a situation say together: which event is an object's last, where a pod is in its life,
+//! whether a node answers. All of it is about the present.
+
+mod claim;
+mod node;
+mod pod;
+
+pub(crate) use claim::{ClaimLife, Growth};
+pub(crate) use node::NodeLife;
+pub(crate) use pod::{Life, may_finish, owner};
+
+use crate::message::What;
+use crate::situation::{
+    Attachment, Claim, Event, Kind, Meta, Object, Pod, Situation, Volume, filled, many_nodes, text,
+};
+use crate::unnamed;
+use crate::world::Index;
+use std::collections::BTreeMap;
+
+/// What an answer is about.
+#[derive(Clone, Copy)]
+pub(crate) enum Subject<'s> {
+    Pod(&'s Pod),
+    Claim(&'s Claim),
+    Volume(&'s Volume),
+}
+
+impl<'s> Subject<'s> {
+    /// `object`: such as `pod/web-0`, `pvc/?`.
+    pub(crate) fn named(seen: &'s Situation, namespace: &str, object: &str) -> Option<Subject<'s>> {
+        let (kind, name) = object.trim_end_matches('?').split_once('/').unwrap_or(("pod", object));
+        match Kind::named(kind) {
+            Kind::Pod => seen.pods.get(namespace, name).map(Subject::Pod),
+            Kind::Pvc => seen.claims.get(namespace, name).map(Subject::Claim),
+            Kind::Pv => seen.volumes.get("", name).map(Subject::Volume),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn meta(self) -> &'s Meta {
+        match self {
+            Subject::Pod(pod) => &pod.meta,
+            Subject::Claim(claim) => &claim.meta,
+            Subject::Volume(volume) => &volume.meta,
+        }
+    }
+
+    pub(crate) fn kind(self) -> Kind {
+        match self {
+            Subject::Pod(_) => Kind::Pod,
+            Subject::Claim(_) => Kind::Pvc,
+            Subject::Volume(_) => Kind::Pv,
+        }
+    }
+}
+
+/// A situation with what is looked up again and again.
+pub(crate) struct Evidence<'s> {
+    pub(crate) seen: &'s Situation,
+    pub(crate) index: Index<'s>,
+    pub(crate) events: BTreeMap<Kind, BTreeMap<&'s str, Vec<&'s Event>>>,
+}
+
+impl<'s> Evidence<'s> {
+    pub(crate) fn new(seen: &'s Situation) -> Evidence<'s> {
+        let mut evidence = Evidence { seen, index: Index::new(seen), events: BTreeMap::new() };
+        for event in &seen.events {
+            evidence.events.entry(event.kind).or_default().entry(&event.name).or_default().push(event);
+        }
+        evidence
+    }
+
+    /// Whether something is not, or may not be, as it should.
+    pub(crate) fn waits(&self, subject: Subject<'_>) -> bool {
+        match subject {
+            Subject::Pod(pod) => match self.life(pod) {
+                Life::Running => match self.home(pod).1 {
+                    NodeLife::Silent | NodeLife::OutOfService => true,
+                    NodeLife::Unknown | NodeLife::Gone => self.lost(pod).is_some(),
+                    NodeLife::Ready => false,
+                },
+                life => !matches!(life, Life::Over | Life::Stopped | Life::Unknown),
+            },
+            Subject::Claim(claim) => !matches!(self.claim_life(claim), ClaimLife::Bound),
+            Subject::Volume(volume) => {
+                text(&volume.status) == Some("Terminating")
+                    || self.left_behind(volume).is_some()
+                    || self.last(volume, &[What::DeleteFailed]).is_some()
+            }
+        }
+    }
+
+    /// The events of an object, without those of an earlier one of its name. kubectl rounds ages down.
+    pub(crate) fn events_of<T: Object>(&self, object: &T) -> impl Iterator<Item = &'s Event> {
+        let Meta { namespace, name, made, .. } = object.meta();
+        let name = if [unnamed::POD, unnamed::CLAIM].contains(&name.as_str()) { "" } else { name };
+        let all = self.events.get(&T::KIND).and_then(|named| named.get(name)).into_iter().flatten().copied();
+        let oldest = made.most().map_or(u64::MAX, |made| made.saturating_add(made / 8 + 5));
+        all.filter(move |event| {
+            (event.namespace.is_empty() || namespace.is_empty() || event.namespace == *namespace)
+                && event.last.ago <= Some(oldest)
+        })
+    }
+
+    /// The newest event of an object that is so.
+    pub(crate) fn newest(&self, object: &impl Object, is: impl Fn(&Event) -> bool) -> Option<&'s Event> {
+        newest(self.events_of(object).filter(|event| is(event)))
+    }
+
+    /// The newest event of an object that says one of these.
+    pub(crate) fn last(&self, object: &impl Object, says: &[What]) -> Option<&'s Event> {
+        self.newest(object, |event| says.contains(&event.message.what))
+    }
+
+    pub(crate) fn attachment(&self, volume: &str, node: &str) -> Option<&'s Attachment> {
+        self.index.attachments(volume).iter().copied().find(|one| text(&one.node) == Some(node))
+    }
+
+    /// The attachment of a volume to another node than this.
+    pub(crate) fn attached_elsewhere(&self, volume: &str, here: &str) -> Option<&'s Attachment> {
+        let all = self.index.attachments(volume).iter().copied();
+        all.filter(|one| text(&one.node) != Some(here) && (one.attached.is_none() || one.is_attached()))
+            .max_by_key(|one| one.detach_error.is_some())
+    }
+
+    /// An attachment whose detach has failed. Only then is a volume for one node given to a second.
+    pub(crate) fn left_behind(&self, volume: &Volume) -> Option<&'s Attachment> {
+        let all = || self.index.attachments(&volume.meta.name).iter().copied();
+        all().find(|one| one.detach_error.is_some()).or_else(|| {
+            let mut attached = all().filter(|one| one.is_attached());
+            let twice =
+                filled(&volume.modes).is_some() && !many_nodes(&volume.modes) && attached.clone().count() > 1;
+            attached.find(|one| twice && !self.seen.pods.iter().any(|pod| pod.on() == text(&one.node)))
+        })
+    }
+}
+
+/// The newest of some events; of those equally old the last.
+pub(crate) fn newest<'e>(events: impl Iterator<Item = &'e Event>) -> Option<&'e Event> {
+    events.reduce(|best, event| if event.older_than(best) { best } else { event })
+}

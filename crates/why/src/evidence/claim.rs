@@ -1,0 +1,108 @@
+//! Where a claim is in its life.
+
+use super::Evidence;
+use crate::message::What;
+use crate::situation::{Claim, Event, Fact, Kind, Node, text};
+use tsunagu_model::cluster::{Condition, Quantity};
+
+/// How long after its last word on a claim the binder is done with it, in seconds.
+const BINDER_DONE: u64 = 45;
+/// Of an event that came 25 times only one in five minutes is written (client-go `EventCorrelator`).
+const THROTTLED: u64 = 330;
+
+pub(crate) enum ClaimLife<'s> {
+    Pending,
+    Bound,
+    Growing(Growth<'s>),
+    Lost,
+    Ending,
+}
+
+/// How far a claim has come that asks for more than it has.
+pub(crate) struct Growth<'s> {
+    /// Whether only the file system is left.
+    pub(crate) disk_grown: bool,
+    pub(crate) failed: Option<&'s Event>,
+    /// A condition with an error.
+    pub(crate) refused: Option<&'s Fact<String>>,
+    /// Seconds since an event last told of it.
+    pub(crate) since: Option<u64>,
+    pub(crate) line: u32,
+}
+
+impl Evidence<'_> {
+    pub(crate) fn claim_life<'a>(&'a self, claim: &'a Claim) -> ClaimLife<'a> {
+        match text(&claim.status) {
+            Some("Terminating") => ClaimLife::Ending,
+            Some("Lost") => ClaimLife::Lost,
+            None if self.last(claim, &[What::ClaimLost]).is_some() => ClaimLife::Lost,
+            _ if self.pending(claim) => ClaimLife::Pending,
+            _ => self.growth(claim).map_or(ClaimLife::Bound, ClaimLife::Growing),
+        }
+    }
+
+    /// Whether a claim has no volume, by its status or else by its events.
+    pub(crate) fn pending(&self, claim: &Claim) -> bool {
+        use What::*;
+        if let Some(status) = text(&claim.status) {
+            return status != "Bound";
+        }
+        let refused = [ClassMissing, NoClass, ProvisioningFailed, VolumeTaken, VolumeUnfit];
+        let bound = [Provisioned, ResizeFailed, ResizeOnNode, Resized, Resizing, ResizeRefused];
+        if let Some(last) = self.last(claim, &[&refused[..], &bound].concat()) {
+            return refused.contains(&last.message.what);
+        }
+        // The binder says every 15 s that it waits: when it stopped, the volume has come.
+        self.last(claim, &[ProvisionerAsked]).is_none_or(|asked| {
+            asked
+                .last
+                .ago
+                .is_none_or(|ago| ago < BINDER_DONE || ago < THROTTLED && asked.first.ago > Some(ago + 60))
+        })
+    }
+
+    fn growth<'a>(&'a self, claim: &'a Claim) -> Option<Growth<'a>> {
+        let done = self.last(claim, &[What::Resized]);
+        let event =
+            |what| self.last(claim, &[what]).filter(|event| done.is_none_or(|done| done.older_than(event)));
+        let condition = |name| claim.conditions.iter().find(|one| one.value.contains(name));
+        let larger = |size: &&Fact<String>| {
+            let has = text(&claim.capacity).and_then(|has| Quantity::parse(has).ok());
+            has.zip(Quantity::parse(&size.value).ok()).is_some_and(|(has, size)| size > has)
+        };
+        let volume = self.index.volume_of(claim).filter(|volume| volume.provisioned != Some(false));
+        let grown = (condition(Condition::FileSystemResizePending.as_str()).map(|one| one.line))
+            .or(event(What::ResizeOnNode).map(|event| event.lines.0))
+            .or(volume.and_then(|volume| volume.capacity.as_ref()).filter(larger).map(|size| size.line));
+        let (failed, refused) = (event(What::ResizeFailed), condition("ResizeError"));
+        let asked =
+            claim.request.as_ref().filter(larger).or(refused).or(condition(Condition::Resizing.as_str()));
+        let line = grown.or(asked.map(|one| one.line)).or(failed.map(|event| event.lines.0))?;
+        let since = event(What::ResizeOnNode).or(event(What::Resizing)).and_then(|event| event.first.ago);
+        Some(Growth { disk_grown: grown.is_some(), failed, refused, since, line })
+    }
+
+    /// Whether every pod was seen with its claims.
+    pub(crate) fn all_users_seen(&self) -> bool {
+        self.seen.lists(Kind::Pod) && self.seen.pods.iter().all(|pod| pod.claims.is_some())
+    }
+
+    /// Of a claim of which no user was seen: whether one would have been.
+    pub(crate) fn unused(&self, claim: &Claim) -> bool {
+        claim.used_by.is_some() || self.all_users_seen()
+    }
+
+    /// The same for users that run: a node says which volumes it uses.
+    pub(crate) fn idle(&self, claim: &Claim) -> bool {
+        let uses = |handle: &str, node: &Node| {
+            node.in_use
+                .as_ref()
+                .is_none_or(|all| all.iter().any(|one| one.value.ends_with(&format!("^{handle}"))))
+        };
+        let handle = self.index.volume_of(claim).and_then(|volume| text(&volume.handle));
+        self.unused(claim)
+            || handle.is_some_and(|handle| {
+                !self.seen.nodes.is_empty() && !self.seen.nodes.iter().any(|node| uses(handle, node))
+            })
+    }
+}

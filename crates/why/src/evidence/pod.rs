@@ -1,0 +1,217 @@
+//! Where a pod is in its life, and what was last said of it.
+
+use super::{Evidence, NodeLife};
+use crate::Lines;
+use crate::message::{Message, What};
+use crate::situation::{Claim, Event, Kind, Pod, text};
+
+/// Where a pod is in its life.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Life {
+    /// It has no node yet.
+    Unplaced,
+    /// It has a node and does not run yet.
+    Placed,
+    Running,
+    /// It is being deleted.
+    Ending,
+    /// Its containers have ended for good.
+    Over,
+    /// Something other than storage keeps its containers from running.
+    Failing,
+    /// Events tell that it was ended.
+    Stopped,
+    Unknown,
+}
+
+/// How the reasons end with which the kubelet says that a container does not run
+/// (pkg/kubelet/images, pkg/kubelet/kuberuntime).
+const FAILING: &[&str] = &[
+    "Error",
+    "ErrImagePull",
+    "ErrImageNeverPull",
+    "BackOff",
+    "InvalidImageName",
+    "OOMKilled",
+    "ContainerCannotRun",
+    "DeadlineExceeded",
+    "ContainerStatusUnknown",
+    "StartError",
+];
+
+impl<'s> Evidence<'s> {
+    pub(crate) fn life(&self, pod: &Pod) -> Life {
+        let node = text(&pod.node);
+        let Some(status) = text(&pod.status) else { return self.life_by_events(pod) };
+        match status {
+            "Running" => Life::Running,
+            "Terminating" => Life::Ending,
+            _ if pod.finished() => Life::Over,
+            "Pending" if node.is_some_and(|node| !node.is_empty()) => Life::Placed,
+            "Pending" | "SchedulingGated" => Life::Unplaced,
+            "ContainerCreating" | "PodInitializing" => Life::Placed,
+            "Unknown" | "NodeLost" => Life::Running,
+            status if status.starts_with("Init:") && status.bytes().any(|byte| byte == b'/') => Life::Placed,
+            status if FAILING.iter().any(|word| status.ends_with(word)) => Life::Failing,
+            _ => Life::Unknown,
+        }
+    }
+
+    fn life_by_events(&self, pod: &Pod) -> Life {
+        let last = self.newest(pod, |event| {
+            matches!(
+                event.message.what,
+                What::Started
+                    | What::Killing
+                    | What::ImageFailed
+                    | What::CrashLoop
+                    | What::ConfigMissing
+                    | What::Evicting
+                    | What::Unschedulable
+                    | What::BindingFailed
+            )
+        });
+        let placed = self.newest(pod, |event| event.message.what == What::Scheduled);
+        match (last.map(|event| event.message.what), placed) {
+            (Some(What::Started), _) => Life::Running,
+            (Some(What::Killing), _) => Life::Stopped,
+            (Some(What::Evicting), _) => Life::Ending,
+            // It was made anew under the same name.
+            (Some(What::Unschedulable | What::BindingFailed), None) => Life::Unplaced,
+            (Some(What::Unschedulable | What::BindingFailed), Some(placed)) => {
+                let last = last.filter(|last| placed.older_than(last));
+                if last.is_some() { Life::Unplaced } else { Life::Placed }
+            }
+            (Some(_), _) => Life::Failing,
+            (None, Some(_)) => Life::Placed,
+            (None, None) => {
+                let asked = |event: &Event| {
+                    matches!(
+                        event.message.what,
+                        What::Unschedulable
+                            | What::BindingFailed
+                            | What::ClaimMissing
+                            | What::ClaimDeleted
+                            | What::ClaimLost
+                    )
+                };
+                let mounts = |event: &Event| {
+                    !asked(event)
+                        && !matches!(event.message.what, What::Other | What::CreateFailed | What::PodCreated)
+                };
+                match (self.newest(pod, asked), self.newest(pod, mounts)) {
+                    (_, Some(_)) => Life::Placed,
+                    (Some(_), None) => Life::Unplaced,
+                    (None, None) => Life::Unknown,
+                }
+            }
+        }
+    }
+
+    /// The life of a pod with a node, if it is sure to be that now: of one that only events tell of, nobody
+    /// knows whether it is still there.
+    pub(crate) fn life_now(&self, pod: &Pod) -> Option<Life> {
+        if pod.status.is_none() && pod.listed_by_node && self.home(pod).1 != NodeLife::Ready {
+            return Some(Life::Running);
+        }
+        let sure = pod.status.is_some()
+            || self.seen.all_events_of(Kind::Pod, &pod.meta.name) && self.lost(pod).is_none();
+        Some(self.life(pod)).filter(|life| sure && !matches!(life, Life::Unplaced | Life::Unknown))
+    }
+
+    /// The last word of the scheduler on a pod: in an event, or else in its condition.
+    pub(crate) fn scheduler_message(&self, pod: &Pod) -> Option<(Message, Lines)> {
+        use What::{BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable};
+        let event =
+            self.last(pod, &[BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable]);
+        let condition =
+            || pod.message.as_ref().map(|said| (Message::read(&said.value), (said.line, said.line)));
+        event
+            .map(|event| (event.message.clone(), event.lines))
+            .or_else(condition)
+            .filter(|(message, _)| message.what != What::Other)
+    }
+
+    /// The last complaint about the volumes of a pod with a node, unless something shows that it is over.
+    pub(crate) fn volume_trouble(&self, pod: &Pod) -> Option<&'s Event> {
+        let attached: Vec<_> =
+            self.events_of(pod).filter(|event| event.message.what == What::Attached).collect();
+        self.newest(pod, |event| match event.message.what {
+            What::MountFailed | What::ConfigMissing => true,
+            what if what == What::AttachFailed || what.is_multi_attach() => {
+                let volume = event.message.get("volume");
+                let here = volume.zip(pod.on()).and_then(|(volume, node)| self.attachment(volume, node));
+                !here.is_some_and(|one| {
+                    one.is_attached() && one.meta.deleted.is_none() && what.is_multi_attach()
+                }) && !attached
+                    .iter()
+                    .any(|done| done.message.get("volume") == volume && !done.older_than(event))
+            }
+            _ => false,
+        })
+    }
+
+    /// Another pod with this claim on another node.
+    pub(crate) fn user_elsewhere(&self, pod: &Pod, claim: &str) -> Option<&'s Pod> {
+        let users = self.index.users(&pod.meta.namespace, claim);
+        let others = users
+            .filter(|user| user.meta.name != pod.meta.name && user.on().is_some() && user.on() != pod.on());
+        let order = [Life::Running, Life::Failing, Life::Ending, Life::Placed, Life::Over];
+        let ranked =
+            others.filter_map(|user| Some((order.iter().position(|life| *life == self.life(user))?, user)));
+        ranked.min_by_key(|(rank, _)| *rank).map(|(_, user)| user)
+    }
+
+    /// The claims that a pod mounts as far as anything tells: itself, the claims, or its being the
+    /// only one there.
+    pub(crate) fn claims_of(&self, pod: &Pod) -> Vec<&'s Claim> {
+        if pod.claims.is_some() {
+            return pod
+                .claim_names()
+                .filter_map(|name| self.seen.claims.get(&pod.meta.namespace, name))
+                .collect();
+        }
+        let all = || {
+            self.seen.claims.iter().filter(|claim| {
+                claim.meta.namespace.is_empty()
+                    || pod.meta.namespace.is_empty()
+                    || claim.meta.namespace == pod.meta.namespace
+            })
+        };
+        let uses = |claim: &&Claim| {
+            claim.used_by.as_ref().is_some_and(|users| users.value.contains(&pod.meta.name))
+                || self.newest(*claim, |event| event.message.get("pod") == Some(&pod.meta.name)).is_some()
+        };
+        let using: Vec<&Claim> = all().filter(uses).collect();
+        let alone =
+            self.seen.pods.iter().take(2).count() == 1 && self.seen.pods.get("", &pod.meta.name).is_some();
+        if using.is_empty() && alone { all().take(2).collect() } else { using }
+    }
+}
+
+/// Whether a pod runs only for a time: it is a Job's, or its name is made as that of a Job's pod.
+pub(crate) fn may_finish(pod: &Pod) -> bool {
+    match text(&pod.owner) {
+        Some(owner) => owner.starts_with("job/"),
+        None => {
+            owner(pod).is_none()
+                && pod.meta.name.rsplit_once('-').is_some_and(|(_, end)| end.len() == 5 && generated(end))
+        }
+    }
+}
+
+/// Letters that Kubernetes takes for the ends of names (apimachinery `rand.SafeEncodeString`).
+fn generated(part: &str) -> bool {
+    part.bytes().all(|byte| b"bcdfghjklmnpqrstvwxz2456789".contains(&byte))
+}
+
+/// The StatefulSet or ReplicaSet that a pod's name tells of.
+pub(crate) fn owner(pod: &Pod) -> Option<String> {
+    let (rest, end) = pod.meta.name.rsplit_once('-')?;
+    if end.len() < 4 && end.parse::<u16>().is_ok() {
+        return Some(format!("statefulset/{rest}"));
+    }
+    let (_, hash) = rest.rsplit_once('-')?;
+    (end.len() == 5 && generated(end) && (8..=10).contains(&hash.len()) && generated(hash))
+        .then(|| format!("replicaset/{rest}"))
+}

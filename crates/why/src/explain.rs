@@ -1,0 +1,271 @@
+//! A [`Diagnosis`] in words. Each link of the model's chain adds what it rests on, and says anew what the
+//! object waits for: the last link has the last word.
+
+mod attachment;
+mod claim;
+mod failure;
+mod scheduling;
+
+use crate::answer::{Answer, Because, Cause, Ends, Text, say, span};
+use crate::diagnosis::{Diagnosis, Outcome, agreed};
+use crate::evidence::{Evidence, Life, Subject};
+use crate::message::What;
+use crate::question::{Question, ask};
+use crate::situation::{Kind, lines};
+use crate::{Lines, remedy, unnamed};
+use tsunagu_model::cluster::{self, Link, World};
+use tsunagu_words::{Lang, cluster as words};
+
+/// The answer about an object that waits.
+pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
+    let diagnosis = Diagnosis::of(evidence, subject);
+    let held_up = Question::HeldUp(subject.kind(), name(subject).into());
+    let tell =
+        |outcome: &Outcome, chain: &[Link], ends| Teller::tell(evidence, subject, outcome, chain, ends);
+    let (mut answer, questions) = match (diagnosis.outcomes.first(), agreed(&diagnosis.outcomes)) {
+        (None, _) => (unexplained(evidence, subject, Ends::Unknown), vec![&held_up]),
+        (Some(first), (Ends::Unknown, _)) => {
+            let mut answer = tell(first, diagnosis.certain(), Ends::Unknown);
+            let feared = diagnosis
+                .outcomes
+                .iter()
+                .find(|one| one.ends == Ends::Never && !one.chain.iter().any(|link| one.unseen(link)));
+            if let Some(feared) = feared.map(|one| tell(one, &one.chain, Ends::Never)) {
+                if answer.cause == Cause::Unknown {
+                    let Text { ja, en } = feared.sentence;
+                    answer = answer.because(say!("考えられること: {ja}", "It may be this: {en}"), &[], &[]);
+                }
+                answer.cause = feared.cause;
+            }
+            let mut questions = diagnosis.deciding(|one| one.ends);
+            match questions.first() {
+                Some(question) => answer.outlook = hangs_on(&diagnosis, question),
+                None => questions.push(first.hypothesis.untried.as_ref().unwrap_or(&held_up)),
+            }
+            (answer, questions)
+        }
+        (Some(first), (ends, within)) => {
+            let mut answer = tell(first, &first.chain, ends);
+            if let Some([from, to]) = within.filter(|_| answer.outlook == Answer::plain_outlook(ends)) {
+                answer = answer.within(from, to);
+            }
+            answer.ways = remedy::tried(evidence.seen, first);
+            // The end is sure, but what helps may not be.
+            let cause = |one: &Outcome| match one.chain.iter().any(|link| one.unseen(link)) {
+                true => answer.sentence.clone(),
+                false => tell(one, &one.chain, ends).sentence,
+            };
+            let mut questions = diagnosis.deciding(cause);
+            questions.extend(&first.hypothesis.inferred);
+            if let Some(Text { ja, en }) = questions.first().map(|question| question.whether()) {
+                answer = answer.because(
+                    say!(
+                        "手を打つ前に、{ja}を確かめてください。ここには出ていません。",
+                        "Before you act, check {en}: this does not show it."
+                    ),
+                    &[],
+                    &[],
+                );
+            }
+            (answer, questions)
+        }
+    };
+    if let Some(ask) = ask(&questions, &subject.meta().namespace) {
+        answer.ask = vec![ask];
+    }
+    answer
+}
+
+/// What comes of each answer to a question.
+fn hangs_on(diagnosis: &Diagnosis, question: &Question) -> Text {
+    let [yes, no] = [true, false].map(|answer| match agreed(diagnosis.given(question, answer)) {
+        (Ends::Never, _) => say!("このままでは終わりません", "it does not end by itself"),
+        (Ends::Itself, Some([_, 0])) => say!("何も待っていません", "nothing waits"),
+        (ends, Some([from, to])) => {
+            let [ja, en] = [Lang::Ja, Lang::En].map(|lang| span(from, to, lang));
+            let ja = ja.trim_start();
+            match (ends, question) {
+                (_, Question::PodFinishes(_) | Question::NodeJoins) => {
+                    say!("そのあと {ja}終わります", "it ends {en} after that")
+                }
+                (Ends::Itself, _) => say!("{ja}終わります", "it ends {en}"),
+                _ => say!("ほかに問題がないかぎり {ja}終わります", "it ends {en}, unless more is wrong"),
+            }
+        }
+        (_, None) => say!("まだ分かりません", "it is still open"),
+    });
+    let whether = question.whether();
+    Text {
+        ja: format!("{}で決まります。そうなら、{}。そうでなければ、{}。", whether.ja, yes.ja, no.ja),
+        en: format!("The rest depends on {}. If so, {}; if not, {}.", whether.en, yes.en, no.en),
+    }
+}
+
+fn name(subject: Subject<'_>) -> &str {
+    match subject {
+        Subject::Pod(pod) => pod.name(),
+        Subject::Claim(claim) => claim.name(),
+        Subject::Volume(volume) => &volume.meta.name,
+    }
+}
+
+/// What can be said of an object without any cause.
+fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Answer {
+    let name = name(subject);
+    let (sentence, status) = match subject {
+        Subject::Pod(pod) => {
+            let sentence = match evidence.life(pod) {
+                Life::Unplaced => say!("{name} にはまだノードがありません。", "{name} has no node yet."),
+                Life::Ending => say!("{name} は終了中です。", "{name} was deleted and is still there."),
+                Life::Running => say!(
+                    "{name} のノードが応答しなくなりました。",
+                    "The node of {name} has stopped answering."
+                ),
+                _ if ends == Ends::Itself => say!("{name} は起動しているところです。", "{name} is starting."),
+                _ => say!("{name} はまだ起動していません。", "{name} has not started yet."),
+            };
+            (sentence, &pod.status)
+        }
+        Subject::Claim(claim) => {
+            let sentence = match evidence.claim_life(claim) {
+                crate::evidence::ClaimLife::Ending => {
+                    say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished.")
+                }
+                crate::evidence::ClaimLife::Growing(_) => {
+                    say!("PVC {name} は大きくなっているところです。", "The claim {name} is growing.")
+                }
+                _ => {
+                    say!("PVC {name} にはまだボリュームがありません。", "The claim {name} has no volume yet.")
+                }
+            };
+            (sentence, &claim.status)
+        }
+        Subject::Volume(volume) => (
+            say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished."),
+            &volume.status,
+        ),
+    };
+    let cause = if ends == Ends::Itself { Cause::SlowButNormal } else { Cause::Unknown };
+    let answer = Answer::new(subject.kind().object(name), ends, cause, sentence);
+    match status.as_ref().map(|status| (&status.value, status.line)) {
+        Some((status, line)) => {
+            answer.because(say!("状態は {status} です。", "Its status is {status}."), &[], &[(line, line)])
+        }
+        None => answer.because(
+            say!("今の状態は、ここにはありません。", "How it stands now is not shown."),
+            &[],
+            &[(subject.meta().line, subject.meta().line)],
+        ),
+    }
+}
+
+/// What a link says in the words of the model, without when it ends.
+pub(crate) fn sentence(world: &World, link: &Link) -> Text {
+    let plain = Link { ends: cluster::Ends::WithNext, ..link.clone() };
+    let [ja, en] = [Lang::Ja, Lang::En].map(|lang| words::link(world, &plain, lang));
+    Text { ja, en }
+}
+
+/// An answer that is being written.
+struct Teller<'a> {
+    evidence: &'a Evidence<'a>,
+    outcome: &'a Outcome,
+    /// The object that waits.
+    kind: Kind,
+    name: &'a str,
+    /// ` -n shop`
+    space: String,
+    answer: Answer,
+}
+
+impl Teller<'_> {
+    fn tell(
+        evidence: &Evidence<'_>,
+        subject: Subject<'_>,
+        outcome: &Outcome,
+        chain: &[Link],
+        ends: Ends,
+    ) -> Answer {
+        let mut answer = unexplained(evidence, subject, ends);
+        let state = std::mem::take(&mut answer.because);
+        let space = crate::shell::in_namespace(&subject.meta().namespace);
+        let mut teller =
+            Teller { evidence, outcome, kind: subject.kind(), name: name(subject), space, answer };
+        for link in chain.iter().take_while(|link| !outcome.unseen(link)) {
+            let objects = outcome.objects(&link.about);
+            let told =
+                [Teller::failure, Teller::dead_node, Teller::attachment, Teller::scheduling, Teller::claim];
+            if !told.into_iter().any(|tell| tell(&mut teller, link, &objects)) {
+                let [ja, en] = [Lang::Ja, Lang::En].map(|lang| words::rule(link.rule, lang).into());
+                teller.because(Text { ja, en }, &[], &[objects.pod.lines(), lines(&objects.claim.status)]);
+            }
+        }
+        if teller.answer.because.is_empty() {
+            teller.answer.because = state;
+            teller.last_message();
+        }
+        teller.answer
+    }
+
+    /// What was last said of the object, where no link rests on it.
+    fn last_message(&mut self) {
+        let Some((message, at)) = self.outcome.hypothesis.message(self.kind, self.name) else { return };
+        let words = &message.text;
+        match message.what {
+            What::Other => {}
+            What::Unschedulable => self.scheduler_says(self.name),
+            What::MountTimeout => self.because(
+                say!(
+                    "kubelet はボリュームを待ちきれず、やり直しています。",
+                    "The kubelet gave up waiting for its volumes and begins again."
+                ),
+                &[],
+                &[at],
+            ),
+            _ => self.because(say!("最後のイベント: {words}", "Its last event says: {words}"), &[], &[at]),
+        }
+    }
+
+    fn waits(&mut self, cause: Cause, sentence: Text) {
+        (self.answer.cause, self.answer.sentence) = (cause, sentence);
+    }
+
+    /// The same with a sentence about a claim, for which a pod may wait.
+    fn claim_waits(&mut self, short: &str, cause: Cause, sentence: Text) {
+        let (name, Text { ja, en }) = (self.name, &sentence);
+        let sentence = if self.kind == Kind::Pod {
+            say!("{name} は PVC {short} を待っています。{ja}", "{name} waits for its claim {short}. {en}")
+        } else {
+            sentence
+        };
+        self.waits(cause, sentence);
+    }
+
+    fn because(&mut self, sentence: Text, objects: &[(Kind, &str)], lines: &[Lines]) {
+        if self.answer.because.iter().all(|told| told.sentence != sentence) {
+            let named = objects.iter().filter(|(_, name)| !unnamed::as_seen(name).is_empty());
+            let objects = named.map(|(kind, name)| kind.object(name)).collect();
+            let mut lines = lines.to_vec();
+            lines.sort_unstable();
+            lines.dedup();
+            self.answer.because.push(Because { sentence, objects, lines });
+        }
+    }
+
+    /// Better words for a wait that does not end by itself.
+    fn unless(&mut self, outlook: Text) {
+        if self.answer.ends == Ends::Never {
+            self.answer.outlook = outlook;
+        }
+    }
+
+    /// A command that shows more of a cause that is sure.
+    fn see_also(&mut self, command: String, shows: Text) {
+        self.answer.ask = Vec::from_iter(crate::answer::Ask::new(&command, shows));
+    }
+
+    /// The lines of the message from which the state of an object was taken.
+    fn message_lines(&self, kind: Kind, name: &str) -> Lines {
+        self.outcome.hypothesis.message(kind, name).map_or((0, 0), |(_, lines)| lines)
+    }
+}

@@ -1,0 +1,433 @@
+//! An operation that fails. The model knows only which; the reason is in what told of it.
+
+use super::Teller;
+use crate::answer::{Cause, Text, say};
+use crate::diagnosis::Objects;
+use crate::hypothesis::Sign;
+use crate::message::{Fault, Message, What};
+use crate::situation::{Kind, Meta, Pod, lines, text};
+use crate::{Lines, unnamed};
+use tsunagu_model::cluster::{Link, Operation};
+
+impl Teller<'_> {
+    /// Tells a link if it is of this kind, and says whether it is.
+    pub(super) fn failure(&mut self, link: &Link, of: &Objects) -> bool {
+        let Some(failure) =
+            link.about.operation.and_then(|operation| self.outcome.hypothesis.failure(operation))
+        else {
+            return false;
+        };
+        match (&failure.sign, failure.operation) {
+            (Sign::Message(message, at), Operation::Provision(_)) => self.provisioner(message, *at, of),
+            (Sign::Message(message, at), operation) => self.error(operation, message, *at, of),
+            (_, Operation::Schedule(_)) => self.not_scheduled(&of.pod),
+            (_, Operation::FinalizePod(_)) => self.finalizer(&of.pod.meta),
+            (_, Operation::FinalizeClaim(_)) => self.finalizer(&of.claim.meta),
+            (_, Operation::FinalizeVolume(_)) => self.finalizer(&of.volume.meta),
+            (_, Operation::Start(_)) => {
+                let (name, status, space) =
+                    (of.pod.name(), text(&of.pod.status).unwrap_or("BackOff"), &self.space);
+                self.see_also(
+                    format!("kubectl logs {name}{space} --previous"),
+                    say!("コンテナが終わる理由", "why the container ends"),
+                );
+                self.waits(
+                    Cause::NotStorage,
+                    say!(
+                        "{name} のコンテナが動きません({status})。ストレージの問題ではありません。",
+                        "The containers of {name} do not run ({status}). Storage is not the problem."
+                    ),
+                );
+                self.because(
+                    say!("状態は {status} です。", "Its status is {status}."),
+                    &[],
+                    &[of.pod.lines()],
+                );
+            }
+            _ => self.not_let_go(link, of),
+        }
+        true
+    }
+
+    fn error(&mut self, operation: Operation, message: &Message, at: Lines, of: &Objects) {
+        let (name, node, volume, error) =
+            (self.name, of.node.meta.name.as_str(), of.volume.meta.name.as_str(), message.error());
+        let node = message.get("node").filter(|_| message.fault == Fault::DriverMissing).unwrap_or(node);
+        let (driver_says, node_says) = (
+            say!("ドライバーの返事: {error}", "The driver says: {error}"),
+            say!("ノードの返事: {error}", "The node says: {error}"),
+        );
+        let (cause, sentence, because) = match (operation, message.what, message.fault) {
+            _ if let Some((kind, what)) = message.missing_object() => (
+                Cause::NotStorage,
+                say!(
+                    "{name} は {kind} {what} を待っています。ストレージの問題ではありません。",
+                    "{name} waits for the {kind} {what}. Storage is not the problem."
+                ),
+                node_says,
+            ),
+            (_, What::ImageFailed, _) => {
+                let image = message.get("image").unwrap_or_default();
+                (
+                    Cause::NotStorage,
+                    say!(
+                        "{name} はイメージ {image} を待っています。ストレージの問題ではありません。",
+                        "{name} waits for the image {image}. Storage is not the problem."
+                    ),
+                    say!("イメージを取得できません。", "The image cannot be pulled."),
+                )
+            }
+            (_, What::ScaleUp, _) => (
+                Cause::NotStorage,
+                say!(
+                    "{name} は、新しいノードが増えるのを待っています。",
+                    "{name} waits for a new node that the autoscaler has asked for."
+                ),
+                say!("クラスターはノードを増やすことにしました。", "The cluster is being scaled up."),
+            ),
+            (_, What::ChangingOwner, _) => {
+                self.answer.outlook = say!(
+                    "ファイルの数だけ時間がかかり、自分で終わります。",
+                    "It takes as long as there are files, and ends by itself."
+                );
+                (
+                    Cause::SlowButNormal,
+                    say!(
+                        "{name} のボリュームでは、すべてのファイルの所有者を変えているところです。",
+                        "On a volume of {name}, every file is being given a new owner."
+                    ),
+                    say!(
+                        "fsGroup があると、fsGroupChangePolicy が OnRootMismatch でないかぎり、マウントのたびに変えます。",
+                        "With an fsGroup this happens at each mount, unless fsGroupChangePolicy is OnRootMismatch."
+                    ),
+                )
+            }
+            (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => {
+                let driver = message
+                    .get("driver")
+                    .map_or(unnamed::DRIVER, |name| name.trim_end_matches(['.', ',', ')', '"']));
+                self.see_also(
+                    format!("kubectl describe csinode {node}"),
+                    say!("ノードに登録されているドライバー", "which drivers the node has"),
+                );
+                (
+                    Cause::DriverMissing,
+                    say!(
+                        "{name} は、{node} に CSI ドライバー {driver} が現れるのを待っています。",
+                        "{name} waits for the CSI driver {driver} to appear on {node}."
+                    ),
+                    say!(
+                        "{node} の kubelet は {driver} を知りません。",
+                        "The kubelet of {node} does not know {driver}."
+                    ),
+                )
+            }
+            (Operation::Attach(..), _, Fault::TooMany) => (
+                Cause::TooManyVolumes,
+                say!(
+                    "{name} のディスクは {node} につながりません。これ以上ディスクを持てないためです。",
+                    "The disk of {name} cannot be attached to {node}, which takes no more disks."
+                ),
+                say!("クラウドの返事: {error}", "The cloud says: {error}"),
+            ),
+            (Operation::Attach(..), ..) => (
+                Cause::AttachFailed,
+                say!(
+                    "{name} のディスクを、ストレージが {node} につなげません。",
+                    "The storage does not attach the disk of {name} to {node}."
+                ),
+                driver_says,
+            ),
+            (_, _, Fault::AttachmentDeleted) => {
+                self.see_also(
+                    "kubectl describe volumeattachment".into(),
+                    say!("切り離しのエラー(Detach Error)", "the error of the detach"),
+                );
+                (
+                    Cause::DetachFailed,
+                    say!(
+                        "{name} は、切り離しが終わらないディスク {volume} を待っています。",
+                        "{name} waits for its disk {volume}, whose detach does not finish."
+                    ),
+                    say!(
+                        "VolumeAttachment は削除中のまま残っています。消えるまで、つなぎ直せません。",
+                        "Its VolumeAttachment is stuck in deletion. Until it is gone, the disk cannot be attached anew."
+                    ),
+                )
+            }
+            (Operation::Detach(_), ..) if self.kind == Kind::Pv => (
+                Cause::DetachFailed,
+                say!(
+                    "ストレージが {volume} を {node} から外せません。",
+                    "The storage cannot detach {volume} from {node}."
+                ),
+                driver_says,
+            ),
+            (Operation::Detach(_), ..) => (
+                Cause::DetachFailed,
+                say!(
+                    "{name} のディスクを、ストレージが {node} から外せません。",
+                    "The storage cannot detach the disk of {name} from {node}."
+                ),
+                driver_says,
+            ),
+            (Operation::Unmount(_), ..) if of.pod.name() == name => (
+                Cause::DetachFailed,
+                say!(
+                    "{name} は、{node} でディスクをアンマウントできず、終われません。",
+                    "{name} cannot end, because {node} cannot unmount its disk."
+                ),
+                node_says,
+            ),
+            (Operation::Unmount(_), ..) => (
+                Cause::DetachFailed,
+                say!(
+                    "{name} は、{node} が手放さないディスクを待っています。",
+                    "{name} waits for a disk that {node} does not let go of."
+                ),
+                node_says,
+            ),
+            (Operation::Expand(_), ..) => (
+                Cause::Resize,
+                say!("PVC {name} を大きくできません。", "The claim {name} cannot grow."),
+                driver_says,
+            ),
+            (Operation::FinalizeVolume(_), ..) => (
+                Cause::Finalizer,
+                say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished."),
+                driver_says,
+            ),
+            _ => (
+                Cause::MountFailed,
+                say!(
+                    "{name} のボリュームを {node} でマウントできません。",
+                    "A volume of {name} cannot be mounted on {node}."
+                ),
+                node_says,
+            ),
+        };
+        self.waits(cause, sentence);
+        self.unless(say!(
+            "何度も試されますが、原因が直るまで終わりません。",
+            "It is tried again and again, but does not end until the cause is repaired."
+        ));
+        self.because(because, &[(Kind::Pv, volume), (Kind::Node, node)], &[at]);
+    }
+
+    fn provisioner(&mut self, message: &Message, at: Lines, of: &Objects) {
+        let (name, error, who) =
+            (of.claim.name(), message.error(), message.get("provisioner").unwrap_or(unnamed::DRIVER));
+        let failed = say!(
+            "ストレージが PVC {name} のボリュームを作れません。",
+            "The storage cannot make the volume for the claim {name}."
+        );
+        let (cause, sentence, because) = match message.what {
+            What::Provisioning => (
+                Cause::SlowButNormal,
+                say!(
+                    "PVC {name} のボリュームは、作られているところです。",
+                    "The volume for the claim {name} is being made."
+                ),
+                say!(
+                    "プロビジョナーが始めていて、失敗は伝えられていません。",
+                    "The provisioner has begun, and nothing tells of a failure."
+                ),
+            ),
+            What::ProvisionerAsked if self.answer.ends == crate::Ends::Never => {
+                self.see_also(
+                    "kubectl get pods -A".into(),
+                    say!("{who} の Pod が動いているか", "whether the pod of {who} runs"),
+                );
+                (
+                    Cause::ProvisionerSilent,
+                    say!(
+                        "PVC {name} は、{who} がボリュームを作るのを待っていますが、{who} は応えていません。",
+                        "The claim {name} waits for {who} to make its volume, but {who} does not answer."
+                    ),
+                    say!(
+                        "頼まれた {who} からのイベントが 1 つもありません。",
+                        "There is not one event of {who}, which was asked."
+                    ),
+                )
+            }
+            What::ProvisionerAsked => (
+                Cause::ProvisionerSilent,
+                say!(
+                    "PVC {name} は、{who} がボリュームを作るのを待っています。",
+                    "The claim {name} waits for {who} to make its volume."
+                ),
+                say!("{who} からのイベントはまだありません。", "There is no event of {who} yet."),
+            ),
+            What::Unschedulable => (
+                Cause::ProvisioningFailed,
+                failed,
+                say!(
+                    "どのノードのストレージにも、十分な空きがありません。",
+                    "The storage of no node has enough room."
+                ),
+            ),
+            _ => {
+                self.unless(say!("5 分以内の間隔で試されますが、原因が直るまで終わりません。", "It is tried again at least every 5 minutes, but does not end until the cause is repaired."));
+                (
+                    Cause::ProvisioningFailed,
+                    failed,
+                    say!("ドライバーの返事: {error}", "The driver says: {error}"),
+                )
+            }
+        };
+        self.claim_waits(name, cause, sentence);
+        self.because(because, &[(Kind::StorageClass, text(&of.claim.class).unwrap_or_default())], &[at]);
+    }
+
+    fn not_scheduled(&mut self, pod: &Pod) {
+        let name = pod.name();
+        let gate = pod.gates.as_ref().map(|gates| gates.value.join(", ")).filter(|gates| !gates.is_empty());
+        let manifest = format!("kubectl get pod {name}{} -o yaml", self.space);
+        let (sentence, because, at): (Text, Text, Lines) = if let Some(node) = text(&pod.nominated) {
+            self.waits(
+                Cause::SlowButNormal,
+                say!(
+                    "{name} は、{node} で優先度の低い Pod が場所を空けるのを待っています。",
+                    "{name} waits for pods with lower priority to leave {node}."
+                ),
+            );
+            return self.because(
+                say!("{node} は {name} のために空けられています。", "{node} is being cleared for {name}."),
+                &[(Kind::Node, node)],
+                &[lines(&pod.nominated)],
+            );
+        } else if let Some(gate) = gate {
+            (
+                say!(
+                    "{name} は、ゲート {gate} が外されるのを待っています。ストレージの問題ではありません。",
+                    "{name} waits for its scheduling gate {gate} to be removed. Storage is not the problem."
+                ),
+                say!(
+                    "ゲートがある間、スケジューラーはこの Pod を見ません。",
+                    "While it has a gate, no scheduler looks at it."
+                ),
+                lines(&pod.gates),
+            )
+        } else if text(&pod.status) == Some("SchedulingGated") {
+            self.see_also(
+                manifest,
+                say!("どのゲートか(spec.schedulingGates)", "which gate it is (spec.schedulingGates)"),
+            );
+            (
+                say!(
+                    "{name} は、スケジューリングのゲートが外されるのを待っています。ストレージの問題ではありません。",
+                    "{name} waits for a scheduling gate to be removed. Storage is not the problem."
+                ),
+                say!("状態は SchedulingGated です。", "Its status is SchedulingGated."),
+                pod.lines(),
+            )
+        } else if let Some(by) = pod.other_scheduler() {
+            (
+                say!(
+                    "{name} は、スケジューラー {by} を待っています。ストレージの問題ではありません。",
+                    "{name} waits for the scheduler {by}. Storage is not the problem."
+                ),
+                say!(
+                    "{by} はこの Pod をまだ見ていません。動いていないようです。",
+                    "{by} has not looked at this pod: it does not seem to run."
+                ),
+                lines(&pod.scheduler),
+            )
+        } else {
+            self.see_also(
+                manifest,
+                say!(
+                    "どのスケジューラーを待つか(spec.schedulerName)",
+                    "for which scheduler it waits (spec.schedulerName)"
+                ),
+            );
+            (
+                say!(
+                    "{name} を見たスケジューラーがありません。ストレージの問題ではありません。",
+                    "No scheduler has looked at {name}. Storage is not the problem."
+                ),
+                say!(
+                    "PodScheduled の条件も、スケジューラーのイベントもありません。",
+                    "It has neither the condition PodScheduled nor an event of a scheduler."
+                ),
+                pod.lines(),
+            )
+        };
+        self.waits(Cause::NotStorage, sentence);
+        self.because(because, &[], &[at]);
+    }
+
+    fn finalizer(&mut self, meta: &Meta) {
+        let name = &meta.name;
+        let sentence = match meta.foreign_finalizers() {
+            Some(who) => say!(
+                "{name} の削除は、ファイナライザー {who} を待っています。",
+                "The deletion of {name} waits for its finalizer {who}."
+            ),
+            None => say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished."),
+        };
+        self.waits(Cause::Finalizer, sentence);
+        self.because(
+            say!(
+                "ファイナライザーを付けたコントローラーが外すまで消えません。",
+                "It goes only when the controller that set the finalizer removes it."
+            ),
+            &[],
+            &[(meta.line, meta.line), lines(&meta.finalizers)],
+        );
+    }
+
+    /// A node that answers has had a disk for too long.
+    fn not_let_go(&mut self, link: &Link, of: &Objects) {
+        let (name, other, node) = (self.name, of.pod.name(), of.node.meta.name.as_str());
+        self.see_also(
+            "kubectl describe volumeattachment".into(),
+            say!("外せない理由(Detach Error)", "why it cannot be detached (Detach Error)"),
+        );
+        if self.kind == Kind::Pv {
+            let all = self.evidence.index.attachments(name).iter();
+            let (nodes, at): (Vec<_>, Vec<_>) =
+                all.filter_map(|one| Some(((Kind::Node, text(&one.node)?), lines(&one.attached)))).unzip();
+            self.waits(
+                Cause::DetachFailed,
+                say!(
+                    "{name} は別のノードで使われていますが、{node} からも外れていません。",
+                    "{name} is used on another node, but has not been detached from {node} either."
+                ),
+            );
+            return self.because(
+                say!(
+                    "ReadWriteOnce のディスクが 2 つのノードにつながっています。",
+                    "A ReadWriteOnce disk is attached to two nodes."
+                ),
+                &nodes,
+                &at,
+            );
+        }
+        self.waits(
+            Cause::DetachFailed,
+            say!(
+                "{name} は、{node} が手放さないディスクを待っています。",
+                "{name} waits for a disk that {node} does not let go of."
+            ),
+        );
+        if link.about.pod.is_some() {
+            self.because(
+                say!(
+                    "{other} は終わっているはずですが、ディスクのアンマウントが終わりません。",
+                    "{other} should have ended by now, but its disk is not unmounted."
+                ),
+                &[(Kind::Pod, other)],
+                &[of.pod.lines()],
+            );
+        }
+        self.because(
+            say!(
+                "{node} は Ready なので、強制的には外されません。",
+                "{node} is Ready, so nothing is ever detached from it by force."
+            ),
+            &[(Kind::Node, node)],
+            &[lines(&of.node.status)],
+        );
+    }
+}

@@ -1,0 +1,190 @@
+//! The clusters that a paste may have come from.
+//!
+//! The model needs a whole cluster, and a paste shows a part. Here the part around one object is made
+//! whole: by what messages imply (a Multi-Attach error: there is an attachment elsewhere), and where nothing
+//! tells, once with each answer to a [`Question`]. Nothing here says why anything waits or whether that ends.
+
+mod attachment;
+mod claim;
+mod objects;
+mod pod;
+mod provisioning;
+mod scheduling;
+mod surroundings;
+
+use crate::Lines;
+use crate::evidence::{Evidence, Subject};
+use crate::message::{Fault, Message};
+use crate::question::Question;
+use crate::situation::{Event, Kind, Situation};
+use tsunagu_model::cluster::{Goal, Operation, Timings};
+
+/// A question that comes after so many others is not tried both ways, and the answer stays open.
+const MOST_QUESTIONS: usize = 6;
+/// How many other pods of a workload or a claim are played, attachments of a volume, volumes for a claim.
+const MOST_NEIGHBOURS: usize = 8;
+/// How long the same error lasts until nobody calls it passing, in seconds.
+const LASTING: u64 = 600;
+/// How long a slow driver may take for a call before anybody doubts it, in seconds: the kubelet's own patience.
+const SLOW_CALL: u64 = 120;
+
+/// One cluster that agrees with what was seen.
+#[derive(Default)]
+pub(crate) struct Hypothesis {
+    /// Its objects, in the order of their ids in the model. A fact that was not seen is in line 0.
+    pub(crate) cluster: Situation,
+    pub(crate) failures: Vec<Failure>,
+    pub(crate) timings: Timings,
+    /// By how many seconds a timer may be further on than the model has it: no object shows timers.
+    pub(crate) head_start: u64,
+    /// What sets it apart from the others.
+    pub(crate) assumed: Vec<(Question, bool)>,
+    /// What had to be taken for granted, as there were too many questions.
+    pub(crate) untried: Option<Question>,
+    /// What all signs point to, and whoever acts should make sure of.
+    pub(crate) inferred: Option<Question>,
+    /// The message from which the state of an object was taken.
+    messages: Vec<(Kind, String, Message, Lines)>,
+}
+
+/// An operation that does not succeed, for a reason that is none of the controllers' rules.
+pub(crate) struct Failure {
+    pub(crate) operation: Operation,
+    pub(crate) sign: Sign,
+    /// Whether it fails until somebody repairs it; else its next try succeeds.
+    pub(crate) lasts: bool,
+}
+
+/// What tells of a failure.
+pub(crate) enum Sign {
+    Message(Message, Lines),
+    /// The state of the object, or for how long it has been in it.
+    State,
+    /// Nothing does, and nothing rules it out.
+    Unseen,
+}
+
+impl From<&Event> for Sign {
+    fn from(event: &Event) -> Sign {
+        Sign::Message(event.message.clone(), event.lines)
+    }
+}
+
+impl Hypothesis {
+    /// All of them, the likeliest first, each with what the subject waits for in it.
+    pub(crate) fn all(evidence: &Evidence<'_>, subject: Subject<'_>) -> Vec<(Hypothesis, Goal)> {
+        let (mut all, mut open) = (Vec::new(), vec![Vec::new()]);
+        while let Some(given) = open.pop() {
+            let mut draft = Draft {
+                evidence,
+                seen: evidence.seen,
+                namespace: &subject.meta().namespace,
+                given: &given,
+                missing_claim: None,
+                so_far: Hypothesis::default(),
+            };
+            let goal = match subject {
+                Subject::Pod(pod) => Goal::Pod(draft.waiting_pod(pod)),
+                Subject::Claim(claim) => Goal::Claim(draft.waiting_claim(claim)),
+                Subject::Volume(volume) => Goal::Volume(draft.waiting_volume(volume)),
+            };
+            draft.surroundings();
+            // Each question that came up for the first time is answered the other way in a later draft.
+            let answers: Vec<bool> = draft.so_far.assumed.iter().map(|(_, answer)| *answer).collect();
+            open.extend((given.len()..answers.len()).map(|at| [&answers[..at], &[!answers[at]]].concat()));
+            all.push((draft.so_far, goal));
+        }
+        all
+    }
+
+    pub(crate) fn answer_to(&self, question: &Question) -> Option<bool> {
+        self.assumed.iter().find(|(one, _)| one == question).map(|(_, answer)| *answer)
+    }
+
+    pub(crate) fn message(&self, kind: Kind, name: &str) -> Option<(&Message, Lines)> {
+        let (.., message, lines) =
+            self.messages.iter().find(|(of, named, ..)| *of == kind && named == name)?;
+        Some((message, *lines))
+    }
+
+    pub(crate) fn failure(&self, operation: Operation) -> Option<&Failure> {
+        self.failures.iter().find(|failure| failure.operation == operation)
+    }
+}
+
+/// A hypothesis that is being made.
+struct Draft<'s> {
+    evidence: &'s Evidence<'s>,
+    seen: &'s Situation,
+    namespace: &'s str,
+    /// The answers to the first questions that come up.
+    given: &'s [bool],
+    /// A claim that a pod mounts and that is not to be made up.
+    missing_claim: Option<String>,
+    so_far: Hypothesis,
+}
+
+impl Draft<'_> {
+    /// Yes, and in another hypothesis no.
+    fn probably(&mut self, question: Question) -> bool {
+        self.either(question, true)
+    }
+
+    /// No, and in another hypothesis yes.
+    fn possibly(&mut self, question: Question) -> bool {
+        self.either(question, false)
+    }
+
+    fn either(&mut self, question: Question, likelier: bool) -> bool {
+        if let Some(answer) = self.so_far.answer_to(&question) {
+            return answer;
+        }
+        let asked = self.so_far.assumed.len();
+        let answer = self.given.get(asked).copied().unwrap_or(likelier);
+        if asked < MOST_QUESTIONS {
+            self.so_far.assumed.push((question, answer));
+        } else {
+            self.so_far.untried = Some(question);
+        }
+        answer
+    }
+
+    fn failure(&mut self, operation: Operation, sign: Sign, lasts: bool) {
+        if self.so_far.failure(operation).is_none() {
+            self.so_far.failures.push(Failure { operation, sign, lasts });
+        }
+    }
+
+    fn fails(&mut self, operation: Operation, sign: Sign) {
+        self.failure(operation, sign, true);
+    }
+
+    /// What was not seen to work may fail.
+    fn may_fail(&mut self, operation: Operation, question: Question) {
+        if self.possibly(question) {
+            self.fails(operation, Sign::Unseen);
+        }
+    }
+
+    /// An event tells of an error. One of a kind that often passes may have, unless it has lasted.
+    fn error(&mut self, operation: Operation, event: &Event) {
+        let young = event.first.ago.map(|ago| ago <= LASTING);
+        let may_pass = match event.message.fault {
+            Fault::Silent | Fault::Passing | Fault::Busy | Fault::HeldElsewhere => young != Some(false),
+            Fault::AttachmentDeleted => young == Some(true),
+            _ => event.message.cut_off(),
+        };
+        let question = match operation {
+            Operation::Attach(..) | Operation::Detach(_) => {
+                Question::KeepsFailing(Kind::VolumeAttachment, String::new())
+            }
+            _ => Question::KeepsFailing(event.kind, event.name.clone()),
+        };
+        let lasts = !may_pass || self.probably(question);
+        self.failure(operation, event.into(), lasts);
+    }
+
+    fn cite(&mut self, kind: Kind, name: &str, message: &Message, lines: Lines) {
+        self.so_far.messages.push((kind, name.into(), message.clone(), lines));
+    }
+}

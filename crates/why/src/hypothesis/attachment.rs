@@ -1,0 +1,233 @@
+//! A volume that is at another node than it should be: which node, and who has it there.
+
+use super::objects::{assume, assumed, seen_or_blank};
+use super::{Draft, MOST_NEIGHBOURS, Sign};
+use crate::evidence::{Life, NodeLife, may_finish};
+use crate::message::{Fault, What};
+use crate::question::Question;
+use crate::situation::{Event, Kind, Pod, Volume, When, filled, text};
+use crate::unnamed;
+use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
+use tsunagu_model::cluster::{Operation, PodId, VolumeId};
+
+/// A pod that waits for a volume which another node has.
+struct Held<'s> {
+    pod: &'s Pod,
+    volume: VolumeId,
+    /// That node.
+    node: String,
+    /// The event that says so, if one does.
+    event: Option<&'s Event>,
+}
+
+impl Draft<'_> {
+    pub(super) fn held(&mut self, pod: &Pod, id: PodId, volume: Option<&str>, event: Option<&Event>) {
+        let evidence = self.evidence;
+        let here = pod.on().unwrap_or_default();
+        let (claim, volume) = self.volume_in_question(id, volume);
+        assume(&mut self.volume(volume).modes, "RWO");
+        let attached = evidence
+            .attached_elsewhere(&self.volume(volume).meta.name, here)
+            .and_then(|one| filled(&one.node));
+        let holder = self.holder(pod, &claim, attached, event);
+        let node = match (attached, &holder) {
+            (Some(node), _) => node.into(),
+            (None, Some((holder, _))) if here.is_empty() || evidence.home(holder).0 != here => {
+                self.home(holder, unnamed::OTHER_NODE)
+            }
+            _ => unnamed::OTHER_NODE.into(),
+        };
+        self.attach(volume, &node);
+        let held = Held { pod, volume, node, event };
+        let Some((holder, mut life)) = holder else { return self.released(&held, None) };
+        let in_doubt = life != Life::Running || evidence.lost(&holder).is_some();
+        let answers = self.node_answers(&held.node, Some(&holder), in_doubt);
+        let finishes = answers
+            && life == Life::Running
+            && may_finish(&holder)
+            && self.possibly(Question::PodFinishes(holder.name().into()));
+        if finishes {
+            life = Life::Over;
+        }
+        let holder_id = self.add_pod(&holder, life, &held.node);
+        self.mount(holder_id, &claim);
+        let others = evidence
+            .index
+            .users(self.namespace, &claim)
+            .filter(|other| other.on() == Some(&held.node) && other.status.is_some());
+        for other in others.take(MOST_NEIGHBOURS) {
+            let other = self.add_neighbour(other);
+            self.mount(other, &claim);
+        }
+        match life {
+            Life::Ending if !answers && holder.runs != Some(false) => {
+                let replaced = pod.meta.made.most().or(event.and_then(|event| event.first.most()));
+                self.perhaps_out_of_service(&holder, &held.node, replaced);
+            }
+            Life::Ending | Life::Over | Life::Stopped if !finishes => {
+                self.released(&held, Some((&holder, holder_id)))
+            }
+            _ => {}
+        }
+    }
+
+    /// The pod that has the volume at the other node, or had it last. Each ending of the Multi-Attach message
+    /// says something else of it, and all of them speak of the past.
+    fn holder(
+        &mut self,
+        pod: &Pod,
+        claim: &str,
+        node: Option<&str>,
+        event: Option<&Event>,
+    ) -> Option<(Pod, Life)> {
+        let (evidence, seen) = (self.evidence, self.seen);
+        let mut named = event.map(|event| event.message.pods()).unwrap_or_default();
+        // A StatefulSet's new pod has the name of the old.
+        named.retain(|name| *name != pod.meta.name);
+        let there = |other: &&Pod| other.on().zip(node).is_none_or(|(its, node)| its == node);
+        let known = named.iter().filter_map(|name| seen.pods.get(self.namespace, name));
+        let known = known.chain(evidence.user_elsewhere(pod, claim)).filter(there);
+        let known = known.min_by_key(|other| evidence.life(other) != Life::Running);
+        if let Some((holder, life)) = known.and_then(|holder| Some((holder, evidence.life_now(holder)?))) {
+            // Nobody in a list that has the holder waits any more: the event may be of another time.
+            let nobody_waits = pod.meta.name.is_empty()
+                && seen.lists(Kind::Pod)
+                && !seen
+                    .pods
+                    .iter()
+                    .any(|other| other.status.is_some() && evidence.life(other) == Life::Placed);
+            let stays = life != Life::Ending
+                || !nobody_waits
+                || self.probably(Question::PodRuns(holder.name().into()));
+            return stays.then(|| (holder.clone(), life));
+        }
+        // A pod there whose claims were not seen may be the one.
+        let unchecked = || {
+            seen.pods.iter().find(|other| {
+                other.claims.is_none()
+                    && node.is_some()
+                    && other.on() == node
+                    && other.meta.name != pod.meta.name
+                    && matches!(evidence.life(other), Life::Running | Life::Ending)
+            })
+        };
+        let cut_short = |name: &str| seen.pods.iter().any(|other| other.meta.name.starts_with(name));
+        let name = match (event.map(|event| event.message.what), named.first()) {
+            (Some(What::AttachedElsewhere), _) => None,
+            (Some(What::UsedByOthers), _) => Some(unnamed::OTHER_POD),
+            (_, Some(name)) => (!seen.would_list(Kind::Pod, name) || cut_short(name)).then_some(*name),
+            (_, None) => {
+                unchecked().map(Pod::name).or((!seen.lists(Kind::Pod)).then_some(unnamed::OTHER_POD))
+            }
+        }?;
+        self.probably(Question::PodRuns(name.into()))
+            .then(|| (seen_or_blank(&seen.pods, self.namespace, name), Life::Running))
+    }
+
+    /// No pod wants the volume there any more, or soon none will. Whether it is on its way shows in the time.
+    fn released(&mut self, held: &Held<'_>, holder: Option<(&Pod, PodId)>) {
+        let &Held { pod, volume, event, .. } = held;
+        let key = (self.volume(volume).meta.name.clone(), held.node.clone());
+        let watched = self.seen.released.get(&key).copied();
+        // The pod that the event names has gone at some time since, perhaps just now.
+        let wanted_then =
+            event.is_some_and(|event| matches!(event.message.what, What::UsedByPods | What::UsedByOthers));
+        if !self.node_answers(&held.node, holder.map(|(pod, _)| pod), true) {
+            let since = event.and_then(|event| event.last.most()).or(pod.meta.made.most());
+            let forced = MAX_WAIT_FOR_UNMOUNT.as_secs();
+            if watched.is_none() {
+                self.so_far.head_start += since.unwrap_or(forced).min(forced);
+            }
+            let since = watched.map_or(since.filter(|_| !wanted_then), |when| when.ago);
+            if since.is_some_and(|since| since > forced + super::SLOW_CALL) {
+                self.may_fail(Operation::Detach(volume), Question::DetachFails);
+            }
+            return;
+        }
+        let ending = holder.filter(|(holder, _)| self.evidence.life(holder) == Life::Ending);
+        let limit = ending.map_or(0, |(holder, _)| self.grace_period(holder)) + self.letting_go();
+        let unwanted = |event: &&Event| {
+            event.message.what == What::AttachedElsewhere || event.message.fault == Fault::HeldElsewhere
+        };
+        let signs = [
+            ending.and_then(|(holder, _)| Some(holder.meta.deleted.as_ref()?.value)),
+            watched,
+            self.evidence
+                .events_of(pod)
+                .filter(unwanted)
+                .map(|event| event.first)
+                .max_by_key(|first| first.ago),
+            holder
+                .and_then(|(holder, _)| self.evidence.last(holder, &[What::Killing]))
+                .map(|event| event.last),
+            Some(pod.meta.made).filter(|made| !wanted_then || made.ago <= Some(limit)),
+        ];
+        let since = signs.into_iter().flatten().find(|since| since.ago.is_some()).unwrap_or_default();
+        let unmounting = holder.and_then(|(holder, _)| holder.ended?.ago)
+            > Some(self.so_far.timings.unmount.latest.as_secs());
+        let operation = ending.map_or(Operation::Detach(volume), |(_, id)| Operation::Unmount(id));
+        if let Some((_, id)) = ending {
+            self.pod(id).ended.get_or_insert_default();
+        }
+        // Times prove something only of a node and a pod that were seen.
+        let seen = self.evidence.node_life(&held.node) == NodeLife::Ready
+            && !self.so_far.assumed.iter().any(|(question, _)| matches!(question, Question::PodRuns(_)));
+        if let Some(event) = ending.and_then(|(holder, _)| self.evidence.last(holder, &[What::UnmountFailed]))
+        {
+            self.fails(operation, event.into());
+        } else if seen && (unmounting || since.ago > Some(limit)) {
+            self.fails(operation, Sign::State);
+        } else if !seen || since.most().is_none_or(|most| most > limit) {
+            self.may_fail(operation, Question::DetachFails);
+        }
+        // The node may have yet to unmount and to report.
+        if ending.is_none() {
+            let timings = &mut self.so_far.timings;
+            timings.detach.latest += timings.unmount.latest + timings.report.latest;
+        }
+    }
+
+    /// A volume that does not go, or does not leave a node.
+    pub(super) fn waiting_volume(&mut self, volume: &Volume) -> VolumeId {
+        let name = &volume.meta.name;
+        let id = self.add_volume(name);
+        if let Some(left) = self.evidence.left_behind(volume) {
+            self.so_far.cluster.attachments.retain(|one| one.name == left.meta.name);
+            self.fails(Operation::Detach(id), Sign::State);
+        } else if let Some(event) = self.evidence.last(volume, &[What::DeleteFailed]) {
+            let found = self.volume(id);
+            assume(&mut found.status, "Released");
+            found.claim = found.claim.take().or(assumed(format!("/{}", unnamed::CLAIM)));
+            found.meta.deleted = assumed(When::default());
+            match event.message.get("node") {
+                Some(node) => {
+                    self.attach(id, node).meta.line = event.lines.0;
+                    self.may_fail(Operation::Detach(id), Question::DetachFails);
+                }
+                None => self.error(Operation::FinalizeVolume(id), event),
+            }
+        } else {
+            let owner = text(&volume.claim).and_then(|claim| claim.split_once('/'));
+            // Claims are listed by namespace.
+            let listed = |namespace: &str| {
+                self.seen.scope.as_deref() == Some(namespace)
+                    || self.seen.claims.iter().any(|one| one.meta.namespace == namespace)
+            };
+            let gone = owner.is_some_and(|(namespace, claim)| {
+                self.seen.claims.get(namespace, claim).is_none()
+                    && self.seen.would_list(Kind::Pvc, claim)
+                    && listed(namespace)
+            });
+            if gone {
+                assume(&mut self.volume(id).status, "Released");
+            }
+            let overdue =
+                volume.meta.deleted.as_ref().is_some_and(|since| since.value.ago > Some(super::LASTING));
+            if gone || owner.is_none() {
+                let lasts = overdue || self.probably(Question::HeldUp(Kind::Pv, name.clone()));
+                self.failure(Operation::FinalizeVolume(id), Sign::State, lasts);
+            }
+        }
+        id
+    }
+}

@@ -1,0 +1,218 @@
+//! Objects come into a hypothesis as they were seen; what is missing of them is as usual.
+
+use super::{Draft, Sign};
+use crate::evidence::{Life, NodeLife, owner};
+use crate::message::Message;
+use crate::situation::{
+    Attachment, Claim, Fact, Node, Object, Pod, Table, TextFact, Volume, When, fact, filled, text,
+};
+use crate::unnamed;
+use crate::world::affinity;
+use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, PodId, Requirement, Term, VolumeId};
+use tsunagu_model::place::NodeId;
+
+/// Something that no line says.
+pub(super) fn assumed<T>(value: T) -> Option<Fact<T>> {
+    Some(Fact { value, line: 0 })
+}
+
+/// Gives a fact this value. Its line stays if that is what it says.
+pub(super) fn assume(seen: &mut TextFact, value: &str) {
+    if text(seen) != Some(value) {
+        *seen = fact(value, 0);
+    }
+}
+
+/// An object as it was seen, or one of which only the name is known.
+pub(super) fn seen_or_blank<T: Object>(table: &Table<T>, namespace: &str, name: &str) -> T {
+    let as_seen = if [unnamed::POD, unnamed::CLAIM].contains(&name) { "" } else { name };
+    let mut object = table.get(namespace, as_seen).cloned().unwrap_or_default();
+    let meta = object.meta_mut();
+    (meta.namespace, meta.name) = (namespace.into(), name.into());
+    object
+}
+
+/// An error in the status of an object.
+pub(super) fn reported(error: &Fact<String>) -> Sign {
+    Sign::Message(Message::read(&error.value), (error.line, error.line))
+}
+
+impl Draft<'_> {
+    pub(super) fn pod(&mut self, id: PodId) -> &mut Pod {
+        &mut self.so_far.cluster.pods[id.index()]
+    }
+
+    pub(super) fn claim(&mut self, id: ClaimId) -> &mut Claim {
+        &mut self.so_far.cluster.claims[id.index()]
+    }
+
+    pub(super) fn volume(&mut self, id: VolumeId) -> &mut Volume {
+        &mut self.so_far.cluster.volumes[id.index()]
+    }
+
+    pub(super) fn node(&mut self, id: NodeId) -> &mut Node {
+        &mut self.so_far.cluster.nodes[id.index()]
+    }
+
+    /// `node` is empty for a pod that has none.
+    pub(super) fn add_pod(&mut self, seen: &Pod, life: Life, node: &str) -> PodId {
+        let mut pod = seen.clone();
+        (pod.meta.namespace, pod.meta.name) = (self.namespace.into(), seen.name().into());
+        pod.meta.line = seen.lines().0;
+        // Where ages are missing, the pod that waits came after those that run.
+        pod.meta.made.ago.get_or_insert(if self.so_far.cluster.pods.is_empty() { 0 } else { u64::MAX });
+        pod.owner = pod.owner.or_else(|| assumed(owner(seen)?));
+        pod.claims.get_or_insert_with(|| {
+            self.evidence.claims_of(seen).iter().filter_map(|claim| fact(claim.name(), 0)).collect()
+        });
+        assume(&mut pod.node, node);
+        match life {
+            Life::Running => pod.runs = Some(true),
+            Life::Ending => {
+                pod.runs.get_or_insert(true);
+                pod.terminal = None;
+                pod.meta
+                    .deleted
+                    .get_or_insert(Fact { value: When::default(), line: 0 })
+                    .value
+                    .ago
+                    .get_or_insert(0);
+            }
+            Life::Over | Life::Stopped => pod.terminal = Some(true),
+            _ => (pod.runs, pod.ready) = (Some(false), None),
+        }
+        if life == Life::Running {
+            pod.ready = assumed(true);
+        }
+        self.add_node(node);
+        PodId::nth(self.so_far.cluster.pods.insert(pod))
+    }
+
+    pub(super) fn mount(&mut self, pod: PodId, claim: &str) {
+        let pod = self.pod(pod);
+        if !pod.claim_names().any(|name| name == claim) {
+            pod.claims.get_or_insert_default().extend(fact(claim, 0));
+        }
+    }
+
+    pub(super) fn mounted(&mut self, pod: PodId) -> Vec<String> {
+        self.pod(pod).claim_names().map(Into::into).collect()
+    }
+
+    /// `None` for a node that is gone.
+    pub(super) fn add_node(&mut self, name: &str) -> Option<NodeId> {
+        if name.is_empty() || self.evidence.node_life(name) == NodeLife::Gone {
+            return None;
+        }
+        let nodes = &mut self.so_far.cluster.nodes;
+        Some(NodeId::nth(nodes.position(name).unwrap_or_else(|| {
+            let node = seen_or_blank(&self.seen.nodes, "", name);
+            nodes.insert(Node { status: node.status.clone().or(fact("Ready", 0)), ..node })
+        })))
+    }
+
+    pub(super) fn add_claim(&mut self, name: &str, status: &str) -> ClaimId {
+        let mut claim = seen_or_blank(&self.seen.claims, self.namespace, name);
+        claim.meta.line = claim.status.as_ref().map_or(claim.meta.line, |status| status.line);
+        if text(&claim.status) == Some("Terminating") {
+            claim.meta.deleted = claim.meta.deleted.or(assumed(When::default()));
+        }
+        assume(&mut claim.status, status);
+        ClaimId::nth(self.so_far.cluster.claims.insert(claim))
+    }
+
+    /// A claim with its volume, which has this name unless the claim was seen to say another.
+    pub(super) fn add_bound_claim(&mut self, name: &str, volume: Option<&str>) -> (ClaimId, VolumeId) {
+        let known = self.so_far.cluster.claims.position(name).map(ClaimId::nth);
+        let id = known.unwrap_or_else(|| self.add_claim(name, "Bound"));
+        let nameless = unnamed::nth(unnamed::VOLUME, id.index());
+        let claim = self.claim(id);
+        let volume = filled(&claim.volume).or(volume).map_or(nameless, Into::into);
+        assume(&mut claim.volume, &volume);
+        let (modes, owner) = (claim.modes.clone(), format!("{}/{name}", self.namespace));
+        let at = self.add_volume(&volume);
+        let volume = self.volume(at);
+        assume(&mut volume.status, "Bound");
+        assume(&mut volume.claim, &owner);
+        volume.modes = volume.modes.take().or(modes);
+        (id, at)
+    }
+
+    /// A volume with the attachments that were seen of it.
+    pub(super) fn add_volume(&mut self, name: &str) -> VolumeId {
+        if let Some(at) = self.so_far.cluster.volumes.position(name) {
+            return VolumeId::nth(at);
+        }
+        let mut volume = seen_or_blank(&self.seen.volumes, "", name);
+        if text(&volume.status) == Some("Terminating") {
+            volume.meta.deleted = volume.meta.deleted.or(assumed(When::default()));
+        }
+        // A claimRef is to this namespace unless both were seen, and differ.
+        if let Some(owner) = volume.claim.as_mut().filter(|owner| !owner.value.is_empty()) {
+            let (namespace, claim) = owner.value.split_once('/').unwrap_or(("", &owner.value));
+            if namespace.is_empty() || self.namespace.is_empty() {
+                owner.value = format!("{}/{claim}", self.namespace);
+            }
+        }
+        let id = VolumeId::nth(self.so_far.cluster.volumes.insert(volume));
+        for one in self.evidence.index.attachments(name).iter().take(super::MOST_NEIGHBOURS) {
+            let Some(node) = filled(&one.node) else { continue };
+            *self.attach(id, node) = (*one).clone();
+            if let Some(when) = self.evidence.index.released(one) {
+                self.so_far.cluster.released.insert((name.into(), node.into()), when);
+            }
+            if let Some(error) = &one.detach_error {
+                self.fails(Operation::Detach(id), reported(error));
+            }
+        }
+        id
+    }
+
+    /// The attachment of a volume to a node; a new one is attached.
+    pub(super) fn attach(&mut self, volume: VolumeId, node: &str) -> &mut Attachment {
+        self.add_node(node);
+        let volume = self.volume(volume).meta.name.clone();
+        let one = self.so_far.cluster.attachments.entry("", &format!("{volume} {node}"), 0);
+        assume(&mut one.volume, &volume);
+        assume(&mut one.node, node);
+        one.attached = one.attached.take().or(assumed(true));
+        one
+    }
+
+    /// The volumes of a pod. Its claims are bound, unless they came in as something else.
+    pub(super) fn volumes_of(&mut self, pod: PodId) -> Vec<VolumeId> {
+        let mut names = self.mounted(pod);
+        names.retain(|name| {
+            let known = self.so_far.cluster.claims.get("", name);
+            self.missing_claim.as_ref() != Some(name)
+                && known.is_none_or(|claim| text(&claim.status) == Some("Bound"))
+        });
+        names.iter().map(|name| self.add_bound_claim(name, None).1).collect()
+    }
+
+    /// The volume that a message about a pod speaks of, with the name of its claim.
+    pub(super) fn volume_in_question(&mut self, pod: PodId, volume: Option<&str>) -> (String, VolumeId) {
+        let names = self.mounted(pod);
+        let of = |name: &str| filled(&self.seen.claims.get(self.namespace, name)?.volume);
+        let by_volume =
+            || self.seen.claims.iter().find(|claim| volume.is_some() && text(&claim.volume) == volume);
+        let claim = (names.iter().map(String::as_str).find(|name| volume.is_none() || of(name) == volume))
+            .or_else(|| by_volume().map(Claim::name))
+            .or_else(|| names.iter().map(String::as_str).find(|name| of(name).is_none()))
+            .unwrap_or(unnamed::CLAIM);
+        self.mount(pod, claim);
+        (claim.into(), self.add_bound_claim(claim, volume).1)
+    }
+
+    /// Only this node reaches the volume.
+    pub(super) fn pin(&mut self, volume: VolumeId, node: &str) {
+        let labels = self.seen.nodes.get("", node).into_iter().flat_map(|node| &node.labels);
+        let host = labels.filter(|(key, _)| key == HOSTNAME).map(|(_, host)| host.as_str()).next();
+        let volume = self.volume(volume);
+        let seen = affinity(volume).into_iter().flatten().take(1).flat_map(|term| term.expressions);
+        let expressions = seen
+            .filter(|one| *one.key != *HOSTNAME)
+            .chain([Requirement::is(Label::new(HOSTNAME, host.unwrap_or(node)))]);
+        volume.affinity = Some(vec![Term { expressions: expressions.collect(), fields: false }]);
+    }
+}

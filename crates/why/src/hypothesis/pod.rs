@@ -1,0 +1,234 @@
+//! A pod that has a node: it does not start, does not end, or its node is in doubt.
+
+use super::objects::{assume, assumed, reported};
+use super::{Draft, SLOW_CALL, Sign};
+use crate::constraints::OUT_OF_SERVICE;
+use crate::evidence::{Life, NodeLife};
+use crate::message::{Fault, What};
+use crate::question::Question;
+use crate::situation::{Event, Kind, Pod, When, fact, filled, many_nodes, text};
+use crate::unnamed;
+use tsunagu_model::cluster::{Operation, PodId};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::time::Millis;
+
+/// How long a pod may take to start, its image included, before anybody doubts it, in seconds.
+const SLOW_START: u64 = 60;
+
+impl Draft<'_> {
+    pub(super) fn waiting_pod(&mut self, pod: &Pod) -> PodId {
+        let life = self.evidence.life(pod);
+        if life == Life::Unplaced {
+            return self.unplaced(pod);
+        }
+        let node = self.home(pod, unnamed::NODE);
+        let id = self.add_pod(pod, life, &node);
+        let in_doubt = life == Life::Ending || life == Life::Running && self.evidence.lost(pod).is_some();
+        if !self.node_answers(&node, Some(pod), in_doubt) {
+            // Few pods with a disk are without a controller.
+            self.pod(id)
+                .owner
+                .get_or_insert_with(|| crate::situation::Fact { value: "object/".into(), line: 0 });
+            if pod.claims.is_none() {
+                self.volume_in_question(id, None);
+            }
+            self.perhaps_out_of_service(pod, &node, None);
+            return id;
+        }
+        match (life, self.add_node(&node)) {
+            (Life::Placed, Some(node)) => self.starting(pod, id, node),
+            (Life::Ending, _) => self.ending(pod, id),
+            (Life::Failing, _) => self.containers_fail(pod, id),
+            _ => {}
+        }
+        id
+    }
+
+    /// The node of a pod.
+    pub(super) fn home(&mut self, pod: &Pod, nameless: &'static str) -> String {
+        let (node, _) = self.evidence.home(pod);
+        if pod.on().is_none() && !node.is_empty() {
+            self.so_far.inferred = Some(Question::PodOnNode(pod.name().into(), node.clone()));
+        }
+        unnamed::or(&node, nameless).into()
+    }
+
+    /// Whether a node, on which this pod is, answers. One that was not seen does, unless it is `in_doubt`.
+    pub(super) fn node_answers(&mut self, name: &str, pod: Option<&Pod>, in_doubt: bool) -> bool {
+        let Some(id) = self.add_node(name) else {
+            self.so_far.head_start += self.so_far.timings.orphaned.earliest.as_secs();
+            return false;
+        };
+        let lost = pod.and_then(|pod| self.evidence.lost(pod));
+        let answers = match self.evidence.node_life(name) {
+            NodeLife::Unknown if pod.is_some_and(|pod| self.evidence.home(pod).1 == NodeLife::Silent) => {
+                false
+            }
+            NodeLife::Unknown => !in_doubt || self.either(Question::NodeAnswers(name.into()), lost.is_none()),
+            life => life == NodeLife::Ready,
+        };
+        if !answers {
+            let node = self.node(id);
+            if node.status.as_ref().is_some_and(|status| status.line == 0) && node.ready() {
+                node.status = fact("NotReady", lost.unwrap_or_default().0);
+            }
+            // No pod is evicted that was not seen to be.
+            node.since.ago.get_or_insert(0);
+        }
+        answers
+    }
+
+    /// A table of nodes does not show taints. `replaced`: how long ago a pod was made in this one's place.
+    pub(super) fn perhaps_out_of_service(&mut self, pod: &Pod, node: &str, replaced: Option<u64>) {
+        if let Some(id) = self.add_node(node)
+            && self.node(id).taints.is_none()
+            && self.evidence.deleted_early(pod, replaced)
+            && self.possibly(Question::OutOfService(node.into()))
+        {
+            self.node(id).taints = Some(Vec::from_iter(fact(format!("{OUT_OF_SERVICE}=:NoExecute"), 0)));
+        }
+    }
+
+    fn ending(&mut self, pod: &Pod, id: PodId) {
+        let deleted = pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.most());
+        let limit = self.grace_period(pod) + self.letting_go();
+        if pod.runs == Some(false) && pod.meta.foreign_finalizers().is_some() {
+            self.fails(Operation::FinalizePod(id), Sign::State);
+        } else if let Some(event) = self.evidence.last(pod, &[What::UnmountFailed]) {
+            self.fails(Operation::Unmount(id), event.into());
+        } else if deleted.is_none_or(|ago| ago > limit) {
+            self.may_fail(Operation::Unmount(id), Question::HeldUp(Kind::Pod, pod.name().into()));
+        }
+    }
+
+    /// How many seconds the containers of a pod that is ending may take.
+    pub(super) fn grace_period(&mut self, pod: &Pod) -> u64 {
+        let stop = &mut self.so_far.timings.stop.latest;
+        *stop = (*stop).max(Millis::secs(pod.constraints.grace.into()).min(Millis::hours(12)));
+        stop.as_secs()
+    }
+
+    /// From the end of a pod's last container until its node has let go of the volume and says so.
+    pub(super) fn letting_go(&self) -> u64 {
+        (self.so_far.timings.unmount.latest + self.so_far.timings.report.latest).as_secs()
+    }
+
+    fn containers_fail(&mut self, pod: &Pod, id: PodId) {
+        let image = || self.evidence.newest(pod, |event| event.message.get("image").is_some());
+        let event = self.evidence.last(pod, &[What::ConfigMissing]).or_else(image);
+        self.has_its_volumes(id);
+        self.fails(Operation::Start(id), event.map_or(Sign::State, Sign::from));
+    }
+
+    /// The pod has got past attaching, whoever else has its volumes.
+    fn has_its_volumes(&mut self, id: PodId) {
+        let node = self.pod(id).on().unwrap_or_default().to_owned();
+        for volume in self.volumes_of(id) {
+            self.attach(volume, &node).attached = assumed(true);
+        }
+    }
+
+    fn starting(&mut self, pod: &Pod, id: PodId, node: NodeId) {
+        let Some(event) = self.evidence.volume_trouble(pod) else { return self.quiet(pod, id, node) };
+        let (message, here) = (&event.message, self.node(node).meta.name.clone());
+        self.cite(Kind::Pod, pod.name(), message, event.lines);
+        let volume = message.get("volume");
+        let held = message.what.is_multi_attach()
+            || (message.what, message.fault) == (What::AttachFailed, Fault::HeldElsewhere)
+                && self.evidence.attached_elsewhere(volume.unwrap_or_default(), &here).is_some();
+        match (message.what, message.fault) {
+            _ if held => self.held(pod, id, volume, Some(event)),
+            (What::ConfigMissing, _) => self.containers_fail(pod, id),
+            (_, Fault::SinglePod) => {
+                self.single_pod_claim(pod, id);
+                self.has_its_volumes(id);
+            }
+            (_, Fault::WrongPlace) => {
+                let (_, volume) = self.volume_in_question(id, volume);
+                self.add_node(unnamed::OTHER_NODE);
+                self.pin(volume, unnamed::OTHER_NODE);
+            }
+            (_, Fault::AttachmentDeleted) => {
+                let (_, volume) = self.volume_in_question(id, volume);
+                self.attach(volume, &here).meta.deleted = assumed(When::default());
+                self.error(Operation::Detach(volume), event);
+            }
+            (What::AttachFailed, _) => {
+                let (_, volume) = self.volume_in_question(id, volume);
+                self.attach(volume, &here).attached = assumed(false);
+                self.error(Operation::Attach(volume, node), event);
+            }
+            _ => {
+                self.has_its_volumes(id);
+                self.error(Operation::Mount(id), event);
+            }
+        }
+    }
+
+    /// No event tells of a failure.
+    fn quiet(&mut self, pod: &Pod, id: PodId, node: NodeId) {
+        let (evidence, here) = (self.evidence, self.node(node).meta.name.clone());
+        let scheduled = evidence.last(pod, &[What::Scheduled]);
+        let claims = evidence.claims_of(pod);
+        // The scheduler lets no pod pass before its claims are bound.
+        for claim in
+            claims.iter().filter(|claim| scheduled.is_none() && text(&claim.status) == Some("Pending"))
+        {
+            self.pending_claim(claim.name(), Some(tsunagu_model::volume::Binding::WaitForFirstConsumer));
+        }
+        if let Some(event) = evidence.last(pod, &[What::ChangingOwner]) {
+            self.has_its_volumes(id);
+            return self.failure(Operation::Mount(id), event.into(), false);
+        }
+        let (mut attaching, mut attachment) = (false, false);
+        for volume in self.volumes_of(id).into_iter().filter(|_| pod.on().is_some()) {
+            let (name, shared) =
+                (self.volume(volume).meta.name.clone(), many_nodes(&self.volume(volume).modes));
+            let Some(one) = evidence.attachment(&name, &here) else {
+                if !shared && evidence.attached_elsewhere(&name, &here).is_some() {
+                    return self.held(pod, id, Some(&name), None);
+                }
+                continue;
+            };
+            if let Some(error) = &one.attach_error {
+                return self.fails(Operation::Attach(volume, node), reported(error));
+            }
+            (attaching, attachment) = (attaching || !one.is_attached(), true);
+        }
+        let timeout = evidence.last(pod, &[What::MountTimeout]);
+        timeout
+            .into_iter()
+            .for_each(|event: &Event| self.cite(Kind::Pod, pod.name(), &event.message, event.lines));
+        let timings = &mut self.so_far.timings;
+        let (slow, patience) =
+            if attaching { (&mut timings.attach, SLOW_CALL) } else { (&mut timings.start, SLOW_START) };
+        slow.latest = Millis::secs(patience);
+        let since = scheduled.and_then(|event| event.last.most()).or(pod.meta.made.most());
+        let young = timeout.is_none() && since.is_some_and(|since| since < patience);
+        // That nothing tells of a failure counts only where it would stand.
+        let all_events = self.seen.all_events_of(Kind::Pod, &pod.meta.name);
+        let attached = evidence.last(pod, &[What::Attached]).is_some();
+        // The Multi-Attach event is told once, and is gone after an hour.
+        if let [claim] = claims[..]
+            && text(&claim.modes) == Some("RWO")
+            && !(young || attached || attachment || self.seen.lists(Kind::VolumeAttachment))
+            && pod.on().is_some()
+            && evidence.user_elsewhere(pod, claim.name()).is_some()
+            && (all_events || self.probably(Question::AttachedElsewhere))
+        {
+            return self.held(pod, id, filled(&claim.volume), None);
+        }
+        // Nothing says that another node keeps them from this one.
+        for volume in self.volumes_of(id) {
+            assume(&mut self.volume(volume).modes, "RWX");
+        }
+        if attached && !attaching {
+            self.has_its_volumes(id);
+        }
+        // Without the scheduler nobody has checked that the node reaches the volumes.
+        let checked = scheduled.is_some() || !self.node(node).labels.is_empty();
+        if !(young && all_events && checked) {
+            self.may_fail(Operation::Start(id), Question::HeldUp(Kind::Pod, pod.name().into()));
+        }
+    }
+}

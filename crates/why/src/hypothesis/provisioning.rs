@@ -1,0 +1,256 @@
+//! A claim without a volume: its class, the volumes that it could take, and what its provisioner does.
+
+use super::objects::{assume, assumed, seen_or_blank};
+use super::scheduling::NOWHERE;
+use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL};
+use crate::message::What;
+use crate::question::Question;
+use crate::situation::{Claim, Class, Event, Kind, Volume, When, fact, filled, text};
+use crate::unnamed;
+use crate::world::{NO_PROVISIONER, affinity};
+use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::Binding;
+
+/// Within so many seconds the binder takes a volume that fits, and a provisioner says that it has begun.
+const PROMPT: u64 = 20;
+
+impl Draft<'_> {
+    /// `binding`: that of its class, as far as the state of a pod tells.
+    pub(super) fn pending_claim(&mut self, name: &str, binding: Option<Binding>) -> ClaimId {
+        if let Some(at) = self.so_far.cluster.claims.position(name) {
+            return ClaimId::nth(at);
+        }
+        let (evidence, claim) = (self.evidence, seen_or_blank(&self.seen.claims, self.namespace, name));
+        let refused = evidence.last(&claim, &[What::VolumeTaken, What::VolumeUnfit]);
+        let provisioner =
+            evidence.last(&claim, &[What::ProvisionerAsked, What::Provisioning, What::ProvisioningFailed]);
+        let waits = evidence.last(&claim, &[What::WaitsForConsumer, What::WaitsForPod]);
+        let classless = evidence.last(&claim, &[What::ClassMissing, What::NoClass]);
+        let classless = classless
+            .filter(|event| !provisioner.into_iter().chain(waits).any(|other| event.older_than(other)));
+        // A list of events keeps the binder's complaint for an hour after a volume has come.
+        let outdated = claim.status.is_none()
+            && !unnamed::is(name)
+            && classless.is_some_and(|event| event.last.ago.is_some() && event.first == event.last);
+        if outdated && !self.probably(Question::ClaimPending(name.into())) {
+            return self.add_bound_claim(name, None).0;
+        }
+        let id = self.add_claim(name, "Pending");
+        self.claim(id).selected_node = None;
+        if let Some(event) = refused.or(classless).or(provisioner).or(waits) {
+            self.cite(Kind::Pvc, name, &event.message, event.lines);
+        }
+        let held_up = Question::HeldUp(Kind::Pvc, name.into());
+        if let Some(volume) = filled(&claim.volume).or_else(|| refused?.message.get("volume")) {
+            self.named_volume(id, volume, refused);
+            self.may_fail(Operation::Provision(id), held_up);
+            return id;
+        }
+        // Once a provisioner is asked, the choice of a node lies behind.
+        let asked = provisioner.is_some() || claim.selected_node.is_some();
+        self.add_class(id, classless, waits.map(|_| Binding::WaitForFirstConsumer).or(binding));
+        if let Some(class) = self.class_of(id).filter(|_| asked) {
+            assume(&mut class.binding, Binding::Immediate.as_str());
+        }
+        let dynamic = self.class_of(id).is_some_and(|class| text(&class.provisioner) != Some(NO_PROVISIONER));
+        if !dynamic {
+            self.add_candidates(id);
+        }
+        match provisioner {
+            Some(event) if dynamic => self.provisioning(&claim, id, event),
+            _ if self.binds_late(id) => {}
+            _ => self.may_fail(Operation::Provision(id), held_up),
+        }
+        id
+    }
+
+    fn class_of(&mut self, claim: ClaimId) -> Option<&mut Class> {
+        let cluster = &mut self.so_far.cluster;
+        cluster.classes.get_mut("", filled(&cluster.claims[claim.index()].class)?)
+    }
+
+    pub(super) fn binds_late(&mut self, claim: ClaimId) -> bool {
+        self.class_of(claim)
+            .is_some_and(|class| text(&class.binding) == Some(Binding::WaitForFirstConsumer.as_str()))
+    }
+
+    /// The class of a claim exists, unless a list or the binder's complaint says otherwise.
+    fn add_class(&mut self, id: ClaimId, complaint: Option<&Event>, binding: Option<Binding>) {
+        let (seen, claim) = (self.seen, self.claim(id).clone());
+        let in_event = self.evidence.events_of(&claim).find_map(|event| event.message.get("class"));
+        let only =
+            seen.classes.iter().next().filter(|_| claim.class.is_none() && seen.classes.iter().len() == 1);
+        let no_default = seen.lists(Kind::StorageClass) && seen.default_class().is_none();
+        let name = filled(&claim.class).or(in_event);
+        if name.is_none() && (complaint.is_some() || claim.class.is_some() && no_default) {
+            return assume(&mut self.claim(id).class, "");
+        }
+        let name = name.or(only.map(|class| class.meta.name.as_str())).unwrap_or(unnamed::CLASS);
+        assume(&mut self.claim(id).class, name);
+        let missing = complaint.is_some_and(|event| event.message.what == What::ClassMissing)
+            || !unnamed::is(name) && seen.would_list(Kind::StorageClass, name);
+        if seen.classes.get("", name).is_none() && missing {
+            return;
+        }
+        let mut class = seen_or_blank(&seen.classes, "", name);
+        class.provisioner = class.provisioner.or(claim.provisioner).or(fact(unnamed::DRIVER, 0));
+        class.binding = class.binding.or(binding.and_then(|binding| fact(binding.as_str(), 0)));
+        // Without the labels of nodes, only the scheduler can tell that it allows none of them.
+        class.places = class.places.filter(|_| seen.nodes.iter().any(|node| !node.labels.is_empty()));
+        class.default = None;
+        self.so_far.cluster.classes.insert(class);
+    }
+
+    /// What was not seen of a claim or a volume does not keep them apart.
+    fn add_fitting(&mut self, id: ClaimId, name: &str) -> VolumeId {
+        let at = self.add_volume(name);
+        let claim = self.claim(id);
+        claim.request = claim.request.take().or(fact("1", 0));
+        let claim = claim.clone();
+        let volume = self.volume(at);
+        volume.capacity = volume.capacity.take().or(claim.request);
+        let modes = claim.modes.filter(|modes| !modes.value.is_empty());
+        for (ours, theirs) in [
+            (&mut volume.modes, modes),
+            (&mut volume.volume_mode, claim.volume_mode),
+            (&mut volume.class, claim.class),
+        ] {
+            if ours.is_none() || theirs.is_none() {
+                *ours = theirs;
+            }
+        }
+        at
+    }
+
+    /// The volume that a claim names, as the binder's refusal describes it.
+    fn named_volume(&mut self, id: ClaimId, name: &str, refused: Option<&Event>) {
+        assume(&mut self.claim(id).volume, name);
+        let seen = self.seen.volumes.get("", name);
+        if seen.is_none() && refused.is_none() && self.seen.would_list(Kind::Pv, name) {
+            return;
+        }
+        let at = self.add_fitting(id, name);
+        let Some(event) = refused else { return };
+        let line = event.lines.0;
+        if event.message.what == What::VolumeTaken {
+            if seen.is_none_or(|volume| volume.status.is_none()) {
+                let released = self.probably(Question::VolumeReleased(name.into()));
+                self.volume(at).status = fact(if released { "Released" } else { "Bound" }, 0);
+                self.volume(at).claim = fact(format!("/{}", unnamed::OTHER_CLAIM), line);
+            }
+            return;
+        }
+        let block = text(&self.claim(id).volume_mode) == Some("Block");
+        match event.message.error() {
+            reason if reason.contains("too small") => self.claim(id).request = fact("1Ei", 0),
+            reason if reason.contains("volumeMode") => {
+                assume(&mut self.volume(at).volume_mode, if block { "Filesystem" } else { "Block" })
+            }
+            reason if reason.contains("accessMode") => self.claim(id).modes = fact("RWX,RWOP", 0),
+            reason
+                if reason.contains("storageClassName")
+                    && self.volume(at).class.as_ref().map(|one| one.value.clone())
+                        == text(&self.claim(id).class).map(Into::into) =>
+            {
+                self.volume(at).class = fact(unnamed::CLASS, 0);
+            }
+            reason if reason.contains("deletion") => self.volume(at).meta.deleted = assumed(When::default()),
+            _ => {}
+        }
+    }
+
+    /// Volumes made by hand that a claim might take.
+    fn add_candidates(&mut self, id: ClaimId) -> Vec<VolumeId> {
+        let claim = self.claim(id).clone();
+        let by_hand = |volume: &&Volume| {
+            matches!(text(&volume.status), Some("Available" | "Released"))
+                && volume.provisioned != Some(true)
+                && !volume.meta.name.starts_with("pvc-")
+        };
+        let mut volumes: Vec<&Volume> = self.seen.volumes.iter().filter(by_hand).collect();
+        volumes.sort_by_key(|volume| {
+            (text(&volume.class) != text(&claim.class), filled(&volume.claim).is_some())
+        });
+        // One that fits would have been taken by now, so the claim asks for something that was not seen.
+        if claim.selector.is_none()
+            && claim.meta.made.ago >= Some(PROMPT)
+            && !self.binds_late(id)
+            && !volumes.is_empty()
+        {
+            self.claim(id).selector = assumed(vec![Requirement::is(Label::new(HOSTNAME, NOWHERE))]);
+        }
+        volumes.iter().take(MOST_NEIGHBOURS).map(|volume| self.add_fitting(id, &volume.meta.name)).collect()
+    }
+
+    /// The scheduler found no volume for a claim on any node, and none can be made there.
+    pub(super) fn nothing_to_bind(&mut self, id: ClaimId) {
+        let Some(class) = self.class_of(id).cloned() else { return };
+        let name = &class.meta.name;
+        let by_hand = name.contains("local")
+            || self
+                .seen
+                .volumes
+                .iter()
+                .any(|one| text(&one.class) == Some(name) && !one.meta.name.starts_with("pvc-"));
+        let provisions = match text(&class.provisioner) {
+            Some(unnamed::DRIVER) => self.either(Question::ClassProvisions(name.clone()), !by_hand),
+            provisioner => provisioner != Some(NO_PROVISIONER),
+        };
+        let class = self.so_far.cluster.classes.entry("", name, 0);
+        assume(&mut class.binding, Binding::WaitForFirstConsumer.as_str());
+        if provisions {
+            class.places = assumed(vec![(HOSTNAME.into(), vec![NOWHERE.into()])]);
+            return;
+        }
+        assume(&mut class.provisioner, NO_PROVISIONER);
+        let whole_claim = self.claim(id).selector.is_some();
+        for volume in self.add_candidates(id) {
+            if !whole_claim || affinity(self.volume(volume)).is_none() {
+                self.pin(volume, NOWHERE);
+            }
+        }
+    }
+
+    /// A provisioner was asked. Whether it works shows in its own events, and in the time.
+    fn provisioning(&mut self, claim: &Claim, id: ClaimId, asked: &Event) {
+        let (evidence, operation) = (self.evidence, Operation::Provision(id));
+        if let Some(failed) = evidence.last(claim, &[What::ProvisioningFailed]) {
+            return self.error(operation, failed);
+        }
+        // The scheduler tells of a claim without a volume, too.
+        let unbound = || {
+            let events = self.seen.events.iter().filter(|event| {
+                event.message.what == What::Unschedulable && event.message.text.contains("unbound")
+            });
+            events.filter_map(|event| event.first.ago).max()
+        };
+        let since = evidence
+            .events_of(claim)
+            .filter_map(|event| event.first.ago)
+            .max()
+            .max(claim.meta.made.ago.or_else(unbound));
+        let all_events = self.seen.all_events_of(Kind::Pvc, unnamed::as_seen(claim.name()));
+        let begun = evidence.last(claim, &[What::Provisioning]);
+        let repeated = asked.last.ago.is_none_or(|last| asked.first.ago > Some(last.saturating_add(60)));
+        let works = match since {
+            _ if begun.is_some() => {
+                (all_events && since.is_some_and(|since| since <= SLOW_CALL)).then_some(true)
+            }
+            // A row that names its object has had an age in front.
+            None if claim.status.is_none() && !asked.name.is_empty() => None,
+            // The provisioner's own event may have been cut off.
+            Some(_) if !all_events && !repeated => None,
+            Some(since) if since < PROMPT => {
+                claim.meta.made.most().is_some_and(|made| made < PROMPT).then_some(true)
+            }
+            _ => Some(false),
+        };
+        if works == Some(true) {
+            self.so_far.timings.provision.latest = Millis::secs(SLOW_CALL);
+        } else {
+            let lasts = works.is_some() || self.possibly(Question::HeldUp(Kind::Pvc, claim.name().into()));
+            self.failure(operation, begun.unwrap_or(asked).into(), lasts);
+        }
+    }
+}

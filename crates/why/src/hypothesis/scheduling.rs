@@ -1,0 +1,306 @@
+//! A pod without a node. The scheduler's message says how claims and nodes stand that were not seen.
+
+use super::objects::{assume, assumed, seen_or_blank};
+use super::{Draft, Sign};
+use crate::Lines;
+use crate::evidence::{Life, NodeLife, may_finish};
+use crate::message::{Message, What};
+use crate::question::Question;
+use crate::schedule::{Reason, reasons};
+use crate::situation::{Kind, Node, Pod, When, fact, filled, text};
+use crate::unnamed;
+use crate::world::{affinity, reaches};
+use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::Binding;
+
+/// After so many seconds a scheduler that runs has looked at a pod.
+const CONSIDERED: u64 = 10;
+/// A place where no node is.
+pub(super) const NOWHERE: &str = "\u{1}nowhere";
+
+impl Draft<'_> {
+    pub(super) fn unplaced(&mut self, pod: &Pod) -> PodId {
+        let id = self.add_pod(pod, Life::Unplaced, "");
+        let told = self.evidence.scheduler_message(pod).filter(|_| pod.nominated.is_none());
+        let (message, at) = told.clone().unwrap_or_default();
+        self.cite(Kind::Pod, pod.name(), &message, at);
+        let all = if message.what == What::Unschedulable { reasons(&message.text) } else { Vec::new() };
+        let mut reasons: Vec<Reason> = all.iter().map(|(reason, ..)| *reason).collect();
+        // Newer schedulers do not say which taint it is: that of a dead node is one, too.
+        let any_taint = all.iter().any(|(reason, _, words)| *reason == Reason::Taint && !words.contains('{'));
+        if any_taint && !self.seen.lists(Kind::Node) && !reasons.iter().any(|reason| reason.decides()) {
+            reasons.push(Reason::Dead);
+        }
+        let pending = self.claims_as_told(pod, id, (&message, at), &reasons);
+        let follows = reasons.contains(&Reason::SinglePod) && self.single_pod_claim(pod, id);
+        self.nodes_as_told(id, &reasons);
+        let schedule = Operation::Schedule(id);
+        let chosen =
+            self.evidence.claims_of(pod).iter().any(|claim| claim.selected_node.is_some()) && pending;
+        if pod.nominated.is_some() {
+            let leaving = Millis::secs(self.grace_period(pod) + self.letting_go());
+            self.so_far.timings.start.latest += leaving;
+            self.failure(schedule, Sign::State, false);
+        } else if message.what == What::ScaleUp {
+            let joins = self.probably(Question::NodeJoins);
+            self.failure(schedule, Sign::Message(message, at), !joins);
+        } else if told.is_none() && !chosen && self.ignored(pod) {
+            self.fails(schedule, Sign::State);
+        } else if !(chosen || follows || pending && reasons.contains(&Reason::Unbound)) {
+            // Where the model finds a node, the real scheduler may know a reason that the model does not.
+            self.may_fail(schedule, Question::HeldUp(Kind::Pod, pod.name().into()));
+        }
+        id
+    }
+
+    /// Whether no scheduler looks at a pod of which none has said anything.
+    fn ignored(&self, pod: &Pod) -> bool {
+        let gated = pod.gates.as_ref().is_some_and(|gates| !gates.value.is_empty())
+            || text(&pod.status) == Some("SchedulingGated");
+        // A scheduler that has chosen a node says so on the claim, and on the pod only later.
+        let claims_seen = pod.claim_names().all(|name| {
+            self.seen
+                .claims
+                .get(self.namespace, name)
+                .is_some_and(|claim| claim.used_by.is_some() || claim.request.is_some())
+        });
+        gated
+            || pod.meta.made.ago > Some(CONSIDERED)
+                && (pod.other_scheduler().is_some() || pod.considered == Some(false) && claims_seen)
+    }
+
+    /// Adds the claims of a pod, and says whether one is Pending. What was seen of a claim is newer than a message.
+    fn claims_as_told(
+        &mut self,
+        pod: &Pod,
+        id: PodId,
+        (message, at): (&Message, Lines),
+        reasons: &[Reason],
+    ) -> bool {
+        let (seen, namespace) = (self.seen, self.namespace);
+        let has = |reason| reasons.contains(&reason);
+        let status = |name: &str| text(&seen.claims.get(namespace, name)?.status);
+        if let Some(name) = message.get("claim") {
+            if pod.claims.is_none() {
+                self.pod(id).claims = None;
+            }
+            self.mount(id, name);
+        }
+        let binding = match has(Reason::Unbound) {
+            true => Some(Binding::Immediate),
+            false => (!reasons.is_empty() || self.ignored(pod)).then_some(Binding::WaitForFirstConsumer),
+        };
+        let (mut pending, mut unseen, mut lost): (Vec<ClaimId>, _, _) = (Vec::new(), None, false);
+        for name in self.mounted(id) {
+            let named = message.get("claim") == Some(&name);
+            let by_events = seen
+                .claims
+                .get(namespace, unnamed::as_seen(&name))
+                .is_some_and(|claim| self.evidence.pending(claim));
+            match (status(&name), message.what) {
+                (None, What::ClaimMissing) if named => self.missing_claim = Some(name),
+                (Some("Terminating"), _) => self.deleted_under(&name),
+                (None, What::ClaimDeleted) if named => self.deleted_under(&name),
+                (Some("Lost"), _) => {
+                    self.lost_claim(&name, None);
+                    lost = true;
+                }
+                _ if by_events => pending.push(self.pending_claim(&name, binding)),
+                (None, _) if named || unseen.is_none() => unseen = Some(name),
+                _ => {}
+            }
+        }
+        // The message speaks of one that was not seen, if there can be one.
+        let unseen = unseen.or((pod.claim_names().next().is_none()).then(|| unnamed::CLAIM.into()));
+        let unbound = has(Reason::Unbound)
+            || has(Reason::NoVolume)
+            || has(Reason::Full)
+            || message.what == What::BindingFailed;
+        match unseen {
+            Some(name) if !lost && (has(Reason::Lost) || message.what == What::ClaimLost) => {
+                self.mount(id, &name);
+                self.lost_claim(&name, message.get("volume"));
+            }
+            Some(name) if unbound && pending.is_empty() => {
+                self.mount(id, &name);
+                pending.push(self.pending_claim(&name, binding));
+            }
+            _ => {}
+        }
+        match pending.first() {
+            Some(&claim) if has(Reason::Full) => {
+                self.so_far.failures.retain(|failure| !matches!(failure.sign, Sign::Unseen));
+                self.fails(Operation::Provision(claim), Sign::Message(message.clone(), at));
+            }
+            Some(&claim) if has(Reason::NoVolume) => self.nothing_to_bind(claim),
+            _ => {}
+        }
+        !pending.is_empty()
+    }
+
+    /// A claim that is being deleted is still there, so something keeps it.
+    fn deleted_under(&mut self, name: &str) {
+        let (claim, _) = self.add_bound_claim(name, None);
+        self.claim(claim).meta.deleted = assumed(When::default());
+        self.fails(Operation::FinalizeClaim(claim), Sign::Unseen);
+    }
+
+    /// Another pod has a ReadWriteOncePod claim of this one. Says whether that pod is ending.
+    pub(super) fn single_pod_claim(&mut self, pod: &Pod, id: PodId) -> bool {
+        let (evidence, seen) = (self.evidence, self.seen);
+        let modes = |name: &str| text(&seen.claims.get(&pod.meta.namespace, name)?.modes);
+        let name =
+            self.mounted(id).into_iter().find(|name| modes(name).is_none_or(|modes| modes.contains("RWOP")));
+        let name = name.unwrap_or(unnamed::CLAIM.into());
+        self.mount(id, &name);
+        let (claim, volume) = self.add_bound_claim(&name, None);
+        assume(&mut self.claim(claim).modes, "RWOP");
+        assume(&mut self.volume(volume).modes, "RWOP");
+        let may_hold = |other: &Pod| {
+            other.name() != pod.name()
+                && !matches!(evidence.life(other), Life::Over | Life::Stopped | Life::Unplaced)
+        };
+        let mut holders = self.users(&name);
+        holders.retain(may_hold);
+        if holders.is_empty() {
+            holders.extend(
+                seen.pods.iter().filter(|other| other.claims.is_none() && may_hold(other)).take(2).cloned(),
+            );
+        }
+        let holder = match &holders[..] {
+            [holder] => holder.clone(),
+            [] if evidence.all_users_seen() => return false,
+            _ => seen_or_blank(&seen.pods, self.namespace, unnamed::OTHER_POD),
+        };
+        let ending = evidence.life(&holder) == Life::Ending;
+        let holder = match self.pod(id).on().map(String::from) {
+            _ if ending => self.waiting_pod(&holder),
+            _ if may_finish(&holder) && self.possibly(Question::PodFinishes(holder.name().into())) => {
+                return true;
+            }
+            Some(node) => self.add_pod(&holder, Life::Running, &node),
+            None => self.add_neighbour(&holder),
+        };
+        self.mount(holder, &name);
+        ending
+    }
+
+    /// For each reason of the scheduler there is a node of which it is true.
+    fn nodes_as_told(&mut self, id: PodId, reasons: &[Reason]) {
+        let has = |reason| reasons.contains(&reason);
+        if (has(Reason::VolumePlace) || has(Reason::TooMany)) && self.mounted(id).is_empty() {
+            self.mount(id, unnamed::CLAIM);
+        }
+        self.add_nodes_for(id);
+        let nodes = &self.so_far.cluster.nodes;
+        let unlisted = |reason, is: fn(&Node) -> bool| {
+            has(reason) && !self.seen.lists(Kind::Node) && !nodes.iter().any(is)
+        };
+        let (dead, cordoned) =
+            (unlisted(Reason::Dead, Node::silent), unlisted(Reason::Cordoned, Node::cordoned));
+        for (missing, name, status) in [
+            (dead, unnamed::LOST_NODE, "NotReady"),
+            (cordoned, unnamed::CORDONED_NODE, "Ready,SchedulingDisabled"),
+        ] {
+            if let Some(node) = missing.then(|| self.add_node(name)).flatten() {
+                self.node(node).status = fact(status, 0);
+            }
+        }
+        let volumes = self.volumes_of(id);
+        self.locate(id, &volumes, reasons);
+        let unfit = has(Reason::Other) || has(Reason::Taint);
+        let leaving = self.seen.pods.iter().filter(|_| unfit || has(Reason::TooMany)).find(|pod| {
+            text(&pod.status) == Some("Terminating")
+                && self.evidence.home(pod).1 == NodeLife::Ready
+                && has(Reason::TooMany)
+        });
+        let full = has(Reason::TooMany)
+            && !leaving.is_some_and(|pod| self.possibly(Question::MakesRoom(pod.name().into())));
+        let cluster = &mut self.so_far.cluster;
+        let classes = cluster.classes.iter().map(|class| &class.provisioner);
+        let drivers = cluster.volumes.iter().map(|volume| &volume.driver).chain(classes);
+        let none_more: Vec<_> =
+            drivers.map(|driver| (filled(driver).unwrap_or(unnamed::DRIVER).to_owned(), Some(0))).collect();
+        for node in cluster.nodes.iter_mut() {
+            // Of room and limits the scheduler has seen more than any paste shows.
+            (node.allocatable, node.drivers) = (None, assumed(none_more.clone()).filter(|_| full));
+            let near = |volume| reaches(volume, node) || node.labels.is_empty() && !has(Reason::VolumePlace);
+            let storage_allows = match has(Reason::NoVolume) {
+                true => cluster
+                    .volumes
+                    .iter()
+                    .any(|one| text(&one.status) == Some("Available") && reaches(one, node)),
+                false => !(has(Reason::TooMany) || has(Reason::SinglePod) || has(Reason::Full)),
+            };
+            // So it is one of those that the message rules out for CPU, taints, labels or other pods.
+            let ruled_out =
+                unfit || unnamed::is(&node.meta.name) && (has(Reason::Dead) || has(Reason::Cordoned));
+            node.unfit = ruled_out
+                && node.open()
+                && storage_allows
+                && volumes.iter().all(|at| near(&cluster.volumes[at.index()]));
+        }
+        // A message about storage comes of a node that the pod itself would take.
+        if !self.so_far.cluster.nodes.iter().any(|node| !node.labels.is_empty()) || !unfit {
+            let pod = self.pod(id);
+            pod.selector.retain(|one| unfit && one.value.0 != HOSTNAME);
+            pod.constraints.node_affinity = None;
+        }
+        if !self.so_far.cluster.nodes.iter().any(Node::open)
+            && reasons.iter().all(|one| !matches!(one, Reason::Dead | Reason::Cordoned | Reason::Taint))
+        {
+            self.add_node(unnamed::SPARE_NODE);
+        }
+        if dead && self.possibly(Question::NodeAnswers(unnamed::LOST_NODE.into())) {
+            self.so_far.cluster.nodes.entry("", unnamed::LOST_NODE, 0).status = fact("Ready", 0);
+        }
+    }
+
+    /// Which nodes reach a pod's disk, where the scheduler says that not all do and no labels show it.
+    fn locate(&mut self, id: PodId, volumes: &[VolumeId], reasons: &[Reason]) {
+        let (cluster, evidence) = (&self.so_far.cluster, self.evidence);
+        let labelled =
+            cluster.nodes.iter().all(|node| !node.labels.is_empty() || node.meta.name == unnamed::SPARE_NODE);
+        let by_host = |at: &VolumeId| {
+            affinity(&cluster.volumes[at.index()]).is_some()
+                && cluster.nodes.iter().any(|node| reaches(&cluster.volumes[at.index()], node))
+        };
+        let shown = |at: &VolumeId| {
+            labelled && self.seen.lists(Kind::Node) && affinity(&cluster.volumes[at.index()]).is_some()
+        };
+        let Some(&volume) = volumes.iter().find(|at| !shown(at)).filter(|_| !volumes.iter().any(shown))
+        else {
+            return;
+        };
+        let found = &cluster.volumes[volume.index()];
+        let reached = cluster
+            .nodes
+            .iter()
+            .find(|node| by_host(&volume) && reaches(found, node))
+            .map(|node| node.meta.name.as_str());
+        // It is where it was made, and where it was attached last.
+        let attached = evidence.index.attachments(&found.meta.name).iter().find_map(|one| filled(&one.node));
+        let claims = cluster.pods[id.index()].claim_names().filter_map(|name| cluster.claims.get("", name));
+        let hint = reached
+            .or(attached)
+            .or(claims.filter_map(|claim| filled(&claim.selected_node)).next())
+            .map(String::from);
+        let closed = cluster.nodes.iter().filter(|node| !node.open());
+        let mut closed: Vec<String> = closed.map(|node| node.meta.name.clone()).collect();
+        let dead = hint.as_ref().is_some_and(|node| evidence.node_life(node) == NodeLife::Silent);
+        if !reasons.contains(&Reason::VolumePlace)
+            && !(dead && (reasons.contains(&Reason::Dead) || reasons.contains(&Reason::Taint)))
+        {
+            return;
+        }
+        let home = match hint.filter(|node| evidence.node_life(node) != NodeLife::Unknown) {
+            Some(node) => self.add_node(&node).is_some_and(|at| !self.node(at).open()).then_some(node),
+            None => closed
+                .drain(..)
+                .take(2)
+                .find(|node| self.either(Question::DiskAtNode(node.clone()), !unnamed::is(node))),
+        };
+        self.pin(volume, home.as_deref().unwrap_or(NOWHERE));
+    }
+}

@@ -1,0 +1,171 @@
+//! What stands around a wait: the other pods of its workloads, some more nodes. Of a large cluster a few
+//! of each stand for all.
+
+use super::objects::seen_or_blank;
+use super::{Draft, MOST_NEIGHBOURS};
+use crate::evidence::{Life, NodeLife};
+use crate::situation::{Kind, Node, Pod, Volume, fact, many_nodes, text};
+use crate::unnamed;
+use crate::world::{affinity, labels, ordinal, reaches, workload_key};
+use tsunagu_model::cluster::{HOSTNAME, Operator, PodId};
+
+/// How many nodes of each sort.
+const MOST_NODES: usize = 3;
+
+impl Draft<'_> {
+    pub(super) fn surroundings(&mut self) {
+        for pod in self.pod_ids() {
+            self.add_workload(pod);
+        }
+        for pod in self.pod_ids() {
+            self.attach_what_is_used(pod);
+        }
+        if let Some(first) = self.pod_ids().next() {
+            // Those for a pod without a node are there, as its scheduler described them.
+            if self.pod(first).on().is_some() {
+                self.add_nodes_for(first);
+                self.leave_room_for_the_rest();
+            }
+            self.label_nodes(first);
+        }
+        self.so_far.cluster.drivers = self.seen.drivers.clone();
+    }
+
+    fn pod_ids(&self) -> impl Iterator<Item = PodId> + use<> {
+        (0..self.so_far.cluster.pods.iter().len() as u32).map(PodId::nth)
+    }
+
+    /// A pod as it was seen, on a node that is well unless it was seen not to be.
+    pub(super) fn add_neighbour(&mut self, pod: &Pod) -> PodId {
+        if let Some(at) = self.so_far.cluster.pods.position(pod.name()) {
+            return PodId::nth(at);
+        }
+        match self.evidence.life(pod) {
+            Life::Unplaced => self.add_pod(pod, Life::Unplaced, ""),
+            Life::Unknown => self.add_pod(pod, Life::Running, pod.on().unwrap_or(unnamed::OTHER_NODE)),
+            life => self.add_pod(pod, life, pod.on().unwrap_or(unnamed::OTHER_NODE)),
+        }
+    }
+
+    fn add_workload(&mut self, id: PodId) {
+        let pod = self.pod(id).clone();
+        let key = workload_key(&pod);
+        let manifest = key.and_then(|(kind, _, name)| self.seen.workloads(kind).get(self.namespace, name));
+        // Of a pod that somebody deleted nobody knows whether another is wanted, unless one is there.
+        let mut pods = self.so_far.cluster.pods.iter();
+        let wanted = pod.meta.deleted.is_none()
+            || id.index() == 0 && !matches!(self.evidence.home(&pod).1, NodeLife::Ready | NodeLife::Unknown)
+            || id.index() > 0 && manifest.is_some()
+            || id.index() > 0
+                && key.is_some()
+                && pods.any(|other| other.meta.deleted.is_none() && workload_key(other) == key);
+        if !wanted || matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _))) {
+            self.pod(id).owner = None;
+            return;
+        }
+        let Some((kind, _, name)) = key else { return };
+        let replicas = self.evidence.index.replicas((kind, self.namespace, name));
+
+        if kind == Kind::StatefulSet {
+            let last = ordinal(&pod).unwrap_or(0);
+            if last as usize > MOST_NEIGHBOURS {
+                // Somebody makes it again, without a look at the others.
+                self.pod(id).owner = fact(format!("{}/{name}", Kind::Other.short()), 0);
+                return;
+            }
+            // It is made again only when those before it run.
+            for before in 0..last {
+                self.add_neighbour(&Pod {
+                    owner: pod.owner.clone(),
+                    ..seen_or_blank(&self.seen.pods, self.namespace, &format!("{name}-{before}"))
+                });
+            }
+        } else {
+            let placed = replicas.iter().filter(|other| other.on().is_some() && other.status.is_some());
+            placed.take(MOST_NEIGHBOURS).for_each(|other| _ = self.add_neighbour(other));
+        }
+        if let Some(mut manifest) = manifest.cloned() {
+            let played = self.so_far.cluster.pods.iter().filter(|other| workload_key(other) == key).count();
+            manifest.replicas = manifest.replicas.min(played as u32);
+            let cluster = &mut self.so_far.cluster;
+            if kind == Kind::StatefulSet { &mut cluster.stateful_sets } else { &mut cluster.deployments }
+                .insert(manifest);
+        }
+    }
+
+    /// A pod that runs has its volumes, unless a list shows that they need no attachment.
+    fn attach_what_is_used(&mut self, id: PodId) {
+        let volumes = self.volumes_of(id);
+        let pod = self.pod(id);
+        let Some(node) = pod.on().filter(|_| pod.runs == Some(true)).map(String::from) else { return };
+        for at in volumes {
+            let volume = &self.so_far.cluster.volumes[at.index()];
+            let mut attachments = self.so_far.cluster.attachments.iter();
+            let attached = attachments.any(|one| text(&one.volume) == Some(&volume.meta.name));
+            if !attached && !many_nodes(&volume.modes) && !self.seen.lists(Kind::VolumeAttachment) {
+                self.attach(at, &node);
+            }
+        }
+    }
+
+    /// Some nodes that could take a pod, some that would if they were open, and one that is open.
+    pub(super) fn add_nodes_for(&mut self, id: PodId) {
+        let volumes: Vec<Volume> =
+            self.volumes_of(id).into_iter().map(|at| self.volume(at).clone()).collect();
+        let (pod, seen, index) = (self.pod(id).clone(), self.seen, &self.evidence.index);
+        let near =
+            |node: &&Node| node.labels.is_empty() || volumes.iter().all(|volume| reaches(volume, node));
+        let takes = |node: &&Node| {
+            index.free(node).is_none_or(|free| (0..2).all(|at| pod.constraints.requests[at] <= free[at]))
+                && (node.labels.is_empty()
+                    || pod.selector.iter().all(|wanted| node.labels.contains(&wanted.value)))
+                && pod.constraints.allow(node, &labels(node))
+        };
+        let open = || seen.nodes.iter().filter(|node| node.open());
+        let closed = seen.nodes.iter().filter(|node| node.status.is_some() && !node.open());
+        let nodes =
+            open().filter(near).filter(takes).take(MOST_NODES).chain(open().find(near)).chain(open().next());
+        for node in nodes.chain(closed.filter(near).take(MOST_NODES)) {
+            self.add_node(&node.meta.name);
+        }
+        // A list without one healthy node is rather a part of a cluster than all of it.
+        if !seen.lists(Kind::Node) || !seen.nodes.iter().any(Node::ready) {
+            self.add_node(unnamed::SPARE_NODE);
+        }
+    }
+
+    /// Pods and disks that are not played still take their share of a node.
+    fn leave_room_for_the_rest(&mut self) {
+        let (cluster, index) = (&mut self.so_far.cluster, &self.evidence.index);
+        for node in cluster.nodes.iter_mut() {
+            let here = Some(node.meta.name.as_str());
+            let played = || cluster.pods.iter().filter(|pod| pod.on() == here && !pod.finished());
+            node.allocatable = index.free(node).map(|free| {
+                [0, 1].map(|at| free[at] + played().map(|pod| pod.constraints.requests[at]).sum::<u64>())
+            });
+            for (driver, limit) in node.drivers.iter_mut().flat_map(|drivers| &mut drivers.value) {
+                let played = cluster.attachments.iter().filter(|one| text(&one.node) == here).count() as u32;
+                let rest = index.attached(&node.meta.name, driver).saturating_sub(played);
+                *limit = limit.map(|limit| limit.saturating_sub(rest));
+            }
+        }
+    }
+
+    /// A node whose labels were not seen has those that the pod and its volumes ask for.
+    fn label_nodes(&mut self, id: PodId) {
+        let mut wanted: Vec<(String, String)> =
+            self.pod(id).selector.iter().map(|one| one.value.clone()).collect();
+        let terms =
+            self.volumes_of(id).into_iter().filter_map(|at| affinity(self.volume(at))?.into_iter().next());
+        let required = terms.flat_map(|term| term.expressions).filter(|one| one.operator == Operator::In);
+        wanted
+            .extend(required.filter_map(|one| Some((one.key.to_string(), one.values.first()?.to_string()))));
+        wanted.retain(|(_, value)| !unnamed::is(value));
+        let cluster = &mut self.so_far.cluster;
+        for node in cluster.nodes.iter_mut().filter(|node| node.labels.is_empty()) {
+            let own = cluster.pods[id.index()].on() == Some(&node.meta.name);
+            node.labels = wanted.iter().filter(|(key, _)| own || key != HOSTNAME).cloned().collect();
+            cluster.pods.iter_mut().for_each(|pod| pod.constraints.node_affinity = None);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! What was seen to be well. There is no wait for the model to continue.
+
+use super::{MOST, of};
+use crate::answer::{Answer, Cause, Ends, say};
+use crate::evidence::{Evidence, Life};
+use crate::message::What;
+use crate::shell::in_namespace;
+use crate::situation::{Claim, Kind, Pod, TextFact, lines, text};
+
+/// How long after a move its old node is still asked about, in seconds.
+const MAKING_SURE: u64 = 120;
+
+/// Nothing waits, and something was seen that works. Of a claim that was only mentioned nobody
+/// knows how it stands.
+pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
+    let mut answers = Vec::new();
+    if let Some(pod) = evidence.seen.pods.iter().find(|pod| evidence.life(pod) == Life::Running) {
+        answers.push(of(&pod.meta, running(evidence, pod)));
+    }
+    if let Some(bound) = evidence.seen.claims.iter().find(|claim| text(&claim.status) == Some("Bound"))
+        && answers.is_empty()
+    {
+        answers.push(of(&bound.meta, has_volume(bound)));
+    }
+    let mentioned = evidence.seen.pods.iter().flat_map(|pod| {
+        pod.claims.iter().flatten().map(move |claim| (&pod.meta.namespace, &claim.value, claim.line))
+    });
+    let only_events =
+        evidence.seen.claims.iter().map(|claim| (&claim.meta.namespace, &claim.meta.name, claim.meta.line));
+    let mut unseen: Vec<&str> = Vec::new();
+    for (namespace, name, line) in mentioned.chain(only_events).take(MOST) {
+        let status = evidence.seen.claims.get(namespace, name).and_then(|claim| claim.status.as_ref());
+        if status.is_some() || name.is_empty() || unseen.contains(&name.as_str()) {
+            continue;
+        }
+        unseen.push(name);
+        let space = in_namespace(namespace);
+        let sentence = say!(
+            "PVC {name} の今の状態は、ここにはありません。",
+            "How the claim {name} stands now is not in this."
+        );
+        answers.push(
+            Answer::new(Kind::Pvc.object(name), Ends::Unknown, Cause::Unknown, sentence)
+                .outlook(crate::answer::Text::default())
+                .because(
+                    say!("{name} は名前だけ出てきます。", "{name} is only mentioned."),
+                    &[],
+                    &[(line, line)],
+                )
+                .ask(
+                    format!("kubectl get pvc {name}{space}"),
+                    say!("PVC {name} の状態", "how the claim {name} stands"),
+                ),
+        );
+    }
+    answers
+}
+
+/// A pod that runs. Right after a move its old node may still have trouble letting go.
+pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
+    let name = pod.name();
+    if pod.finished() {
+        return at_rest(Kind::Pod, name, &pod.status);
+    }
+    let line = pod.status.as_ref().map_or(pod.meta.line, |status| status.line);
+    let of = Kind::Pod.object(&pod.meta.name);
+    let old = evidence.newest(pod, |event| {
+        use What::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
+        matches!(
+            event.message.what,
+            UsedByPods | AttachedElsewhere | AttachFailed | MountFailed | MountTimeout
+        )
+    });
+    let moved = old.filter(|event| {
+        event.message.what == What::AttachedElsewhere && event.last.ago.is_some_and(|ago| ago < MAKING_SURE)
+    });
+    if let Some(event) = moved.filter(|_| evidence.seen.attachments.is_empty()) {
+        let sentence = say!("{name} は動いています。", "{name} runs.");
+        return Answer::new(of, Ends::Unknown, Cause::SlowButNormal, sentence)
+            .outlook(say!(
+                "前のノードがディスクを手放したかは、まだ見えません。",
+                "Whether its old node has let go of the disk cannot be seen yet."
+            ))
+            .because(
+                say!(
+                    "ディスクは少し前まで、別のノードにつながっていました。",
+                    "A moment ago the disk was still attached to another node."
+                ),
+                &[],
+                &[event.lines],
+            )
+            .ask(
+                "kubectl get volumeattachments".into(),
+                say!(
+                    "ディスクがまだ前のノードにもつながっているか",
+                    "whether the disk is still attached to the old node as well"
+                ),
+            );
+    }
+    let started =
+        pod.status.is_some() && evidence.newest(pod, |event| event.message.what == What::Started).is_some();
+    let sure = pod.ready.is_some() || started || evidence.seen.all_events_of(Kind::Pod, &pod.meta.name);
+    if !sure {
+        let sentence = say!("{name} は動いているようです。", "{name} seems to run.");
+        return Answer::new(of, Ends::Unknown, Cause::Unknown, sentence)
+            .outlook(say!("見えているのは途中までです。", "This shows only a part of it."))
+            .because(say!("{name} は一度起動しました。", "{name} has started."), &[], &[(line, line)])
+            .ask(
+                format!("kubectl get pod {name}{} -o wide", in_namespace(&pod.meta.namespace)),
+                say!("{name} が今も動いているか", "whether {name} still runs"),
+            );
+    }
+    let sentence = say!(
+        "{name} は動いています。ストレージを待っているものはありません。",
+        "{name} runs. Nothing waits for storage."
+    );
+    let answer = Answer::new(of, Ends::Healthy, Cause::Healthy, sentence).because(
+        say!("{name} は Running です。", "{name} is Running."),
+        &[],
+        &[(line, line)],
+    );
+    match old {
+        Some(event) => answer.because(
+            say!("この警告は過去のもので、もう解消しています。", "This warning is old; it is over."),
+            &[],
+            &[event.lines],
+        ),
+        None => answer,
+    }
+}
+
+/// A pod that has ended, or a volume with which nothing is the matter.
+pub(super) fn at_rest(kind: Kind, name: &str, status: &TextFact) -> Answer {
+    let status = text(status).unwrap_or_default();
+    let sentence =
+        say!("{name} は {status} で、何も待っていません。", "{name} is {status} and waits for nothing.");
+    Answer::new(kind.object(name), Ends::Healthy, Cause::Healthy, sentence)
+}
+
+/// A claim that is as it should be.
+pub(super) fn has_volume(claim: &Claim) -> Answer {
+    let name = claim.name();
+    let sentence = say!(
+        "PVC {name} にはボリュームがあり、何も待っていません。",
+        "The claim {name} has its volume. Nothing waits."
+    );
+    Answer::new(Kind::Pvc.object(&claim.meta.name), Ends::Healthy, Cause::Healthy, sentence).because(
+        say!("{name} は Bound です。", "{name} is Bound."),
+        &[],
+        &[lines(&claim.status)],
+    )
+}
