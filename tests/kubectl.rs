@@ -2,24 +2,27 @@
 // A file that cannot be read is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 use tsunagu_model::Model;
-use tsunagu_model::cluster::{Event, Forecast, When, World};
+use tsunagu_model::cluster::{Command, Effect, Event, Forecast, Goal, Rule, When, WorkloadKind, World};
+use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
 use tsunagu_why::kubectl::Kubectl;
-use tsunagu_why::{Ends, answer, answer_about, read};
+use tsunagu_why::{Cause, Ends, LocalizedAnswer, answer, answer_about, read};
 use tsunagu_words::Lang;
 
 /// Stories, or steps of them, whose end hangs on something that is not printed.
-const INVISIBLE: [(&str, &str); 5] = [
+const INVISIBLE: [(&str, &str); 7] = [
     ("R22-no-execute-or-not 5 text", "a taint, in a table of nodes"),
-    ("what-a-kubelet-waits-for 7 ", "that a node has lost power a second ago"),
     ("R18-node-returns", "that a machine is starting again"),
-    ("event-missed", "that the scheduler has missed an event"),
-    ("never-forced", "the flags of the controller manager"),
+    ("event-missed 6 ", "that the scheduler will miss an event"),
+    ("never-forced 3 ", "the flags of the controller manager"),
+    ("R48-growth-refused 12 text", "what a claim asks for, an hour after the last event"),
+    ("volume-nobody-deletes 15 text", "that a table of no volumes is missing among the others"),
+    ("no-writes-for-a-moment", "that the API server takes no writes"),
 ];
 
 /// The world as YAML, and as tables, descriptions and events.
@@ -40,9 +43,94 @@ fn printed(world: &World, history: &[Event]) -> [(&'static str, String); 2] {
     ]
 }
 
+/// What a printed command is to the model. `why` has its own idea of that, which this checks.
+fn command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
+    let words: Vec<&str> = line.split_whitespace().collect();
+    let name = |text: &str| Name::new(text.rsplit('/').next().unwrap()).unwrap();
+    let pod = |text| world.pod_named(namespace, &name(text)).unwrap();
+    let node = |text| world.node_named(&name(text)).unwrap();
+    let workload = |text| world.workload_named(namespace, &name(text)).unwrap();
+    Some(match words[1..] {
+        ["delete", "pod", one, ..] if line.contains("--force") => Command::ForceDeletePod(pod(one)),
+        ["uncordon", one] => Command::Uncordon(node(one)),
+        ["taint", "nodes", one, _] => Command::TaintOutOfService(node(one), Effect::NoExecute),
+        ["rollout", "undo", one, ..] => Command::Undo(workload(one)),
+        ["scale", _, one, .., count] => {
+            Command::Scale(workload(one), count["--replicas=".len()..].parse().unwrap())
+        }
+        ["patch", "deployment", one, ..] => Command::SetStrategy(workload(one), WorkloadKind::Recreate),
+        ["patch", "pv", one, ..] => Command::ClearClaimRef(world.volume_named(&name(one)).unwrap(), false),
+        // The others go with something that the person has to write.
+        _ => return None,
+    })
+}
+
+/// The causes that an answer may name where the model's chain ends with this rule.
+fn causes(rule: Rule) -> &'static [Cause] {
+    use Cause::*;
+    match rule {
+        Rule::StillWanted | Rule::RolloutWaits => &[HeldByRunningPod, Rwop, NodeDead],
+        Rule::UnconfirmedEnd | Rule::Tolerated | Rule::EvictionStopped | Rule::NodeSilent => &[NodeDead],
+        Rule::VolumeAffinity | Rule::VolumeZone | Rule::AffinityHere => &[ZoneConflict, NodeDead],
+        Rule::NodeUnavailable | Rule::SelectorMismatch | Rule::PodsApart | Rule::NoRoom => {
+            &[NotStorage, NodeDead]
+        }
+        Rule::NoVolumeToBind => &[NoMatchingVolume, ZoneConflict],
+        Rule::TooManyVolumes | Rule::LimitReached => &[TooManyVolumes],
+        Rule::ClaimMissing => &[ClaimMissing],
+        Rule::ClaimTerminating | Rule::ClaimInUse => &[InUseProtection],
+        Rule::VolumeLost => &[ClaimLost, NoMatchingVolume],
+        Rule::UnknownClass => &[ClassUnknown, NoMatchingVolume, ReleasedPv],
+        Rule::NoClass => &[NoClass, NoMatchingVolume, ReleasedPv],
+        Rule::WaitsForFirstConsumer => &[WaitsForFirstConsumer, NodeNameSet],
+        Rule::SizeOutOfRange => &[ProvisioningFailed, Resize],
+        Rule::MachineGone | Rule::AttachmentDeleting => &[DetachFailed],
+        Rule::ModesConflict | Rule::VolumeMarked => &[AttachFailed],
+        rule if (Rule::NoProvisioner..=Rule::LabelsMismatch).contains(&rule) => {
+            &[NoMatchingVolume, ReleasedPv]
+        }
+        rule if (Rule::SelectorUnsupported..=Rule::TopologyNotAllowed).contains(&rule) => {
+            &[ProvisioningFailed]
+        }
+        rule if (Rule::NoResizer..=Rule::NodeResizePending).contains(&rule) => &[Resize],
+        _ => &[],
+    }
+}
+
+/// How a certain answer differs from what the whole world says: in its end, time, cause or ways out.
+fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut usize) -> Option<String> {
+    let forecast = Forecast::from(world);
+    let meets = |when, said: [u64; 2]| matches!(when, When::Within(from, to) if said[0] <= to.as_secs() && from.as_secs() <= said[1]);
+    let (when, last) = (forecast.ready(goal), world.why_not(goal).pop());
+    let right = match (when, answer.ends) {
+        (When::Within(_, Millis::ZERO), ends) => ends == Ends::Healthy,
+        (When::Never, Ends::Healthy) => answer.cause == Cause::WaitsForFirstConsumer,
+        (When::Never, Ends::Never) => {
+            last.as_ref().is_none_or(|last| !last.ends.never() || causes(last.rule).contains(&answer.cause))
+        }
+        (_, ends) => ends == Ends::Itself && answer.within.is_some_and(|said| meets(when, said)),
+    };
+    if !right {
+        return Some(format!(
+            "{when:?} {:?}, answered {:?} {:?}: {}",
+            last.map(|link| link.rule),
+            answer.ends,
+            answer.within,
+            answer.sentence
+        ));
+    }
+    answer.ways.iter().find_map(|way| {
+        let [line] = &way.commands[..] else { return None };
+        let (command, said) = (command(world, &Name::new(&answer.namespace).unwrap(), line)?, way.after?);
+        let when = forecast.try_out(goal, vec![command]).map_or(When::Never, |way| way.ready);
+        *ways += 1;
+        (!meets(when, said)).then(|| format!("{line}: {when:?}, promised {said:?}"))
+    })
+}
+
 #[test]
 fn what_kubectl_shows_of_a_world_is_answered_as_the_world_answers() {
-    let (mut wrong, mut counts) = (Vec::new(), BTreeMap::new());
+    let (mut wrong, mut counts, mut ways, mut excused) = (Vec::new(), BTreeMap::new(), 0, BTreeSet::new());
     for file in tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")).unwrap() {
         let name = file.file_stem().unwrap().to_str().unwrap().to_owned();
         let story = Story::read(&name, &fs::read(&file).unwrap()).unwrap();
@@ -55,48 +143,40 @@ fn what_kubectl_shows_of_a_world_is_answered_as_the_world_answers() {
             if !world.due().is_empty() {
                 continue;
             }
-            let forecast = Forecast::from(&world);
-            let seen = printed(&world, &history).map(|(form, text)| (form, read(&text)));
-            for (id, pod) in world.pods().filter(|(_, pod)| !pod.gone) {
-                let expected = match forecast.ready(id) {
-                    When::Within(_, Millis::ZERO) => Ends::Healthy,
-                    When::Within(..) => Ends::Itself,
-                    When::Perhaps(..) => Ends::Unknown,
-                    When::Never => Ends::Never,
-                };
-                for (form, seen) in &seen {
-                    let object = format!("pod/{}", pod.name);
-                    let all = answer(seen, Lang::En).answers.into_iter();
-                    let mut all = all.chain(answer_about(seen, &[&object], Lang::En).unwrap().answers);
-                    let Some(found) =
-                        all.find(|one| one.object == object && one.namespace == pod.spec.namespace.as_str())
+            for (form, text) in printed(&world, &history) {
+                let (seen, place) = (read(&text), format!("{name} {at} {form}"));
+                let pods = world.pods().filter(|(_, pod)| !pod.gone);
+                let pods =
+                    pods.map(|(id, pod)| (Goal::Pod(id), &pod.spec.namespace, format!("pod/{}", pod.name)));
+                let claims = world.claims().filter(|(_, claim)| !claim.gone);
+                let claims = claims.map(|(id, claim)| {
+                    (Goal::Claim(id), &claim.spec.namespace, format!("pvc/{}", claim.spec.name))
+                });
+                let unasked = answer(&seen, Lang::En).answers;
+                for (goal, namespace, object) in pods.chain(claims) {
+                    let asked = answer_about(&seen, &[&object], Lang::En).unwrap().answers;
+                    let Some(found) = unasked
+                        .iter()
+                        .chain(&asked)
+                        .find(|one| one.object == object && one.namespace == namespace.as_str())
                     else {
                         continue;
                     };
-                    let verdict = match found.ends {
-                        ends if ends == expected => "right",
-                        Ends::Unknown => "unknown",
-                        _ if INVISIBLE
-                            .iter()
-                            .any(|(story, _)| format!("{name} {at} {form}").starts_with(story)) =>
-                        {
-                            "invisible"
+                    *counts.entry(format!("{:?}", found.ends)).or_insert(0) += 1;
+                    if found.ends != Ends::Unknown
+                        && let Some(difference) = difference(&world, goal, found, &mut ways)
+                    {
+                        match INVISIBLE.iter().find(|(step, _)| place.starts_with(step)) {
+                            Some(known) => _ = excused.insert(known),
+                            None => wrong.push(format!("{place} {object}: {difference}")),
                         }
-                        ends => {
-                            let why: Vec<_> = world.why(id).iter().map(|link| link.rule).collect();
-                            wrong.push(format!(
-                                "{name} {at} {form}: {expected:?} {why:?}, answered {ends:?}: {}",
-                                found.sentence
-                            ));
-                            "wrong"
-                        }
-                    };
-                    *counts.entry(verdict).or_insert(0) += 1;
+                    }
                 }
             }
         }
     }
-    println!("{counts:?}");
+    println!("{counts:?}, {ways} ways out");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(counts["right"] > 10 * counts["unknown"], "{counts:?}");
+    assert_eq!(excused, INVISIBLE.iter().collect());
+    assert!(counts["Never"] + counts["Itself"] > 3 * counts["Unknown"] && ways > 100, "{counts:?}");
 }

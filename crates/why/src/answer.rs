@@ -3,7 +3,9 @@
 use crate::lines::Lines;
 use crate::shell::{is_safe, quoted};
 use crate::situation::Situation;
+use crate::unnamed;
 use serde::{Deserialize, Serialize};
+use tsunagu_model::cluster::Command;
 use tsunagu_words::Lang;
 
 /// What happens if nobody does anything.
@@ -68,22 +70,10 @@ pub struct Text {
     pub en: String,
 }
 
-/// Stands for an object that the paste does not name, until the sentence is whole.
-pub(crate) const SOME_POD: &str = "\u{1}pod";
-pub(crate) const SOME_CLAIM: &str = "\u{1}pvc";
-
 impl Text {
     pub(crate) fn new(ja: String, en: String) -> Text {
-        let en = en.replace("he claim \u{1}pvc", "he claim").replace("its claim \u{1}pvc", "its claim");
-        let ja = ja.replace("PVC \u{1}pvc", SOME_CLAIM);
-        let en = en.replace(SOME_POD, "the pod").replace(SOME_CLAIM, "the claim");
-        let first = en.chars().next();
-        // A name keeps its small letter: "web-0 waits", but "The pod waits".
-        let en = match first {
-            Some(letter) if en.starts_with("the ") => format!("{}{}", letter.to_ascii_uppercase(), &en[1..]),
-            _ => en,
-        };
-        Text { ja: ja.replace(SOME_POD, "この Pod").replace(SOME_CLAIM, "この PVC"), en }
+        let (ja, en) = unnamed::worded(ja, en);
+        Text { ja, en }
     }
 
     /// In one of them.
@@ -126,6 +116,8 @@ pub struct Remedy {
     pub after: Option<[u64; 2]>,
     /// What it costs, and when it must not be done.
     pub risk: Option<Text>,
+    /// The same for the model.
+    pub(crate) moves: Vec<Command>,
 }
 
 /// A command whose answer settles what the paste leaves open.
@@ -135,6 +127,15 @@ pub struct Ask {
     pub command: String,
     /// What it settles.
     pub settles: Text,
+}
+
+impl Ask {
+    /// `None` where the command is not safe to type.
+    pub(crate) fn new(command: &str, settles: Text) -> Option<Ask> {
+        // Without a name kubectl shows all.
+        let command = command.split(' ').filter(|word| !unnamed::is(word)).collect::<Vec<_>>().join(" ");
+        is_safe(&command).then_some(Ask { command, settles })
+    }
 }
 
 /// The answer about one object, in both languages.
@@ -266,14 +267,7 @@ impl Answer {
 
     /// An answer that still says nothing of its reasons. How it ends is said in the plainest words.
     pub(crate) fn new(object: String, ends: Ends, cause: Cause, sentence: Text) -> Answer {
-        let outlook = match ends {
-            Ends::Never => say!("このままでは終わりません。", "This does not end by itself."),
-            Ends::Itself => say!("待っていれば終わります。", "It ends by itself."),
-            Ends::Healthy => Text::default(),
-            Ends::Unknown => {
-                say!("いつ終わるかは、ここからは分かりません。", "Whether it ends cannot be told from this.")
-            }
-        };
+        let outlook = Answer::plain_outlook(ends);
         Answer {
             object,
             namespace: String::new(),
@@ -285,6 +279,17 @@ impl Answer {
             because: Vec::new(),
             ways: Vec::new(),
             ask: Vec::new(),
+        }
+    }
+
+    pub(crate) fn plain_outlook(ends: Ends) -> Text {
+        match ends {
+            Ends::Never => say!("このままでは終わりません。", "This does not end by itself."),
+            Ends::Itself => say!("待っていれば終わります。", "It ends by itself."),
+            Ends::Healthy => Text::default(),
+            Ends::Unknown => {
+                say!("いつ終わるかは、ここからは分かりません。", "Whether it ends cannot be told from this.")
+            }
         }
     }
 
@@ -314,14 +319,12 @@ impl Answer {
     ) -> Answer {
         // Also what the paste does not name cannot be typed.
         let commands = commands.iter().filter(|command| is_safe(command)).cloned().collect();
-        self.ways.push(Remedy { sentence, commands, after, risk });
+        self.ways.push(Remedy { sentence, commands, after, risk, moves: Vec::new() });
         self
     }
 
     pub(crate) fn ask(mut self, command: String, settles: Text) -> Answer {
-        // Without a name kubectl shows all.
-        let command = command.replace(" \u{1}pod", "").replace(" \u{1}pvc", "");
-        self.ask.extend(is_safe(&command).then_some(Ask { command, settles }));
+        self.ask.extend(Ask::new(&command, settles));
         self
     }
 }

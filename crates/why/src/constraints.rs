@@ -30,7 +30,7 @@ pub struct Constraints {
     labels: Vec<Label>,
     /// The pods with which it shares no host.
     repelled: Vec<Vec<Requirement>>,
-    node_affinity: Option<Vec<Term>>,
+    pub(crate) node_affinity: Option<Vec<Term>>,
     tolerations: Vec<Toleration>,
 }
 
@@ -107,7 +107,8 @@ impl Constraints {
                 || effect == "PreferNoSchedule"
                 || self.tolerations.iter().any(|one| one.matches([key, value, effect]))
         };
-        node.taints.iter().flatten().all(|taint| tolerated(&taint.value))
+        !node.unfit
+            && node.taints.iter().flatten().all(|taint| tolerated(&taint.value))
             && self.node_affinity.as_ref().is_none_or(|terms| {
                 let labels = [labels, &[Label::new("metadata.name", &node.meta.name)]].concat();
                 terms.iter().any(|term| term.holds(&labels))
@@ -170,7 +171,7 @@ pub(crate) fn terms(node: &tree::Node<'_>) -> Vec<Term> {
 }
 
 /// `matchLabels` and `matchExpressions`
-fn selector(node: &tree::Node<'_>) -> Vec<Requirement> {
+pub(crate) fn selector(node: &tree::Node<'_>) -> Vec<Requirement> {
     let expressions = node.list_at(&["matchExpressions"]).iter().filter_map(requirement);
     labels(node.at(&["matchLabels"])).into_iter().map(Requirement::is).chain(expressions).collect()
 }

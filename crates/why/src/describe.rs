@@ -122,7 +122,8 @@ pub(crate) fn take(
     let lasts = top("Status").filter(|entry| entry.value.starts_with("Terminating"));
     let deleted = lasts.map(|entry| {
         let since = entry.value.split_once("lasts ").and_then(|(_, time)| age(time.trim_end_matches(')')));
-        Fact { value: When::ago(since), line: entry.line }
+        // kubectl counts from the end of the grace period, and has no word for a time before that.
+        Fact { value: When::ago(since.or(entry.value.contains("<invalid>").then_some(0))), line: entry.line }
     });
     let modes = said("Access Modes").map(|mut modes| {
         modes.value = short_modes(modes.value.split(','));
@@ -280,6 +281,9 @@ fn pod(
         claims.extend(ephemeral.filter_map(|pair| fact(format!("{name}-{}", pair[0].key), pair[0].line)));
     }
     pod.meta.deleted = deleted.or(pod.meta.deleted.take());
+    if let Some(grace) = top("Termination Grace Period").and_then(|entry| age(entry.value)?.try_into().ok()) {
+        pod.constraints.grace = grace;
+    }
     if let Some(gates) = top("Scheduling Gates").or(top("SchedulingGates")) {
         pod.gates = Some(Fact { value: vec![gates.value.into()], line: gates.line });
     }

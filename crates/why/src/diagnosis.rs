@@ -45,14 +45,18 @@ impl Outcome {
         }
         let (ends, within) = match forecast.ready(goal) {
             When::Never => (Ends::Never, None),
-            When::Perhaps(..) => (Ends::Unknown, None),
+            When::Perhaps(from, to) => (Ends::Unknown, Some([from.as_secs(), to.as_secs()])),
             When::Within(from, to) => {
                 (Ends::Itself, Some([from.as_secs().saturating_sub(hypothesis.head_start), to.as_secs()]))
             }
         };
         let mut world = forecast.world().clone();
-        world.apply(&Command::Advance(A_GLANCE)).ok()?;
         let mut chain = world.why_not(goal);
+        // Some links show only once the controllers have begun; the wait for a pod is over by then.
+        if chain.first().is_none_or(|link| link.rule != Rule::WaitsForFirstConsumer) {
+            world.apply(&Command::Advance(A_GLANCE)).ok()?;
+            chain = world.why_not(goal);
+        }
         // What it waits for now is not yet what it will wait for without end.
         if ends == Ends::Never && !chain.last().is_some_and(|link| link.ends.never()) {
             let mut later = world.clone();
@@ -194,7 +198,7 @@ impl Diagnosis {
         self.outcomes.iter().filter(move |one| one.hypothesis.answer_to(question) == Some(answer))
     }
 
-    /// The questions whose answer makes a difference to something, in the order in which they came up.
+    /// The questions whose answer makes a difference to something; first those where it does with all else as is likeliest.
     pub(crate) fn deciding<T: PartialEq>(&self, something: impl Fn(&Outcome) -> T) -> Vec<&Question> {
         let mut questions: Vec<&Question> = Vec::new();
         for (question, _) in self.outcomes.iter().flat_map(|one| &one.hypothesis.assumed) {
@@ -202,10 +206,15 @@ impl Diagnosis {
                 questions.push(question);
             }
         }
+        let likeliest = |question: &Question, answer| self.given(question, answer).next().map(&something);
+        let mostly = |question: &Question| likeliest(question, true) != likeliest(question, false);
+        questions.sort_by_key(|question| !mostly(question));
         questions.retain(|question| {
             let [yes, no] =
                 [true, false].map(|answer| self.given(question, answer).map(&something).collect::<Vec<_>>());
-            yes.iter().any(|one| !no.contains(one)) || no.iter().any(|one| !yes.contains(one))
+            mostly(question)
+                || yes.iter().any(|one| !no.contains(one))
+                || no.iter().any(|one| !yes.contains(one))
         });
         questions
     }

@@ -101,8 +101,10 @@ pub(crate) fn logged(line: &str, number: u32) -> Option<Event> {
 }
 
 /// What a message without an object can only be about.
-pub(crate) fn subject(what: What) -> Kind {
-    match what {
+pub(crate) fn subject(message: &Message) -> Kind {
+    match message.what {
+        // The scheduler names the volume, the binder does not.
+        What::ClaimLost if message.get("volume").is_some() => Kind::Pod,
         What::WaitsForConsumer
         | What::WaitsForPod
         | What::NoClass

@@ -130,7 +130,14 @@ impl<'s> Evidence<'s> {
             let mut attached = all().filter(|one| one.is_attached());
             let twice =
                 filled(&volume.modes).is_some() && !many_nodes(&volume.modes) && attached.clone().count() > 1;
-            attached.find(|one| twice && !self.seen.pods.iter().any(|pod| pod.on() == text(&one.node)))
+            attached.find(|one| {
+                twice
+                    && !self
+                        .seen
+                        .pods
+                        .iter()
+                        .any(|pod| pod.on() == text(&one.node) && self.life(pod) != Life::Stopped)
+            })
         })
     }
 }

@@ -8,7 +8,7 @@ mod scheduling;
 
 use crate::answer::{Answer, Because, Cause, Ends, Text, say, span};
 use crate::diagnosis::{Diagnosis, Outcome, agreed};
-use crate::evidence::{Evidence, Life, Subject};
+use crate::evidence::{ClaimLife, Evidence, Life, Subject};
 use crate::message::What;
 use crate::question::{Question, ask};
 use crate::situation::{Kind, lines};
@@ -40,7 +40,15 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
             let mut questions = diagnosis.deciding(|one| one.ends);
             match questions.first() {
                 Some(question) => answer.outlook = hangs_on(&diagnosis, question),
-                None => questions.push(first.hypothesis.untried.as_ref().unwrap_or(&held_up)),
+                None => {
+                    if first.ends == Ends::Unknown {
+                        answer.outlook = say!(
+                            "ほかの Pod との早い者勝ちです。先に取れれば終わり、取れなければ終わりません。",
+                            "It is in a race with another pod: it ends if it comes first, and else does not."
+                        );
+                    }
+                    questions.push(first.hypothesis.untried.as_ref().unwrap_or(&held_up));
+                }
             }
             (answer, questions)
         }
@@ -51,11 +59,15 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
             }
             answer.ways = remedy::tried(evidence.seen, first);
             // The end is sure, but what helps may not be.
-            let cause = |one: &Outcome| match one.chain.iter().any(|link| one.unseen(link)) {
+            let headline = |one: &Outcome| match one.chain.iter().any(|link| one.unseen(link)) {
                 true => answer.sentence.clone(),
                 false => tell(one, &one.chain, ends).sentence,
             };
-            let mut questions = diagnosis.deciding(cause);
+            let mut questions = diagnosis.deciding(headline);
+            if !questions.is_empty() {
+                let Text { ja, en } = &answer.sentence;
+                answer.sentence = say!("おそらく: {ja}", "Most likely: {en}");
+            }
             questions.extend(&first.hypothesis.inferred);
             if let Some(Text { ja, en }) = questions.first().map(|question| question.whether()) {
                 answer = answer.because(
@@ -70,7 +82,7 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
             (answer, questions)
         }
     };
-    if let Some(ask) = ask(&questions, &subject.meta().namespace) {
+    if let Some(ask) = ask(&questions, evidence.seen, &subject.meta().namespace) {
         answer.ask = vec![ask];
     }
     answer
@@ -78,8 +90,22 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
 
 /// What comes of each answer to a question.
 fn hangs_on(diagnosis: &Diagnosis, question: &Question) -> Text {
+    if let (Question::HeldUp(..), (_, Some([_, to]))) = (question, agreed(&diagnosis.outcomes)) {
+        let [ja, en] = [Lang::Ja, Lang::En].map(|lang| span(0, to.max(1), lang));
+        return say!(
+            "問題がなければ{ja}終わるものですが、問題がないかどうかは、ここからは分かりません。",
+            "If nothing is wrong, that ends {en}; whether something is, this does not show."
+        );
+    }
     let [yes, no] = [true, false].map(|answer| match agreed(diagnosis.given(question, answer)) {
         (Ends::Never, _) => say!("このままでは終わりません", "it does not end by itself"),
+        _ if diagnosis
+            .given(question, answer)
+            .next()
+            .is_some_and(|likeliest| likeliest.ends == Ends::Never) =>
+        {
+            say!("おそらく、このままでは終わりません", "it probably does not end by itself")
+        }
         (Ends::Itself, Some([_, 0])) => say!("何も待っていません", "nothing waits"),
         (ends, Some([from, to])) => {
             let [ja, en] = [Lang::Ja, Lang::En].map(|lang| span(from, to, lang));
@@ -128,10 +154,10 @@ fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Ans
         }
         Subject::Claim(claim) => {
             let sentence = match evidence.claim_life(claim) {
-                crate::evidence::ClaimLife::Ending => {
+                ClaimLife::Ending => {
                     say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished.")
                 }
-                crate::evidence::ClaimLife::Growing(_) => {
+                ClaimLife::Growing(_) => {
                     say!("PVC {name} は大きくなっているところです。", "The claim {name} is growing.")
                 }
                 _ => {
@@ -201,8 +227,10 @@ impl Teller<'_> {
             }
         }
         if teller.answer.because.is_empty() {
-            teller.answer.because = state;
             teller.last_message();
+        }
+        if teller.answer.because.is_empty() {
+            teller.answer.because = state;
         }
         teller.answer
     }
@@ -213,6 +241,14 @@ impl Teller<'_> {
         let words = &message.text;
         match message.what {
             What::Other => {}
+            What::Scheduled => self.because(
+                say!(
+                    "置かれたばかりで、ここまでに失敗はありません。",
+                    "It got its node only just now, and nothing has failed so far."
+                ),
+                &[],
+                &[at],
+            ),
             What::Unschedulable => self.scheduler_says(self.name),
             What::MountTimeout => self.because(
                 say!(

@@ -25,6 +25,8 @@ const MOST_QUESTIONS: usize = 6;
 const MOST_NEIGHBOURS: usize = 8;
 /// How long the same error lasts until nobody calls it passing, in seconds.
 const LASTING: u64 = 600;
+/// How long a driver may take to register on a new node, in seconds.
+const REGISTERING: u64 = 10;
 /// How long a slow driver may take for a call before anybody doubts it, in seconds: the kubelet's own patience.
 const SLOW_CALL: u64 = 120;
 
@@ -171,6 +173,9 @@ impl Draft<'_> {
         let young = event.first.ago.map(|ago| ago <= LASTING);
         let may_pass = match event.message.fault {
             Fault::Silent | Fault::Passing | Fault::Busy | Fault::HeldElsewhere => young != Some(false),
+            Fault::DriverMissing if matches!(operation, Operation::Mount(_)) => {
+                event.first.most().is_some_and(|ago| ago < REGISTERING)
+            }
             Fault::AttachmentDeleted => young == Some(true),
             _ => event.message.cut_off(),
         };

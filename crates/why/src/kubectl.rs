@@ -10,7 +10,8 @@ use events::{EventRow, told};
 use std::fmt::Write;
 use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Node, Pod, Seen, Volume};
 use tsunagu_model::cluster::{
-    Class, EVENT_TTL, Effect, Event, HOSTNAME, Label, Modes, PodPhase, Tolerates, VolumePhase, World, ZONE,
+    Class, Condition, EVENT_TTL, Effect, Event, HOSTNAME, Label, Modes, PodPhase, Tolerates, VolumePhase,
+    World, ZONE,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
@@ -265,7 +266,13 @@ impl Kubectl {
              Labels:        <none>\nFinalizers:    [kubernetes.io/pvc-protection]\nCapacity:      {size}\nAccess Modes:  {modes}\n\
              VolumeMode:    {mode}\nUsed By:       {users}\n"
         );
-        Some(text + &self.events_of("PersistentVolumeClaim", namespace, name))
+        let conditions = condition(claim).map(|(kind, message)| {
+            format!("Conditions:\n  Type  Status  Message\n  {kind}  True  {message}\n")
+        });
+        Some(
+            text + &conditions.unwrap_or_default()
+                + &self.events_of("PersistentVolumeClaim", namespace, name),
+        )
     }
 
     fn users<'s>(&'s self, namespace: &'s Name, claim: &'s Name) -> impl Iterator<Item = &'s Pod> {
@@ -449,8 +456,11 @@ impl Kubectl {
         if let Some(size) = claim.capacity.as_ref().filter(|_| claim.phase == ClaimPhase::Bound) {
             let _ = writeln!(text, "  capacity:\n    storage: {size}");
         }
-        if claim.node_resize.is_some() {
-            text += "  conditions:\n  - message: Waiting for user to (re-)start a pod to finish file system resize of volume on node.\n    status: \"True\"\n    type: FileSystemResizePending\n";
+        if let Some((kind, message)) = condition(claim) {
+            let _ = writeln!(
+                text,
+                "  conditions:\n  - message: {message}\n    status: \"True\"\n    type: {kind}"
+            );
         }
         text + "  phase: " + claim_phase(claim) + "\n"
     }
@@ -787,6 +797,20 @@ fn date(at: Millis) -> String {
         (era * 400 + year + u64::from(month > 9), if month > 9 { month - 9 } else { month + 3 });
     let (hour, minute, second) = (seconds / 3600 % 24, seconds / 60 % 60, seconds % 60);
     format!("{year:04}-{month:02}-{date:02}T{hour:02}:{minute:02}:{second:02}Z")
+}
+
+/// Type and message of the condition of a claim that grows.
+fn condition(claim: &Claim) -> Option<(&'static str, &'static str)> {
+    if claim.node_resize.is_some() {
+        return Some((
+            Condition::FileSystemResizePending.as_str(),
+            "Waiting for user to (re-)start a pod to finish file system resize of volume on node.",
+        ));
+    }
+    Some((
+        Condition::ControllerResizeError.as_str(),
+        claim.refused.filter(|_| claim.phase == ClaimPhase::Bound)?.as_str(),
+    ))
 }
 
 #[cfg(test)]

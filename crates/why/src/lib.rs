@@ -1,9 +1,15 @@
 //! Text that people paste when a pod waits for its volume, and the answer.
+mod answer;
 mod constraints;
 mod describe;
+mod diagnosis;
 pub mod etcd;
 mod event;
+mod evidence;
+mod explain;
+mod hypothesis;
 mod json;
+mod judge;
 pub mod kubectl;
 mod lines;
 mod manifest;
@@ -11,8 +17,10 @@ pub mod message;
 mod overview;
 mod phrases;
 mod picture;
+mod question;
 mod reader;
 mod reduced;
+mod remedy;
 mod resource;
 mod schedule;
 mod shell;
@@ -20,6 +28,7 @@ pub mod situation;
 mod table;
 mod time;
 mod tree;
+mod unnamed;
 mod what_if;
 mod world;
 mod yaml;
@@ -34,9 +43,6 @@ pub use reduced::{Names, reduced};
 pub use resource::Resource;
 pub use situation::Situation;
 pub use what_if::{Action, PodOutcome, Runs, WhatIf, what_if};
-
-mod answer;
-mod judge;
 
 pub use answer::{
     Answer, Answers, Ask, Because, Cause, Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause,

@@ -47,7 +47,7 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
 /// One line without colours, quote marks, fences, and with plain blanks and quotation marks.
 fn plain(line: &str) -> Cow<'_, str> {
     let mut text = Cow::Borrowed(line.trim_end());
-    let odd = |byte: u8| byte == 0x1b || byte == b'\t' || byte == b'&' || byte >= 0x80 || byte == b'\r';
+    let odd = |byte: u8| byte.is_ascii_control() || byte == b'&' || byte >= 0x80;
     if text.bytes().any(odd) {
         text = Cow::Owned(replaced(&text));
     }
@@ -73,6 +73,8 @@ fn cut(text: &mut Cow<'_, str>, length: usize) {
 
 /// Letters that only look like what the tool printed, and codes for a terminal.
 fn replaced(line: &str) -> String {
+    // The frame of a pane, as k9s draws it.
+    let line = line.strip_prefix("│ ").unwrap_or(line).trim_end_matches('│');
     let mut plain = String::with_capacity(line.len());
     let mut letters = line.chars().peekable();
     while let Some(letter) = letters.next() {
@@ -81,7 +83,8 @@ fn replaced(line: &str) -> String {
             // A tab keeps columns apart as two blanks do.
             '\t' => plain.push_str("  "),
             '\u{a0}' | '\u{2007}' | '\u{202f}' | '\u{3000}' => plain.push(' '),
-            '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' | '\r' => {}
+            '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => {}
+            other if other.is_control() => {}
             '“' | '”' | '„' => plain.push('"'),
             '‘' | '’' => plain.push('\''),
             other => plain.push(other),

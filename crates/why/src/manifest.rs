@@ -1,6 +1,6 @@
 //! Objects in YAML and JSON.
 
-use crate::constraints::{Constraints, labels, resources, terms};
+use crate::constraints::{Constraints, labels, resources, selector, terms};
 use crate::event::about;
 use crate::message::Message;
 use crate::situation::{Claim, Fact, Kind, Meta, Pod, Situation, TextFact, When, Workload, fact};
@@ -194,7 +194,8 @@ fn claim(node: &Node<'_>, claim: &mut Claim) {
         .or_else(|| {
             said(node, &["metadata", "annotations", "volume.beta.kubernetes.io/storage-provisioner"])
         });
-    claim.selector = Some(node.at(&["spec", "selector"]).is_some());
+    claim.selector =
+        Some(Fact { value: node.at(&["spec", "selector"]).map(selector).unwrap_or_default(), line: spec });
     let conditions = node.list_at(&["status", "conditions"]).iter();
     claim.conditions = conditions
         .filter(|one| one.text_at(&["status"]) != Some("False"))

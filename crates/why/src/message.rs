@@ -115,12 +115,25 @@ pub enum What {
     Forbidden,
 }
 
+impl What {
+    /// Whether it is one of the four endings of the Multi-Attach error.
+    pub(crate) fn is_multi_attach(self) -> bool {
+        matches!(self, What::UsedByPods | What::UsedByOthers | What::AttachedElsewhere | What::HeldSomehow)
+    }
+}
+
 /// Why a call failed, where the text of the error tells.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Fault {
     /// Only the driver's own words tell.
     #[default]
     Other,
+    /// The claim of a pod that has its node is not bound.
+    ClaimUnbound,
+    /// That claim is being deleted.
+    ClaimDeleted,
+    /// That claim does not exist.
+    ClaimMissing,
     /// A Secret is missing.
     Secret,
     /// A ConfigMap is missing.
@@ -234,6 +247,28 @@ impl Message {
             .map(|(_, value)| value.as_str())
     }
 
+    /// The pods that a Multi-Attach error names. Logs write the namespace in front.
+    pub(crate) fn pods(&self) -> Vec<&str> {
+        let words = self.get("pods").unwrap_or_default().split([',', ' ', '|', '`']);
+        words
+            .take_while(|word| *word != "and")
+            .filter_map(|name| name.rsplit('/').next())
+            .filter(|name| !name.is_empty())
+            .collect()
+    }
+
+    /// Kind and name of the Secret or ConfigMap that a pod lacks.
+    pub(crate) fn missing_object(&self) -> Option<(&'static str, &str)> {
+        let missing = self.what == What::ConfigMissing
+            || self.what == What::MountFailed && matches!(self.fault, Fault::Secret | Fault::ConfigMap);
+        let name =
+            ["secret", "configmap", "name"].iter().find_map(|place| self.get(place)).filter(|_| missing)?;
+        Some((
+            if self.text.to_ascii_lowercase().contains("configmap") { "ConfigMap" } else { "Secret" },
+            name,
+        ))
+    }
+
     /// What stands in a restated message for free text.
     pub(crate) const LEFT_OUT: &str = "(details left out)";
 
@@ -310,7 +345,12 @@ fn fit(form: &'static str, small: &str, text: &str) -> Option<Vec<(&'static str,
                 if words.starts_with('"') && text[begin..found].contains('"') {
                     return None;
                 }
-                filled.push((name, text[begin..found].to_owned()));
+                // A blank in it is where the line was wrapped.
+                let value = &text[begin..found];
+                filled.push((
+                    name,
+                    if words.starts_with('"') && name != "_" { value.replace(' ', "") } else { value.into() },
+                ));
             }
             at = found + words.len();
         }

@@ -107,7 +107,7 @@ pub fn overview(seen: &Situation) -> Vec<NodeOverview> {
             name: name.into(),
             zone,
             state: state(name),
-            cordoned: node.is_some_and(judge::cordoned),
+            cordoned: node.is_some_and(|node| node.cordoned()),
             disks,
         }
     };

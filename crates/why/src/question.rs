@@ -2,7 +2,7 @@
 
 use crate::answer::{Ask, Text, say};
 use crate::shell::{in_namespace, is_safe};
-use crate::situation::Kind;
+use crate::situation::{Kind, Situation};
 use crate::unnamed;
 
 /// Something that is so or not, with the name of what it is about.
@@ -64,10 +64,9 @@ impl Question {
             ),
             Self::VolumeReleased(volume) => say!("{volume} が Released か", "whether {volume} is Released"),
             Self::KeepsFailing(..) => say!("このエラーが続いているか", "whether the error goes on"),
-            Self::HeldUp(_, name) => say!(
-                "ここに見えない何かが {name} を止めているか",
-                "whether something that is not shown here holds {name} up"
-            ),
+            Self::HeldUp(_, name) => {
+                say!("{name} を止めているものがあるか", "whether anything holds {name} up")
+            }
         }
     }
 
@@ -93,10 +92,23 @@ impl Question {
 }
 
 /// The one command that settles the first question, and with it those of the others that it can.
-pub(crate) fn ask(questions: &[&Question], namespace: &str) -> Option<Ask> {
-    let (verb, _, name) = questions.first()?.shown_by();
+pub(crate) fn ask(questions: &[&Question], seen: &Situation, namespace: &str) -> Option<Ask> {
+    let (verb, kind, name) = questions.first()?.shown_by();
+    let described = match kind {
+        Kind::Pod => seen.pods.get(namespace, name).is_some_and(|pod| pod.considered.is_some()),
+        Kind::Pvc => seen.claims.get(namespace, name).is_some_and(|claim| claim.used_by.is_some()),
+        _ => false,
+    };
+    if described && !seen.cut && matches!(questions[0], Question::HeldUp(..)) {
+        // The object itself has said all that it knows.
+        let all =
+            format!("kubectl get pod,pvc,pv,node,volumeattachment,event{} -o yaml", in_namespace(namespace));
+        return Ask::new(&all, questions[0].whether());
+    }
     let mut settled = questions.to_vec();
-    settled.retain(|question| question.shown_by().0 == verb);
+    settled.retain(|one| {
+        one.shown_by().0 == verb && (*one == questions[0] || !matches!(one, Question::HeldUp(..)))
+    });
     let mut objects: Vec<(Kind, &str)> =
         settled.iter().map(|one| (one.shown_by().1, one.shown_by().2)).collect();
     // Only pods and attachments say which of the nodes that is.

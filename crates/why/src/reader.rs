@@ -291,7 +291,7 @@ impl<'t> Reader<'t> {
 
     fn push(&mut self, mut event: Event) {
         if event.kind == Kind::Other && event.name.is_empty() {
-            event.kind = subject(event.message.what);
+            event.kind = subject(&event.message);
         }
         self.seen.events.push(event);
     }

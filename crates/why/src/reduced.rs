@@ -20,20 +20,22 @@ pub fn reduced(seen: &Situation, answer: &LocalizedAnswer, names: Names) -> Opti
         Some((kind, name)) => format!("{kind}/{}", names.of(name)),
         None => answer.object.clone(),
     };
-    let judged = |items: &[Item]| {
-        let all = crate::answer(&crate::read(&print(seen, items)), Lang::En).answers;
+    let judged = |items: &[Item], prompt| {
+        let all = crate::answer(&crate::read(&print(seen, items, prompt)), Lang::En).answers;
         let mut found = all.into_iter().find(|one| one.object == object)?;
         found.because.iter_mut().for_each(|because| because.lines.clear());
         Some(found)
     };
     let mut items = items(seen, answer, &names);
-    let whole = judged(&items).filter(|again| (again.cause, again.ends) == (answer.cause, answer.ends))?;
+    let same = |again: &LocalizedAnswer| (again.cause, again.ends) == (answer.cause, answer.ends);
+    let (prompt, whole) =
+        [true, false].into_iter().find_map(|prompt| Some((prompt, judged(&items, prompt).filter(same)?)))?;
     // What changes no word of the answer is nobody else's business.
     for at in (0..items.len()).rev() {
         let item = items.remove(at);
-        if item.needed || judged(&items).as_ref() != Some(&whole) {
+        if item.needed || judged(&items, prompt).as_ref() != Some(&whole) {
             items.insert(at, item);
         }
     }
-    Some(print(seen, &items))
+    Some(print(seen, &items, prompt))
 }

@@ -31,29 +31,33 @@ pub(crate) fn tried(seen: &Situation, outcome: &Outcome) -> Vec<Remedy> {
     let mut helping = Vec::new();
     for remedy in &proposals.all {
         if let Some(way) = outcome.forecast.try_out(outcome.goal, remedy.moves.clone())
-            && let When::Within(from, to) = way.ready
+            && let When::Within(from, to) | When::Perhaps(from, to) = way.ready
             && outcome.within.is_none_or(|[_, by_itself]| to.as_secs() < by_itself)
         {
-            helping
-                .push((way.damage, Remedy { after: Some([from.as_secs(), to.as_secs()]), ..remedy.clone() }));
+            let mut remedy = Remedy { after: Some([from.as_secs(), to.as_secs()]), ..remedy.clone() };
+            if let When::Perhaps(..) = way.ready {
+                remedy.risking(say!(
+                    "別の Pod が先にディスクを取ることもあります。",
+                    "Another pod may get the disk first."
+                ));
+            }
+            helping.push((way.damage, remedy));
         }
     }
     if helping.is_empty() && outcome.ends == Ends::Never {
         // Another wait stands behind this one.
-        return proposals.all.into_iter().take(1).map(not_enough).collect();
+        let not_enough = say!(
+            "これだけでは終わりません。そのあと、もう一度調べてください。",
+            "That alone does not end it: ask again afterwards."
+        );
+        // The mildest is still the first step.
+        proposals.all.truncate(1);
+        proposals.all.iter_mut().for_each(|remedy| remedy.risking(not_enough.clone()));
+        return proposals.all;
     }
     // They are proposed in the order of what else they cost.
     helping.sort_by_key(|(damage, _)| damage.is_some());
     helping.into_iter().map(|(_, remedy)| remedy).collect()
-}
-
-fn not_enough(remedy: Remedy) -> Remedy {
-    let Text { ja, en } = remedy.risk.clone().unwrap_or_default();
-    let risk = say!(
-        "これだけでは終わりません。そのあと、もう一度調べてください。{ja}",
-        "That alone does not end it: ask again afterwards. {en}"
-    );
-    Remedy { risk: Some(Text { en: risk.en.trim_end().into(), ..risk }), ..remedy }
 }
 
 /// What might help against the first cause of a wait.
@@ -83,6 +87,9 @@ impl Remedy {
     }
 
     fn risking(&mut self, risk: Text) {
-        self.risk = Some(risk);
+        self.risk = Some(match self.risk.take() {
+            Some(Text { ja, en }) => Text { ja: ja + &risk.ja, en: format!("{en} {}", risk.en) },
+            None => risk,
+        });
     }
 }

@@ -80,16 +80,16 @@ impl Situation {
         let mut csi_nodes = Vec::new();
         for Resource(facts) in resources {
             match facts {
-                Facts::Pod(one) => seen.pods.insert(one),
-                Facts::Claim(one) => seen.claims.insert(one),
-                Facts::Volume(one) => seen.volumes.insert(one),
-                Facts::Node(one) => seen.nodes.insert(one),
+                Facts::Pod(one) => _ = seen.pods.insert((**one).clone()),
+                Facts::Claim(one) => _ = seen.claims.insert((**one).clone()),
+                Facts::Volume(one) => _ = seen.volumes.insert((**one).clone()),
+                Facts::Node(one) => _ = seen.nodes.insert((**one).clone()),
                 Facts::CsiNode(one) => csi_nodes.push(one),
-                Facts::Class(one) => seen.classes.insert(one),
-                Facts::Attachment(one) => seen.attachments.insert(one),
-                Facts::Driver(one) => seen.drivers.insert(one),
-                Facts::Deployment(one) => seen.deployments.insert(one),
-                Facts::StatefulSet(one) => seen.stateful_sets.insert(one),
+                Facts::Class(one) => _ = seen.classes.insert((**one).clone()),
+                Facts::Attachment(one) => _ = seen.attachments.insert((**one).clone()),
+                Facts::Driver(one) => _ = seen.drivers.insert((**one).clone()),
+                Facts::Deployment(one) => _ = seen.deployments.insert((**one).clone()),
+                Facts::StatefulSet(one) => _ = seen.stateful_sets.insert((**one).clone()),
                 Facts::Event(one) => seen.events.push(Event::clone(one)),
             }
         }

@@ -19,6 +19,12 @@ pub(crate) enum Reason {
     Lost,
     /// A claim has to be bound first.
     Unbound,
+    /// The node has not the CSI driver.
+    DriverMissing,
+    /// A pod there has the same disk, written into its manifest without a claim.
+    DiskConflict,
+    /// The claim with the name for an ephemeral volume is not this pod's.
+    NotOwner,
     /// The node does not answer.
     Dead,
     /// The node is closed for new pods.
@@ -30,8 +36,13 @@ pub(crate) enum Reason {
 }
 
 impl Reason {
+    /// Whether it is about storage, and the model has no such filter.
+    pub(crate) fn unmodelled(self) -> bool {
+        matches!(self, Reason::DriverMissing | Reason::DiskConflict | Reason::NotOwner)
+    }
+
     /// Whether it tells of storage, whatever else is in the list.
-    fn decides(self) -> bool {
+    pub(crate) fn decides(self) -> bool {
         !matches!(self, Reason::Other | Reason::Taint | Reason::Dead | Reason::Cordoned)
     }
 }

@@ -98,6 +98,11 @@ pub(crate) fn is_safe(command: &str) -> bool {
     words.split(' ').all(|word| is_plain(word) || OPTIONS.contains(&word))
 }
 
+/// ` -n shop`, where the paste says the namespace and it is not the usual one.
+pub(crate) fn in_namespace(namespace: &str) -> String {
+    if matches!(namespace, "" | "default") { String::new() } else { format!(" -n {namespace}") }
+}
+
 /// One word for a shell, whatever it holds.
 pub(crate) fn quoted(word: &str) -> String {
     if is_plain(word) { word.into() } else { format!("'{}'", word.replace('\'', r"'\''")) }

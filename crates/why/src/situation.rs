@@ -5,8 +5,9 @@
 pub use crate::constraints::{Constraints, Resources};
 use crate::lines::Lines;
 use crate::message::{Message, What};
+use crate::unnamed;
 use std::collections::{HashMap, HashSet};
-use tsunagu_model::cluster::{Label, Term, WorkloadKind, ZONE};
+use tsunagu_model::cluster::{Label, Requirement, Term, WorkloadKind, ZONE};
 
 /// Something seen, and the line that says it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -27,6 +28,16 @@ pub type Places = Fact<Vec<(String, Vec<String>)>>;
 #[must_use]
 pub fn text(said: &TextFact) -> Option<&str> {
     said.as_ref().map(|fact| fact.value.as_str())
+}
+
+/// The text, if it was seen and is not empty.
+pub(crate) fn filled(said: &TextFact) -> Option<&str> {
+    text(said).filter(|text| !text.is_empty())
+}
+
+/// The line of a fact, as a range; 0 for one that was not seen.
+pub(crate) fn lines<T>(fact: &Option<Fact<T>>) -> Lines {
+    fact.as_ref().map_or((0, 0), |fact| (fact.line, fact.line))
 }
 
 /// Whether shortened access modes allow several nodes.
@@ -93,7 +104,7 @@ pub struct Meta {
 }
 
 macro_rules! objects {
-    ($($(#[$doc:meta])* $name:ident { $($(#[$field_doc:meta])* $field:ident: $type:ty,)* })*) => {$(
+    ($($(#[$doc:meta])* $name:ident: $kind:ident { $($(#[$field_doc:meta])* $field:ident: $type:ty,)* })*) => {$(
         $(#[$doc])*
         #[derive(Clone, Debug, Default)]
         pub struct $name {
@@ -102,6 +113,8 @@ macro_rules! objects {
             $($(#[$field_doc])* pub $field: $type,)*
         }
         impl Object for $name {
+            const KIND: Kind = Kind::$kind;
+
             fn meta(&self) -> &Meta {
                 &self.meta
             }
@@ -114,6 +127,8 @@ macro_rules! objects {
 
 /// An object with a name.
 pub trait Object: Clone + Default {
+    /// Its kind in events.
+    const KIND: Kind;
     /// What every object has.
     fn meta(&self) -> &Meta;
     /// The same, to learn more of it.
@@ -122,7 +137,7 @@ pub trait Object: Clone + Default {
 
 objects! {
     /// A pod.
-    Pod {
+    Pod: Pod {
         /// The word in the column STATUS of `kubectl get pods`.
         status: TextFact,
         /// Whether its phase is Succeeded or Failed, which that word does not always tell.
@@ -161,7 +176,7 @@ objects! {
         constraints: Constraints,
     }
     /// A Deployment or a StatefulSet.
-    Workload {
+    Workload: Other {
         /// How many pods it wants.
         replicas: u32,
         /// How it renews them.
@@ -174,7 +189,7 @@ objects! {
         claim_templates: Vec<Claim>,
     }
     /// A claim (PersistentVolumeClaim).
-    Claim {
+    Claim: Pvc {
         /// Pending, Bound, Lost or Terminating.
         status: TextFact,
         /// Its volume; empty when it has none.
@@ -197,11 +212,11 @@ objects! {
         provisioner: TextFact,
         /// What its conditions say: type and message.
         conditions: Vec<Fact<String>>,
-        /// Whether it wants volumes with certain labels.
-        selector: Option<bool>,
+        /// The labels that its volume must have.
+        selector: Option<Fact<Vec<Requirement>>>,
     }
     /// A volume (PersistentVolume).
-    Volume {
+    Volume: Pv {
         /// Available, Bound, Released, Failed or Terminating.
         status: TextFact,
         /// The claim that it belongs to, as namespace/name.
@@ -230,13 +245,15 @@ objects! {
         provisioned: Option<bool>,
     }
     /// A node.
-    Node {
+    Node: Node {
         /// The word in the column STATUS of `kubectl get nodes`.
         status: TextFact,
         /// Its taints, as key=value:effect.
         taints: Option<Vec<Fact<String>>>,
         /// Since when it is Ready, or is not.
         since: When,
+        /// In a hypothesis: the scheduler rules it out for the pod that waits, and not because of storage.
+        unfit: bool,
         /// How many pods it takes.
         most_pods: Option<usize>,
         /// What its pods may ask for together.
@@ -249,7 +266,7 @@ objects! {
         drivers: Option<Fact<Vec<(String, Option<u32>)>>>,
     }
     /// A class (StorageClass).
-    Class {
+    Class: StorageClass {
         /// Who makes its volumes.
         provisioner: TextFact,
         /// Immediate or WaitForFirstConsumer.
@@ -262,7 +279,7 @@ objects! {
         places: Option<Places>,
     }
     /// An attachment (VolumeAttachment).
-    Attachment {
+    Attachment: VolumeAttachment {
         /// The driver.
         driver: TextFact,
         /// The volume.
@@ -277,16 +294,55 @@ objects! {
         detach_error: TextFact,
     }
     /// A CSIDriver.
-    Driver {
+    Driver: CsiDriver {
         /// Whether its volumes have to be attached.
         attaches: Option<bool>,
     }
 }
 
+impl Meta {
+    /// Its finalizers, but for those that Kubernetes itself takes away when nothing uses the object.
+    pub(crate) fn foreign_finalizers(&self) -> Option<String> {
+        let all = self.finalizers.as_ref()?.value.iter().map(String::as_str);
+        let foreign: Vec<&str> = all
+            .filter(|one| !matches!(*one, "kubernetes.io/pvc-protection" | "kubernetes.io/pv-protection"))
+            .collect();
+        (!foreign.is_empty()).then(|| foreign.join(", "))
+    }
+}
+
+impl Claim {
+    /// What a sentence calls it.
+    pub(crate) fn name(&self) -> &str {
+        unnamed::or(&self.meta.name, unnamed::CLAIM)
+    }
+}
+
+impl Attachment {
+    pub(crate) fn is_attached(&self) -> bool {
+        self.attached.as_ref().is_some_and(|attached| attached.value)
+    }
+}
+
 impl Pod {
+    /// What a sentence calls it.
+    pub(crate) fn name(&self) -> &str {
+        unnamed::or(&self.meta.name, unnamed::POD)
+    }
+
+    /// Where its status stands, or else where it was first seen.
+    pub(crate) fn lines(&self) -> Lines {
+        if self.status.is_some() { lines(&self.status) } else { (self.meta.line, self.meta.line) }
+    }
+
+    /// Its scheduler, if that is not the usual one.
+    pub(crate) fn other_scheduler(&self) -> Option<&str> {
+        text(&self.scheduler).filter(|name| *name != "default-scheduler")
+    }
+
     /// Its node, if it was seen to have one.
     pub(crate) fn on(&self) -> Option<&str> {
-        text(&self.node).filter(|node| !node.is_empty())
+        filled(&self.node)
     }
 
     /// The claims that it was seen to mount.
@@ -312,6 +368,26 @@ impl Node {
     /// Whether it was seen to be Ready.
     pub(crate) fn ready(&self) -> bool {
         text(&self.status).is_some_and(|status| status.starts_with("Ready"))
+    }
+
+    /// Whether it was seen not to answer.
+    pub(crate) fn silent(&self) -> bool {
+        text(&self.status)
+            .is_some_and(|status| status.starts_with("NotReady") || status.starts_with("Unknown"))
+    }
+
+    pub(crate) fn cordoned(&self) -> bool {
+        text(&self.status).is_some_and(|status| status.contains("SchedulingDisabled"))
+    }
+
+    /// Whether it takes new pods.
+    pub(crate) fn open(&self) -> bool {
+        self.ready() && !self.cordoned()
+    }
+
+    /// That taint, if it was seen to have it.
+    pub(crate) fn out_of_service(&self) -> Option<&Fact<String>> {
+        self.taints.iter().flatten().find(|taint| taint.value.starts_with(crate::constraints::OUT_OF_SERVICE))
     }
 
     pub(crate) fn zone(&self) -> Option<&str> {
@@ -379,6 +455,11 @@ impl Kind {
         }
     }
 
+    /// An object as answers name it: `pod/web-0`, `pod/?`.
+    pub(crate) fn object(self, name: &str) -> String {
+        format!("{}/{}", self.short(), unnamed::or(unnamed::as_seen(name), "?"))
+    }
+
     /// The shortest name that kubectl knows it by.
     #[must_use]
     pub const fn short(self) -> &'static str {
@@ -423,6 +504,13 @@ pub struct Event {
     pub lines: Lines,
 }
 
+impl Event {
+    /// Whether it was surely seen before another.
+    pub(crate) fn older_than(&self, other: &Event) -> bool {
+        self.last.ago.zip(other.last.ago).is_some_and(|(ours, theirs)| ours > theirs)
+    }
+}
+
 /// Objects of one kind, found by name.
 #[derive(Clone, Debug)]
 pub struct Table<T> {
@@ -436,7 +524,30 @@ impl<T> Default for Table<T> {
     }
 }
 
+impl<T> std::ops::Index<usize> for Table<T> {
+    type Output = T;
+
+    fn index(&self, at: usize) -> &T {
+        &self.all[at]
+    }
+}
+
+impl<T> std::ops::IndexMut<usize> for Table<T> {
+    fn index_mut(&mut self, at: usize) -> &mut T {
+        &mut self.all[at]
+    }
+}
+
 impl<T: Object> Table<T> {
+    pub(crate) fn iter_mut(&mut self) -> std::slice::IterMut<'_, T> {
+        self.all.iter_mut()
+    }
+
+    /// The place of the first with this name.
+    pub(crate) fn position(&self, name: &str) -> Option<u32> {
+        self.find("", name).map(|at| at as u32)
+    }
+
     /// All, in the order in which they were seen.
     pub(crate) fn iter(&self) -> std::slice::Iter<'_, T> {
         self.all.iter()
@@ -468,13 +579,20 @@ impl<T: Object> Table<T> {
         named.iter().find(same).or_else(|| named.iter().find(fits)).copied()
     }
 
-    pub(crate) fn insert(&mut self, object: &T) {
-        *self.entry(&object.meta().namespace, &object.meta().name, 0) = object.clone();
+    /// Adds one, or replaces that of its name; says its place.
+    pub(crate) fn insert(&mut self, object: T) -> u32 {
+        let at = self.place(&object.meta().namespace, &object.meta().name, 0);
+        self.all[at] = object;
+        at as u32
     }
 
     pub(crate) fn retain(&mut self, keep: impl Fn(&Meta) -> bool) {
         if !self.all.iter().all(|one| keep(one.meta())) {
-            std::mem::take(self).all.iter().filter(|one| keep(one.meta())).for_each(|one| self.insert(one));
+            std::mem::take(self)
+                .all
+                .into_iter()
+                .filter(|one| keep(one.meta()))
+                .for_each(|one| _ = self.insert(one));
         }
     }
 
@@ -482,16 +600,20 @@ impl<T: Object> Table<T> {
         self.all.pop()
     }
 
-    /// The one with this name, which is made if it is not there yet.
-    pub(crate) fn entry(&mut self, namespace: &str, name: &str, line: u32) -> &mut T {
-        let at = self.find(namespace, name).unwrap_or_else(|| {
+    fn place(&mut self, namespace: &str, name: &str, line: u32) -> usize {
+        self.find(namespace, name).unwrap_or_else(|| {
             let mut new = T::default();
             *new.meta_mut() =
                 Meta { namespace: namespace.into(), name: name.into(), line, ..Meta::default() };
             self.all.push(new);
             self.by_name.entry(name.into()).or_default().push(self.all.len() - 1);
             self.all.len() - 1
-        });
+        })
+    }
+
+    /// The one with this name, which is made if it is not there yet.
+    pub(crate) fn entry(&mut self, namespace: &str, name: &str, line: u32) -> &mut T {
+        let at = self.place(namespace, name, line);
         let object = &mut self.all[at];
         if object.meta().namespace.is_empty() {
             object.meta_mut().namespace = namespace.into();
@@ -581,6 +703,15 @@ impl Situation {
         self.all_followed || self.followed.contains(&(kind, name.to_owned()))
     }
 
+    pub(crate) fn default_class(&self) -> Option<&Class> {
+        self.classes.iter().find(|class| class.default == Some(true))
+    }
+
+    /// The StatefulSets, or else the Deployments.
+    pub(crate) fn workloads(&self, kind: Kind) -> &Table<Workload> {
+        if kind == Kind::StatefulSet { &self.stateful_sets } else { &self.deployments }
+    }
+
     /// Whether a list of this kind was seen.
     pub(crate) fn lists(&self, kind: Kind) -> bool {
         self.listed.contains(&kind)
@@ -590,6 +721,18 @@ impl Situation {
     pub(crate) fn would_list(&self, kind: Kind, name: &str) -> bool {
         let beyond = self.last_row.as_ref().is_some_and(|(of, last)| *of == kind && name >= last.as_str());
         self.lists(kind) && !beyond || self.missing.iter().any(|(of, other)| *of == kind && other == name)
+    }
+
+    /// Whether a claim was seen not to exist. A list shows those of one namespace.
+    pub(crate) fn lacks_claim(&self, namespace: &str, name: &str) -> bool {
+        let looked = || {
+            self.scope.as_deref() == Some(namespace)
+                || self.claims.iter().any(|one| one.meta.namespace == namespace)
+        };
+        self.claims.get(namespace, name).is_none()
+            && self.would_list(Kind::Pvc, name)
+            && !namespace.is_empty()
+            && looked()
     }
 
     /// Forgets objects that a later output shows to be gone.
@@ -702,7 +845,9 @@ impl Situation {
                     return;
                 };
                 if pod.meta.namespace.is_empty() {
-                    pod.meta.namespace.clone_from(&event.namespace);
+                    let said = event.message.get("pod").and_then(|pod| pod.split_once('/'));
+                    pod.meta.namespace =
+                        said.map_or(event.namespace.as_str(), |(namespace, _)| namespace).into();
                 }
                 let node = node.split(' ').next().unwrap_or(node);
                 let half = self.nodes.get("", node).is_none()

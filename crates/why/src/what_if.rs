@@ -1,11 +1,12 @@
 //! Before somebody acts: which pods would wait for a disk, how long, and which would not come back.
 
 use crate::answer::{Text, say};
-use crate::judge::forecast::{seconds, sentence};
+use crate::explain::sentence;
 use crate::situation::{Kind, Node, Pod, Situation, Workload};
 use crate::world::{Index, Slice, named, stand_in};
 use serde::Serialize;
 use tsunagu_model::cluster::{Command, Forecast, Impact, Operator, Rule, When, WorkloadKind};
+use tsunagu_model::time::Millis;
 use tsunagu_words::Lang;
 use tsunagu_words::watch::Label;
 
@@ -326,8 +327,8 @@ fn outcome(impact: &Impact, lang: Lang) -> Option<PodOutcome> {
         because.push(text.get(lang).into());
     }
     let (runs, within) = match impact.ready {
-        When::Within(from, to) => (Runs::Yes, Some([from, to].map(seconds))),
-        When::Perhaps(from, to) => (Runs::Perhaps, Some([from, to].map(seconds))),
+        When::Within(from, to) => (Runs::Yes, Some([from, to].map(Millis::as_secs))),
+        When::Perhaps(from, to) => (Runs::Perhaps, Some([from, to].map(Millis::as_secs))),
         When::Never => (Runs::Never, None),
     };
     Some(PodOutcome {

@@ -9,17 +9,14 @@ mod placement;
 mod workloads;
 
 pub(crate) use index::{Index, Slice};
-pub(crate) use objects::reaches;
-pub(crate) use workloads::stand_in;
+pub(crate) use objects::{affinity, labels, name, reaches};
+pub(crate) use workloads::{key as workload_key, ordinal, stand_in};
 
 use crate::situation::{self, Situation, text};
-use objects::{NOW, at, driver_name, name, namespace};
+use objects::{NOW, at, driver_name, namespace};
 use placement::Placement;
 use tsunagu_model::cluster::seen::{Attachment, Claim, Node, Pod, Seen};
-use tsunagu_model::cluster::{
-    ClaimName, Command, Driver, Effect, Forecast, ManyNodes, PodId, PodPhase, VolumePhase, WorkloadKind,
-    World,
-};
+use tsunagu_model::cluster::{ClaimName, Driver, Forecast, ManyNodes, PodId, PodPhase, VolumePhase};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
@@ -30,6 +27,7 @@ pub(crate) fn world(situation: &Situation) -> Option<Seen> {
         claims: situation.claims.iter().collect(),
         volumes: situation.volumes.iter().collect(),
         nodes: situation.nodes.iter().collect(),
+        stand_ins: true,
         ..Slice::default()
     };
     Index::new(situation).world(&slice)
@@ -63,10 +61,11 @@ impl<'s> Index<'s> {
 
     /// Drivers, classes, volumes and claims.
     fn storage(&self, slice: &Slice<'s>, world: &mut Seen) -> Option<()> {
+        self.driver(crate::unnamed::DRIVER, world)?;
         for volume in &slice.volumes {
             // A whole manifest without `csi` is of NFS, a local disk or the like: nothing is attached.
             let plain = volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
-            let driver = text(&volume.driver).unwrap_or(if plain { NO_CSI } else { "unknown" });
+            let driver = text(&volume.driver).unwrap_or(if plain { NO_CSI } else { crate::unnamed::DRIVER });
             let driver = self.driver(driver, world)?;
             world.volumes.push(objects::volume(volume, driver)?);
         }
@@ -102,7 +101,7 @@ impl<'s> Index<'s> {
                     .get("", text)
                     .and_then(|one| one.attaches)
                     .unwrap_or(text != NO_CSI),
-                provisions: !text.ends_with("no-provisioner"),
+                provisions: text != NO_PROVISIONER,
                 many_nodes: ManyNodes::Always,
                 topology: None,
                 ..Driver::disk(name.clone())
@@ -115,16 +114,20 @@ impl<'s> Index<'s> {
         let (volume, node) = (name(text(&one.volume)?)?, name(text(&one.node)?)?);
         let mut found = match &one.meta.deleted {
             Some(deleted) => Attachment::detaching(volume, node, at(deleted.value)),
-            None if one.attached.as_ref().is_some_and(|fact| fact.value) => {
-                Attachment::attached(volume, node)
-            }
+            None if one.is_attached() => Attachment::attached(volume, node),
             None => Attachment::attaching(volume, node, at(one.meta.made)),
         };
+        // The API may show a disk for one node at two; it really is at one of them.
+        if world.attachments.iter().any(|other| other.volume == found.volume && other.attached) {
+            found.landed = Some(false);
+        }
         found.unwanted = unwanted(world, &found, self.released(one).map(at));
         Some(found)
     }
 }
 
+/// The provisioner of a class whose volumes are made by hand.
+pub(crate) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 /// The driver of volumes that have none.
 const NO_CSI: &str = "in-tree";
 
@@ -146,36 +149,4 @@ fn unwanted(world: &Seen, one: &Attachment, released: Option<Millis>) -> Option<
 
 pub(crate) fn named(forecast: &Forecast, pod: &situation::Pod) -> Option<PodId> {
     forecast.world().pod_named(&namespace(pod)?, &Name::new(&pod.meta.name).ok()?)
-}
-
-/// What the model makes of a command line, if it knows such a move.
-pub(crate) fn command(world: &World, line: &str) -> Option<Command> {
-    let words: Vec<&str> = line.split_whitespace().collect();
-    let name = |text: &str| Name::new(text.rsplit('/').next()?).ok();
-    let pod = |text: &str| {
-        let name = name(text)?;
-        world.pods().find(|(_, pod)| pod.name == name && !pod.gone).map(|(id, _)| id)
-    };
-    let workload = |text: &str| {
-        let name = name(text)?;
-        world.workloads().find(|(_, one)| *one.name() == name).map(|(id, _)| id)
-    };
-    Some(match words.get(1..)? {
-        ["delete", "pod", one, rest @ ..] if rest.contains(&"--force") => Command::ForceDeletePod(pod(one)?),
-        ["delete", "pod", one, ..] => Command::DeletePod(pod(one)?),
-        ["delete", "node", one, ..] => Command::DeleteNode(world.node_named(&name(one)?)?),
-        ["uncordon", one, ..] => Command::Uncordon(world.node_named(&name(one)?)?),
-        ["taint", "nodes" | "node", one, taint, ..] if taint.contains("out-of-service") => {
-            Command::TaintOutOfService(world.node_named(&name(one)?)?, Effect::NoExecute)
-        }
-        ["rollout", "undo", one, ..] => Command::Undo(workload(one)?),
-        ["scale", _, one, rest @ ..] => {
-            let count = rest.iter().find_map(|word| word.strip_prefix("--replicas=")?.parse().ok());
-            Command::Scale(workload(one)?, count?)
-        }
-        ["patch", "deployment", one, ..] if line.contains("Recreate") => {
-            Command::SetStrategy(workload(one)?, WorkloadKind::Recreate)
-        }
-        _ => return None,
-    })
 }

@@ -29,8 +29,12 @@ fn pastes_written_without_a_look_at_the_program_are_answered() {
     let cases = cases_in("tests/invented");
     let verdicts = cases.iter().map(|case| (case.name.as_str(), case.judge(&case.forms()[0].1, true)));
     let others: Vec<_> = verdicts.filter(|(_, verdict)| *verdict != Verdict::Right).collect();
-    // An expert would dare to say more of these; each could be a part of something else.
-    assert_eq!(others, ["B36", "B59", "B65", "B67"].map(|name| (name, Verdict::Unknown)));
+    // An expert would dare to say more of these; each could be a part of something else, or end either way.
+    assert_eq!(
+        others,
+        ["B30", "B36", "B59", "B65", "B67", "C22", "C23", "C29", "C50", "C59"]
+            .map(|name| (name, Verdict::Unknown))
+    );
 }
 
 #[test]

@@ -28,7 +28,8 @@ fn char_at(text: &str, mut at: usize) -> usize {
 }
 
 /// Here the object itself is well, and only another one shows what is wrong: a part without that
-/// one is, letter for letter, a part of a healthy cluster.
+/// one is, letter for letter, a part of a healthy cluster (R79 and R101 want "healthy" for just so
+/// much). The answer then has to name what was not seen.
 const SHOWN_ELSEWHERE: [&str; 4] = ["21-", "59-", "71-", "93-"];
 
 /// `TSUNAGU_CUTS` asks for more cuts of each form.
@@ -51,7 +52,7 @@ fn no_cut_makes_an_answer_wrong() {
                     let answers = answer(&read(&text[range.clone()]), Lang::En);
                     // Of a part that does not show the object that waits, nothing can be asked.
                     let Some(about) = case.about(&answers) else { continue };
-                    let excused = may_look_well && about.ends == Ends::Healthy;
+                    let excused = may_look_well && about.ends == Ends::Healthy && !answers.ask.is_empty();
                     if judge(&case.want, &answers, whole) == Verdict::Wrong && !excused {
                         let lines = [range.start, range.end].map(|at| text[..at].lines().count());
                         bad.insert(

@@ -124,7 +124,10 @@ impl Sight<'_> {
         };
         let events = self.all(Kind::Event).map(|event| &event.rest);
         let events = events.filter(|event| {
-            event["involvedObject"]["uid"] == pod.uid && event["message"].text().starts_with("Multi-Attach")
+            event["involvedObject"]["uid"] == pod.uid
+                && ["Multi-Attach", "Waiting for detach"]
+                    .iter()
+                    .any(|words| event["message"].text().starts_with(words))
         });
         vec![
             status.to_owned(),

@@ -2,7 +2,7 @@
 
 use super::Evidence;
 use crate::message::What;
-use crate::situation::{Claim, Event, Fact, Kind, Node, text};
+use crate::situation::{Claim, Event, Fact, Kind, Node, filled, text};
 use tsunagu_model::cluster::{Condition, Quantity};
 
 /// How long after its last word on a claim the binder is done with it, in seconds.
@@ -25,7 +25,7 @@ pub(crate) struct Growth<'s> {
     pub(crate) failed: Option<&'s Event>,
     /// A condition with an error.
     pub(crate) refused: Option<&'s Fact<String>>,
-    /// Seconds since an event last told of it.
+    /// Seconds since an event first told of it.
     pub(crate) since: Option<u64>,
     pub(crate) line: u32,
 }
@@ -77,7 +77,12 @@ impl Evidence<'_> {
         let (failed, refused) = (event(What::ResizeFailed), condition("ResizeError"));
         let asked =
             claim.request.as_ref().filter(larger).or(refused).or(condition(Condition::Resizing.as_str()));
-        let line = grown.or(asked.map(|one| one.line)).or(failed.map(|event| event.lines.0))?;
+        let told = failed.or(event(What::Resizing));
+        let line = grown.or(asked.map(|one| one.line)).or(told.map(|event| event.lines.0))?;
+        // Events stay for an hour after the claim has got what it asks for.
+        if asked.is_none() && claim.request.is_some() && filled(&claim.capacity).is_some() {
+            return None;
+        }
         let since = event(What::ResizeOnNode).or(event(What::Resizing)).and_then(|event| event.first.ago);
         Some(Growth { disk_grown: grown.is_some(), failed, refused, since, line })
     }

@@ -194,7 +194,7 @@ pub(crate) fn may_finish(pod: &Pod) -> bool {
     match text(&pod.owner) {
         Some(owner) => owner.starts_with("job/"),
         None => {
-            owner(pod).is_none()
+            owner(&pod.meta.name).is_none()
                 && pod.meta.name.rsplit_once('-').is_some_and(|(_, end)| end.len() == 5 && generated(end))
         }
     }
@@ -206,8 +206,8 @@ fn generated(part: &str) -> bool {
 }
 
 /// The StatefulSet or ReplicaSet that a pod's name tells of.
-pub(crate) fn owner(pod: &Pod) -> Option<String> {
-    let (rest, end) = pod.meta.name.rsplit_once('-')?;
+pub(crate) fn owner(pod: &str) -> Option<String> {
+    let (rest, end) = pod.rsplit_once('-')?;
     if end.len() < 4 && end.parse::<u16>().is_ok() {
         return Some(format!("statefulset/{rest}"));
     }

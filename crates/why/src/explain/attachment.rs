@@ -178,6 +178,22 @@ impl Teller<'_> {
         let there = link.about.holder.map(|id| self.outcome.node(id).meta.name).unwrap_or_default();
         let message = self.outcome.hypothesis.message(Kind::Pod, name).map(|(message, _)| message);
         match message.map(|message| (message.what, message.pods().first().copied())) {
+            Some((_, Some(other)))
+                if self
+                    .evidence
+                    .seen
+                    .pods
+                    .get("", other)
+                    .is_some_and(|pod| text(&pod.status) == Some("Running")) =>
+            {
+                self.waits(
+                    Cause::HeldByRunningPod,
+                    say!(
+                        "{name} は、{other} が使っているディスクを待っています。",
+                        "{name} waits for a disk that {other} is using."
+                    ),
+                )
+            }
             Some((_, Some(holder))) => self.waits(
                 Cause::HeldByRunningPod,
                 say!(

@@ -5,6 +5,7 @@ use crate::answer::{Cause, Text, say};
 use crate::diagnosis::Objects;
 use crate::hypothesis::Sign;
 use crate::message::{Fault, Message, What};
+use crate::schedule::{Reason, reasons};
 use crate::situation::{Kind, Meta, Pod, lines, text};
 use crate::{Lines, unnamed};
 use tsunagu_model::cluster::{Link, Operation};
@@ -19,6 +20,9 @@ impl Teller<'_> {
         };
         match (&failure.sign, failure.operation) {
             (Sign::Message(message, at), Operation::Provision(_)) => self.provisioner(message, *at, of),
+            (Sign::Message(message, _), _) if message.what == What::Unschedulable => {
+                self.filtered_out(message, of.pod.name())
+            }
             (Sign::Message(message, at), operation) => self.error(operation, message, *at, of),
             (_, Operation::Schedule(_)) => self.not_scheduled(&of.pod),
             (_, Operation::FinalizePod(_)) => self.finalizer(&of.pod.meta),
@@ -44,7 +48,7 @@ impl Teller<'_> {
                     &[of.pod.lines()],
                 );
             }
-            _ => self.not_let_go(link, of),
+            _ => self.not_let_go(of),
         }
         true
     }
@@ -53,6 +57,7 @@ impl Teller<'_> {
         let (name, node, volume, error) =
             (self.name, of.node.meta.name.as_str(), of.volume.meta.name.as_str(), message.error());
         let node = message.get("node").filter(|_| message.fault == Fault::DriverMissing).unwrap_or(node);
+        let claim = message.get("claim").unwrap_or(unnamed::CLAIM);
         let (driver_says, node_says) = (
             say!("ドライバーの返事: {error}", "The driver says: {error}"),
             say!("ノードの返事: {error}", "The node says: {error}"),
@@ -63,6 +68,22 @@ impl Teller<'_> {
                 say!(
                     "{name} は {kind} {what} を待っています。ストレージの問題ではありません。",
                     "{name} waits for the {kind} {what}. Storage is not the problem."
+                ),
+                node_says,
+            ),
+            (Operation::Mount(_), _, Fault::ClaimDeleted) => (
+                Cause::InUseProtection,
+                say!(
+                    "{name} は、削除中の PVC {claim} を使おうとしています。",
+                    "{name} wants the claim {claim}, which is being deleted."
+                ),
+                node_says,
+            ),
+            (Operation::Mount(_), _, Fault::ClaimMissing) => (
+                Cause::ClaimMissing,
+                say!(
+                    "{name} は PVC {claim} を待っていますが、そんな PVC はありません。",
+                    "{name} waits for the claim {claim}, which does not exist."
                 ),
                 node_says,
             ),
@@ -279,6 +300,35 @@ impl Teller<'_> {
         self.because(because, &[(Kind::StorageClass, text(&of.claim.class).unwrap_or_default())], &[at]);
     }
 
+    /// By a filter of the scheduler that the model does not have.
+    fn filtered_out(&mut self, message: &Message, name: &str) {
+        self.scheduler_says(name);
+        match reasons(&message.text).into_iter().map(|(reason, ..)| reason).find(|reason| reason.unmodelled())
+        {
+            Some(Reason::DriverMissing) => self.waits(
+                Cause::DriverMissing,
+                say!(
+                    "{name} は、CSI ドライバーのあるノードを待っています。",
+                    "{name} waits for a node that has its CSI driver."
+                ),
+            ),
+            Some(Reason::NotOwner) => self.waits(
+                Cause::ClaimMissing,
+                say!(
+                    "{name} の一時ボリュームの名前を、別の PVC が使っています。",
+                    "Another claim has the name that the ephemeral volume of {name} needs."
+                ),
+            ),
+            _ => self.waits(
+                Cause::HeldByRunningPod,
+                say!(
+                    "{name} は、ほかの Pod が使っているディスクを待っています。",
+                    "{name} waits for a disk that other pods are using."
+                ),
+            ),
+        }
+    }
+
     fn not_scheduled(&mut self, pod: &Pod) {
         let name = pod.name();
         let gate = pod.gates.as_ref().map(|gates| gates.value.join(", ")).filter(|gates| !gates.is_empty());
@@ -378,8 +428,8 @@ impl Teller<'_> {
     }
 
     /// A node that answers has had a disk for too long.
-    fn not_let_go(&mut self, link: &Link, of: &Objects) {
-        let (name, other, node) = (self.name, of.pod.name(), of.node.meta.name.as_str());
+    fn not_let_go(&mut self, of: &Objects) {
+        let (name, node) = (self.name, of.node.meta.name.as_str());
         self.see_also(
             "kubectl describe volumeattachment".into(),
             say!("外せない理由(Detach Error)", "why it cannot be detached (Detach Error)"),
@@ -411,23 +461,29 @@ impl Teller<'_> {
                 "{name} waits for a disk that {node} does not let go of."
             ),
         );
-        if link.about.pod.is_some() {
+        let mut pods = self.outcome.hypothesis.cluster.pods.iter();
+        if let Some(last) =
+            pods.find(|pod| pod.on() == Some(node) && (pod.finished() || pod.meta.deleted.is_some()))
+        {
+            let other = last.name();
             self.because(
                 say!(
-                    "{other} は終わっているはずですが、ディスクのアンマウントが終わりません。",
-                    "{other} should have ended by now, but its disk is not unmounted."
+                    "{other} は終わるだけの時間が過ぎましたが、ディスクはまだ外れません。",
+                    "{other} has had its time to end, but the disk has not left."
                 ),
                 &[(Kind::Pod, other)],
-                &[of.pod.lines()],
+                &[last.lines()],
             );
         }
-        self.because(
-            say!(
-                "{node} は Ready なので、強制的には外されません。",
-                "{node} is Ready, so nothing is ever detached from it by force."
-            ),
-            &[(Kind::Node, node)],
-            &[lines(&of.node.status)],
-        );
+        if of.node.ready() {
+            self.because(
+                say!(
+                    "{node} は Ready なので、強制的には外されません。",
+                    "{node} is Ready, so nothing is ever detached from it by force."
+                ),
+                &[(Kind::Node, node)],
+                &[lines(&of.node.status)],
+            );
+        }
     }
 }

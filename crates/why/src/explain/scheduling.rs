@@ -176,6 +176,20 @@ impl<'a> Teller<'a> {
             );
         }
         match closed.map(|found| (found.meta.name.as_str(), found.silent(), lines(&found.status))) {
+            Some((unnamed::LOST_NODE, ..)) => self.waits(
+                Cause::NodeDead,
+                say!(
+                    "{name} のディスクに届くのは、応答しないノードだけです。",
+                    "Only a node that does not answer can reach the disk of {name}."
+                ),
+            ),
+            Some((unnamed::CORDONED_NODE, ..)) => self.waits(
+                Cause::ZoneConflict,
+                say!(
+                    "{name} のディスクに届くのは、cordon されたノードだけです。",
+                    "Only a node that is cordoned can reach the disk of {name}."
+                ),
+            ),
             Some((node, true, at)) => {
                 self.waits(
                     Cause::NodeDead,
@@ -358,7 +372,7 @@ impl<'a> Teller<'a> {
             ),
         );
         self.because(
-            say!("使っているのは {other} です。", "It is {other}."),
+            say!("使っているのは {other} です。", "{other} uses it."),
             &[(Kind::Pod, other)],
             &[holder.pod.lines()],
         );
@@ -387,7 +401,10 @@ impl<'a> Teller<'a> {
                 "There is no {claim} in the namespace of {name}."
             ),
             &[(Kind::Pvc, claim)],
-            &[self.message_lines(Kind::Pod, name)],
+            &[
+                self.message_lines(Kind::Pod, name),
+                lines(&pod.claims.iter().flatten().find(|one| one.value == claim).cloned()),
+            ],
         );
         let others = || {
             seen.claims

@@ -2,7 +2,7 @@
 
 use super::objects::{assume, assumed, seen_or_blank};
 use super::{Draft, MOST_NEIGHBOURS, Sign};
-use crate::evidence::{Life, NodeLife, may_finish};
+use crate::evidence::{Life, NodeLife, may_finish, owner};
 use crate::message::{Fault, What};
 use crate::question::Question;
 use crate::situation::{Event, Kind, Pod, Volume, When, filled, text};
@@ -35,7 +35,12 @@ impl Draft<'_> {
             (None, Some((holder, _))) if here.is_empty() || evidence.home(holder).0 != here => {
                 self.home(holder, unnamed::OTHER_NODE)
             }
-            _ => unnamed::OTHER_NODE.into(),
+            _ => {
+                let named = event.map(|event| event.message.pods()).unwrap_or_default();
+                let mut nodes =
+                    named.iter().filter_map(|name| self.seen.pods.get(self.namespace, name)?.on());
+                nodes.find(|node| *node != here).unwrap_or(unnamed::OTHER_NODE).into()
+            }
         };
         self.attach(volume, &node);
         let held = Held { pod, volume, node, event };
@@ -86,7 +91,20 @@ impl Draft<'_> {
         named.retain(|name| *name != pod.meta.name);
         let there = |other: &&Pod| other.on().zip(node).is_none_or(|(its, node)| its == node);
         let known = named.iter().filter_map(|name| seen.pods.get(self.namespace, name));
-        let known = known.chain(evidence.user_elsewhere(pod, claim)).filter(there);
+        // The ReplicaSet of a pod that the event names may have put another in its place.
+        let set = named
+            .iter()
+            .filter(|name| seen.pods.get(self.namespace, name).is_none())
+            .find_map(|name| owner(name).filter(|set| set.starts_with("replicaset")));
+        let successor = set.and_then(|set| {
+            seen.pods.iter().find(|other| {
+                node.is_some()
+                    && other.on() == node
+                    && other.claims.is_none()
+                    && owner(other.name()).as_ref() == Some(&set)
+            })
+        });
+        let known = known.chain(evidence.user_elsewhere(pod, claim)).chain(successor).filter(there);
         let known = known.min_by_key(|other| evidence.life(other) != Life::Running);
         if let Some((holder, life)) = known.and_then(|holder| Some((holder, evidence.life_now(holder)?))) {
             // Nobody in a list that has the holder waits any more: the event may be of another time.
@@ -132,6 +150,11 @@ impl Draft<'_> {
         // The pod that the event names has gone at some time since, perhaps just now.
         let wanted_then =
             event.is_some_and(|event| matches!(event.message.what, What::UsedByPods | What::UsedByOthers));
+        // The controller tries to attach it here only after a detach there has failed.
+        let tried = pod.on().and_then(|here| self.evidence.attachment(&key.0, here));
+        if tried.is_some_and(|one| one.meta.made.ago > Some(super::LASTING)) {
+            self.fails(Operation::Detach(volume), Sign::State);
+        }
         if !self.node_answers(&held.node, holder.map(|(pod, _)| pod), true) {
             let since = event.and_then(|event| event.last.most()).or(pod.meta.made.most());
             let forced = MAX_WAIT_FOR_UNMOUNT.as_secs();
@@ -208,16 +231,7 @@ impl Draft<'_> {
             }
         } else {
             let owner = text(&volume.claim).and_then(|claim| claim.split_once('/'));
-            // Claims are listed by namespace.
-            let listed = |namespace: &str| {
-                self.seen.scope.as_deref() == Some(namespace)
-                    || self.seen.claims.iter().any(|one| one.meta.namespace == namespace)
-            };
-            let gone = owner.is_some_and(|(namespace, claim)| {
-                self.seen.claims.get(namespace, claim).is_none()
-                    && self.seen.would_list(Kind::Pvc, claim)
-                    && listed(namespace)
-            });
+            let gone = owner.is_some_and(|(namespace, claim)| self.seen.lacks_claim(namespace, claim));
             if gone {
                 assume(&mut self.volume(id).status, "Released");
             }

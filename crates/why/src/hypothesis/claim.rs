@@ -106,23 +106,30 @@ impl Draft<'_> {
         // The sizes may be unseen, and only their order matters.
         let (small, large) = ("1Gi", "2Gi");
         assume(&mut self.volume(volume).capacity, if growth.disk_grown { large } else { small });
+        // Where it can be used is no part of this wait.
+        (self.volume(volume).affinity, self.volume(volume).places) = (None, None);
         let found = self.claim(id);
         (found.capacity, found.request) = (fact(small, 0), fact(large, growth.line));
         found.conditions = Vec::from_iter(
             fact(Condition::FileSystemResizePending.as_str(), growth.line).filter(|_| growth.disk_grown),
         );
         let mut users = self.users(name);
-        users.retain(|user| !matches!(self.evidence.life(user), Life::Over | Life::Stopped));
+        let ending = users.iter().any(|user| self.evidence.life(user) == Life::Ending);
+        users.retain(|user| !matches!(self.evidence.life(user), Life::Over | Life::Stopped | Life::Ending));
         let runs = users.iter().any(|user| self.evidence.life(user) == Life::Running);
         if let Some(sign) = growth.failed.map(Sign::from).or(growth.refused.map(reported)) {
-            self.fails(Operation::Expand(id), sign);
+            // Some drivers refuse only while the volume is in use.
+            let freed = ending && users.is_empty();
+            let lasts = !freed || self.probably(Question::KeepsFailing(Kind::Pvc, name.into()));
+            self.failure(Operation::Expand(id), sign, lasts);
+            users.clear();
             users.push(seen_or_blank(&self.seen.pods, self.namespace, unnamed::OTHER_POD));
         } else if users.is_empty() && growth.disk_grown && self.evidence.idle(claim) {
             return id;
         } else if users.is_empty() && self.probably(Question::ClaimUsed(name.into())) {
             users.push(seen_or_blank(&self.seen.pods, self.namespace, unnamed::OTHER_POD));
         } else if !runs
-            || growth.since > Some(super::LASTING)
+            || growth.since.is_none_or(|since| since > super::SLOW_CALL)
             || !self.seen.all_events_of(Kind::Pvc, &claim.meta.name)
         {
             self.may_fail(Operation::Expand(id), Question::HeldUp(Kind::Pvc, name.into()));

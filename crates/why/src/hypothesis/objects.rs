@@ -59,9 +59,13 @@ impl Draft<'_> {
         let mut pod = seen.clone();
         (pod.meta.namespace, pod.meta.name) = (self.namespace.into(), seen.name().into());
         pod.meta.line = seen.lines().0;
-        // Where ages are missing, the pod that waits came after those that run.
-        pod.meta.made.ago.get_or_insert(if self.so_far.cluster.pods.is_empty() { 0 } else { u64::MAX });
-        pod.owner = pod.owner.or_else(|| assumed(owner(seen)?));
+        pod.owner = pod.owner.or_else(|| assumed(owner(seen.name())?));
+        // The pod that waits is of the newest version, although a pod of the old one may have been made since.
+        let same_version =
+            self.so_far.cluster.pods.iter().next().is_none_or(|first| text(&first.owner) == text(&pod.owner));
+        pod.meta.made.ago =
+            Some(if same_version { pod.meta.made.ago.unwrap_or(0).min(u32::MAX.into()) } else { u64::MAX });
+
         pod.claims.get_or_insert_with(|| {
             self.evidence.claims_of(seen).iter().filter_map(|claim| fact(claim.name(), 0)).collect()
         });

@@ -6,11 +6,12 @@ use crate::constraints::OUT_OF_SERVICE;
 use crate::evidence::{Life, NodeLife};
 use crate::message::{Fault, What};
 use crate::question::Question;
-use crate::situation::{Event, Kind, Pod, When, fact, filled, many_nodes, text};
+use crate::situation::{Kind, Pod, When, fact, filled, many_nodes, text};
 use crate::unnamed;
 use tsunagu_model::cluster::{Operation, PodId};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
+use tsunagu_model::volume::Binding;
 
 /// How long a pod may take to start, its image included, before anybody doubts it, in seconds.
 const SLOW_START: u64 = 60;
@@ -23,12 +24,16 @@ impl Draft<'_> {
         }
         let node = self.home(pod, unnamed::NODE);
         let id = self.add_pod(pod, life, &node);
+        if life == Life::Ending && pod.runs == Some(false) && pod.meta.foreign_finalizers().is_some() {
+            self.fails(Operation::FinalizePod(id), Sign::State);
+            return id;
+        }
         let in_doubt = life == Life::Ending || life == Life::Running && self.evidence.lost(pod).is_some();
         if !self.node_answers(&node, Some(pod), in_doubt) {
             // Few pods with a disk are without a controller.
-            self.pod(id)
-                .owner
-                .get_or_insert_with(|| crate::situation::Fact { value: "object/".into(), line: 0 });
+            if self.pod(id).owner.is_none() {
+                self.some_controller(id);
+            }
             if pod.claims.is_none() {
                 self.volume_in_question(id, None);
             }
@@ -82,7 +87,8 @@ impl Draft<'_> {
     pub(super) fn perhaps_out_of_service(&mut self, pod: &Pod, node: &str, replaced: Option<u64>) {
         if let Some(id) = self.add_node(node)
             && self.node(id).taints.is_none()
-            && self.evidence.deleted_early(pod, replaced)
+            && (self.evidence.deleted_early(pod, replaced)
+                || self.so_far.answer_to(&Question::NodeAnswers(node.into())).is_some())
             && self.possibly(Question::OutOfService(node.into()))
         {
             self.node(id).taints = Some(Vec::from_iter(fact(format!("{OUT_OF_SERVICE}=:NoExecute"), 0)));
@@ -92,9 +98,7 @@ impl Draft<'_> {
     fn ending(&mut self, pod: &Pod, id: PodId) {
         let deleted = pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.most());
         let limit = self.grace_period(pod) + self.letting_go();
-        if pod.runs == Some(false) && pod.meta.foreign_finalizers().is_some() {
-            self.fails(Operation::FinalizePod(id), Sign::State);
-        } else if let Some(event) = self.evidence.last(pod, &[What::UnmountFailed]) {
+        if let Some(event) = self.evidence.last(pod, &[What::UnmountFailed]) {
             self.fails(Operation::Unmount(id), event.into());
         } else if deleted.is_none_or(|ago| ago > limit) {
             self.may_fail(Operation::Unmount(id), Question::HeldUp(Kind::Pod, pod.name().into()));
@@ -133,12 +137,25 @@ impl Draft<'_> {
         let (message, here) = (&event.message, self.node(node).meta.name.clone());
         self.cite(Kind::Pod, pod.name(), message, event.lines);
         let volume = message.get("volume");
+        let exclusive = self
+            .seen
+            .volumes
+            .get("", volume.unwrap_or_default())
+            .is_some_and(|one| one.modes.is_some() && !many_nodes(&one.modes));
         let held = message.what.is_multi_attach()
-            || (message.what, message.fault) == (What::AttachFailed, Fault::HeldElsewhere)
+            || message.what == What::AttachFailed
+                && (message.fault == Fault::HeldElsewhere || exclusive && pod.on().is_some())
                 && self.evidence.attached_elsewhere(volume.unwrap_or_default(), &here).is_some();
         match (message.what, message.fault) {
             _ if held => self.held(pod, id, volume, Some(event)),
             (What::ConfigMissing, _) => self.containers_fail(pod, id),
+            (_, Fault::ClaimUnbound) if let Some(claim) = message.get("claim") => {
+                self.mount(id, claim);
+                if self.seen.claims.get(self.namespace, claim).is_none() {
+                    self.pending_claim(claim, Some(Binding::WaitForFirstConsumer));
+                }
+                self.quiet(pod, id, node);
+            }
             (_, Fault::SinglePod) => {
                 self.single_pod_claim(pod, id);
                 self.has_its_volumes(id);
@@ -174,7 +191,7 @@ impl Draft<'_> {
         for claim in
             claims.iter().filter(|claim| scheduled.is_none() && text(&claim.status) == Some("Pending"))
         {
-            self.pending_claim(claim.name(), Some(tsunagu_model::volume::Binding::WaitForFirstConsumer));
+            self.pending_claim(claim.name(), Some(Binding::WaitForFirstConsumer));
         }
         if let Some(event) = evidence.last(pod, &[What::ChangingOwner]) {
             self.has_its_volumes(id);
@@ -196,15 +213,18 @@ impl Draft<'_> {
             (attaching, attachment) = (attaching || !one.is_attached(), true);
         }
         let timeout = evidence.last(pod, &[What::MountTimeout]);
-        timeout
-            .into_iter()
-            .for_each(|event: &Event| self.cite(Kind::Pod, pod.name(), &event.message, event.lines));
+        if let Some(event) = timeout {
+            self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
+        }
         let timings = &mut self.so_far.timings;
         let (slow, patience) =
             if attaching { (&mut timings.attach, SLOW_CALL) } else { (&mut timings.start, SLOW_START) };
-        slow.latest = Millis::secs(patience);
+        (slow.usual, slow.latest) = (Millis::secs(patience), Millis::secs(patience));
         let since = scheduled.and_then(|event| event.last.most()).or(pod.meta.made.most());
         let young = timeout.is_none() && since.is_some_and(|since| since < patience);
+        if let Some(event) = scheduled.filter(|_| young) {
+            self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
+        }
         // That nothing tells of a failure counts only where it would stand.
         let all_events = self.seen.all_events_of(Kind::Pod, &pod.meta.name);
         let attached = evidence.last(pod, &[What::Attached]).is_some();

@@ -5,7 +5,7 @@ use super::scheduling::NOWHERE;
 use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL};
 use crate::message::What;
 use crate::question::Question;
-use crate::situation::{Claim, Class, Event, Kind, Volume, When, fact, filled, text};
+use crate::situation::{Claim, Class, Event, Kind, Volume, When, fact, filled, lines, text};
 use crate::unnamed;
 use crate::world::{NO_PROVISIONER, affinity};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
@@ -52,6 +52,9 @@ impl Draft<'_> {
         self.add_class(id, classless, waits.map(|_| Binding::WaitForFirstConsumer).or(binding));
         if let Some(class) = self.class_of(id).filter(|_| asked) {
             assume(&mut class.binding, Binding::Immediate.as_str());
+            if provisioner.is_some_and(|event| event.message.text.contains(NO_PROVISIONER)) {
+                assume(&mut class.provisioner, NO_PROVISIONER);
+            }
         }
         let dynamic = self.class_of(id).is_some_and(|class| text(&class.provisioner) != Some(NO_PROVISIONER));
         if !dynamic {
@@ -81,15 +84,17 @@ impl Draft<'_> {
         let in_event = self.evidence.events_of(&claim).find_map(|event| event.message.get("class"));
         let only =
             seen.classes.iter().next().filter(|_| claim.class.is_none() && seen.classes.iter().len() == 1);
-        let no_default = seen.lists(Kind::StorageClass) && seen.default_class().is_none();
+        // A default class is written into a claim when that is made, and a volume that fits is taken soon after.
+        let settled = lines(&claim.status).0 > 0
+            && (claim.meta.made.ago >= Some(PROMPT) || seen.lists(Kind::Pv) && claim.request.is_some());
         let name = filled(&claim.class).or(in_event);
-        if name.is_none() && (complaint.is_some() || claim.class.is_some() && no_default) {
+        if name.is_none() && (complaint.is_some() || claim.class.is_some() && settled) {
             return assume(&mut self.claim(id).class, "");
         }
         let name = name.or(only.map(|class| class.meta.name.as_str())).unwrap_or(unnamed::CLASS);
         assume(&mut self.claim(id).class, name);
         let missing = complaint.is_some_and(|event| event.message.what == What::ClassMissing)
-            || !unnamed::is(name) && seen.would_list(Kind::StorageClass, name);
+            || !unnamed::is(name) && seen.lists(Kind::StorageClass) && !seen.cut;
         if seen.classes.get("", name).is_none() && missing {
             return;
         }
@@ -109,6 +114,8 @@ impl Draft<'_> {
         claim.request = claim.request.take().or(fact("1", 0));
         let claim = claim.clone();
         let volume = self.volume(at);
+        // One that is Released and still there is kept.
+        assume(&mut volume.reclaim, "Retain");
         volume.capacity = volume.capacity.take().or(claim.request);
         let modes = claim.modes.filter(|modes| !modes.value.is_empty());
         for (ours, theirs) in [
@@ -127,7 +134,7 @@ impl Draft<'_> {
     fn named_volume(&mut self, id: ClaimId, name: &str, refused: Option<&Event>) {
         assume(&mut self.claim(id).volume, name);
         let seen = self.seen.volumes.get("", name);
-        if seen.is_none() && refused.is_none() && self.seen.would_list(Kind::Pv, name) {
+        if seen.is_none() && self.seen.would_list(Kind::Pv, name) {
             return;
         }
         let at = self.add_fitting(id, name);
@@ -225,11 +232,16 @@ impl Draft<'_> {
             });
             events.filter_map(|event| event.first.ago).max()
         };
-        let since = evidence
+        let (own, before): (Vec<_>, Vec<_>) = evidence
             .events_of(claim)
+            .partition(|event| matches!(event.message.what, What::ProvisionerAsked | What::Provisioning));
+        // A claim that waited for a pod or a class is older than the request.
+        let at_once = before.is_empty() && claim.selected_node.is_none();
+        let since = own
+            .iter()
             .filter_map(|event| event.first.ago)
             .max()
-            .max(claim.meta.made.ago.or_else(unbound));
+            .max(claim.meta.made.ago.or_else(unbound).filter(|_| at_once));
         let all_events = self.seen.all_events_of(Kind::Pvc, unnamed::as_seen(claim.name()));
         let begun = evidence.last(claim, &[What::Provisioning]);
         let repeated = asked.last.ago.is_none_or(|last| asked.first.ago > Some(last.saturating_add(60)));

@@ -27,6 +27,10 @@ impl Draft<'_> {
         self.cite(Kind::Pod, pod.name(), &message, at);
         let all = if message.what == What::Unschedulable { reasons(&message.text) } else { Vec::new() };
         let mut reasons: Vec<Reason> = all.iter().map(|(reason, ..)| *reason).collect();
+        if reasons.iter().any(|reason| reason.unmodelled()) {
+            self.fails(Operation::Schedule(id), Sign::Message(message.clone(), at));
+            reasons.retain(|reason| reason.unmodelled());
+        }
         // Newer schedulers do not say which taint it is: that of a dead node is one, too.
         let any_taint = all.iter().any(|(reason, _, words)| *reason == Reason::Taint && !words.contains('{'));
         if any_taint && !self.seen.lists(Kind::Node) && !reasons.iter().any(|reason| reason.decides()) {
@@ -100,6 +104,9 @@ impl Draft<'_> {
                 .is_some_and(|claim| self.evidence.pending(claim));
             match (status(&name), message.what) {
                 (None, What::ClaimMissing) if named => self.missing_claim = Some(name),
+                (None, What::Other) if !seen.cut && seen.lacks_claim(namespace, &name) => {
+                    self.missing_claim = Some(name)
+                }
                 (Some("Terminating"), _) => self.deleted_under(&name),
                 (None, What::ClaimDeleted) if named => self.deleted_under(&name),
                 (Some("Lost"), _) => {
@@ -210,10 +217,8 @@ impl Draft<'_> {
         let volumes = self.volumes_of(id);
         self.locate(id, &volumes, reasons);
         let unfit = has(Reason::Other) || has(Reason::Taint);
-        let leaving = self.seen.pods.iter().filter(|_| unfit || has(Reason::TooMany)).find(|pod| {
-            text(&pod.status) == Some("Terminating")
-                && self.evidence.home(pod).1 == NodeLife::Ready
-                && has(Reason::TooMany)
+        let leaving = self.seen.pods.iter().filter(|_| has(Reason::TooMany)).find(|pod| {
+            text(&pod.status) == Some("Terminating") && self.evidence.home(pod).1 == NodeLife::Ready
         });
         let full = has(Reason::TooMany)
             && !leaving.is_some_and(|pod| self.possibly(Question::MakesRoom(pod.name().into())));
@@ -269,8 +274,7 @@ impl Draft<'_> {
         let shown = |at: &VolumeId| {
             labelled && self.seen.lists(Kind::Node) && affinity(&cluster.volumes[at.index()]).is_some()
         };
-        let Some(&volume) = volumes.iter().find(|at| !shown(at)).filter(|_| !volumes.iter().any(shown))
-        else {
+        let Some(&volume) = volumes.last().filter(|_| !volumes.iter().any(shown)) else {
             return;
         };
         let found = &cluster.volumes[volume.index()];
@@ -287,7 +291,7 @@ impl Draft<'_> {
             .or(claims.filter_map(|claim| filled(&claim.selected_node)).next())
             .map(String::from);
         let closed = cluster.nodes.iter().filter(|node| !node.open());
-        let mut closed: Vec<String> = closed.map(|node| node.meta.name.clone()).collect();
+        let closed: Vec<String> = closed.map(|node| node.meta.name.clone()).collect();
         let dead = hint.as_ref().is_some_and(|node| evidence.node_life(node) == NodeLife::Silent);
         if !reasons.contains(&Reason::VolumePlace)
             && !(dead && (reasons.contains(&Reason::Dead) || reasons.contains(&Reason::Taint)))
@@ -296,10 +300,7 @@ impl Draft<'_> {
         }
         let home = match hint.filter(|node| evidence.node_life(node) != NodeLife::Unknown) {
             Some(node) => self.add_node(&node).is_some_and(|at| !self.node(at).open()).then_some(node),
-            None => closed
-                .drain(..)
-                .take(2)
-                .find(|node| self.either(Question::DiskAtNode(node.clone()), !unnamed::is(node))),
+            None => closed.into_iter().take(2).find(|node| self.probably(Question::DiskAtNode(node.clone()))),
         };
         self.pin(volume, home.as_deref().unwrap_or(NOWHERE));
     }

@@ -47,6 +47,11 @@ impl Draft<'_> {
         }
     }
 
+    /// Somebody makes this pod again, without a look at any other.
+    pub(super) fn some_controller(&mut self, id: PodId) {
+        self.pod(id).owner = fact(Kind::Other.object(""), 0);
+    }
+
     fn add_workload(&mut self, id: PodId) {
         let pod = self.pod(id).clone();
         let key = workload_key(&pod);
@@ -64,14 +69,21 @@ impl Draft<'_> {
             return;
         }
         let Some((kind, _, name)) = key else { return };
-        let replicas = self.evidence.index.replicas((kind, self.namespace, name));
+        if self.so_far.cluster.pods[0].on().is_none() {
+            // The nodes are as the scheduler described them: no neighbour may bring another.
+            if kind == Kind::StatefulSet && id.index() == 0 {
+                self.pod(id).owner = None;
+            }
+            return;
+        }
+        let replicas = [self.namespace, ""]
+            .map(|namespace| self.evidence.index.replicas((kind, namespace, name)))
+            .concat();
 
         if kind == Kind::StatefulSet {
             let last = ordinal(&pod).unwrap_or(0);
             if last as usize > MOST_NEIGHBOURS {
-                // Somebody makes it again, without a look at the others.
-                self.pod(id).owner = fact(format!("{}/{name}", Kind::Other.short()), 0);
-                return;
+                return self.some_controller(id);
             }
             // It is made again only when those before it run.
             for before in 0..last {
@@ -108,7 +120,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Some nodes that could take a pod, some that would if they were open, and one that is open.
+    /// Some nodes that could take a pod, some that would if they were open, and one each that does and does not reach its volumes.
     pub(super) fn add_nodes_for(&mut self, id: PodId) {
         let volumes: Vec<Volume> =
             self.volumes_of(id).into_iter().map(|at| self.volume(at).clone()).collect();
@@ -123,13 +135,17 @@ impl Draft<'_> {
         };
         let open = || seen.nodes.iter().filter(|node| node.open());
         let closed = seen.nodes.iter().filter(|node| node.status.is_some() && !node.open());
-        let nodes =
-            open().filter(near).filter(takes).take(MOST_NODES).chain(open().find(near)).chain(open().next());
+        let nodes = open()
+            .filter(near)
+            .filter(takes)
+            .take(MOST_NODES)
+            .chain(open().find(near))
+            .chain(open().find(|node| !near(node)));
         for node in nodes.chain(closed.filter(near).take(MOST_NODES)) {
             self.add_node(&node.meta.name);
         }
-        // A list without one healthy node is rather a part of a cluster than all of it.
-        if !seen.lists(Kind::Node) || !seen.nodes.iter().any(Node::ready) {
+        // A list of one node, which is dead, is rather a part of a cluster than all of it.
+        if !seen.lists(Kind::Node) || seen.nodes.iter().len() <= 1 && !seen.nodes.iter().any(Node::ready) {
             self.add_node(unnamed::SPARE_NODE);
         }
     }
@@ -166,6 +182,17 @@ impl Draft<'_> {
             let own = cluster.pods[id.index()].on() == Some(&node.meta.name);
             node.labels = wanted.iter().filter(|(key, _)| own || key != HOSTNAME).cloned().collect();
             cluster.pods.iter_mut().for_each(|pod| pod.constraints.node_affinity = None);
+            // What these labels do not meet was cut off, or is more than they can say.
+            for volume in cluster.volumes.iter_mut().filter(|volume| own && !reaches(volume, node)) {
+                if self
+                    .seen
+                    .volumes
+                    .get("", &volume.meta.name)
+                    .is_some_and(|seen| seen.affinity == volume.affinity)
+                {
+                    (volume.affinity, volume.places) = (None, None);
+                }
+            }
         }
     }
 }

@@ -1,7 +1,7 @@
 //! What was seen to be well. There is no wait for the model to continue.
 
 use super::{MOST, of};
-use crate::answer::{Answer, Cause, Ends, say};
+use crate::answer::{Answer, Ask, Cause, Ends, say};
 use crate::evidence::{Evidence, Life};
 use crate::message::What;
 use crate::shell::in_namespace;
@@ -40,18 +40,34 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
             "How the claim {name} stands now is not in this."
         );
         answers.push(
-            Answer::new(Kind::Pvc.object(name), Ends::Unknown, Cause::Unknown, sentence)
-                .outlook(crate::answer::Text::default())
-                .because(
-                    say!("{name} は名前だけ出てきます。", "{name} is only mentioned."),
-                    &[],
-                    &[(line, line)],
-                )
-                .ask(
-                    format!("kubectl get pvc {name}{space}"),
-                    say!("PVC {name} の状態", "how the claim {name} stands"),
-                ),
+            Answer {
+                namespace: namespace.clone(),
+                ..Answer::new(Kind::Pvc.object(name), Ends::Unknown, Cause::Unknown, sentence)
+            }
+            .outlook(crate::answer::Text::default())
+            .because(say!("{name} は名前だけ出てきます。", "{name} is only mentioned."), &[], &[(line, line)])
+            .ask(
+                format!("kubectl get pvc {name}{space}"),
+                say!("PVC {name} の状態", "how the claim {name} stands"),
+            ),
         );
+    }
+    // A pod runs and a claim is Bound for a while on a dead node, or with a volume that is being deleted.
+    let seen = evidence.seen;
+    let whole = [Kind::Node, Kind::Pv, Kind::VolumeAttachment].into_iter().all(|kind| seen.lists(kind))
+        && seen
+            .claims
+            .iter()
+            .all(|claim| evidence.index.volume_of(claim).is_some_and(|volume| volume.modes.is_some()))
+        && !seen.cut
+        && seen.last_row.is_none();
+    if let [only @ Answer { ends: Ends::Healthy, .. }] = &mut answers[..]
+        && !whole
+    {
+        only.ask.extend(Ask::new(
+            "kubectl get node,pv,volumeattachment",
+            say!("ノードとボリュームにも問題がないか", "whether nodes and volumes are well, too"),
+        ));
     }
     answers
 }

@@ -81,9 +81,9 @@ pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
         let pods = world.pods().filter(|(_, found)| wants(found) && (!found.gone || found.alive));
         pods.filter_map(|(id, _)| pod(id, weight, reason, ATTACH_DETACH, message.clone())).collect::<Vec<_>>()
     };
-    let why = about
-        .rule
-        .map_or(String::new(), |rule| format!("rpc error: code = {} desc = {}", code(rule), rule.as_str()));
+    let why = about.rule.map_or(String::new(), |rule| {
+        format!("rpc error: code = {} desc = {}", code(rule), driver_words(rule))
+    });
     match event.what {
         What::Scheduled => {
             // A pod that names its node never meets the scheduler.
@@ -193,6 +193,46 @@ pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
             Some((weight, reason, message)) => of_claim(weight, reason, BINDER, message),
             None => Vec::new(),
         },
+        What::MoreAsked => of_claim(
+            "Normal",
+            "ExternalExpanding",
+            "volume_expand",
+            "waiting for an external controller to expand this PVC".into(),
+        ),
+        What::Growing => of_claim(
+            "Normal",
+            "Resizing",
+            RESIZER,
+            format!("External resizer is resizing volume {}", volume(about.volume)),
+        ),
+        What::GrowthFailed => {
+            let (driver, _) = claim(world, about.claim);
+            of_claim(
+                "Warning",
+                "VolumeResizeFailed",
+                RESIZER,
+                format!("resize volume \"{}\" by resizer \"{driver}\" failed: {why}", volume(about.volume)),
+            )
+        }
+        What::Grown | What::GrownOnPaper => {
+            match about.volume.and_then(|id| world.driver_of(id)).is_some_and(|driver| driver.node_expand) {
+                true => of_claim(
+                    "Normal",
+                    "FileSystemResizeRequired",
+                    RESIZER,
+                    "Require file system resize of volume on node".into(),
+                ),
+                false => {
+                    of_claim("Normal", "VolumeResizeSuccessful", RESIZER, "Resize volume succeeded".into())
+                }
+            }
+        }
+        What::FileSystemGrown => of_claim(
+            "Normal",
+            "FileSystemResizeSuccessful",
+            "kubelet",
+            format!("MountVolume.NodeExpandVolume succeeded for volume \"{}\"", volume(about.volume)),
+        ),
         What::ClaimLost => {
             let message = "Bound claim has lost its PersistentVolume. Data on the volume is lost!".to_owned();
             of_claim("Warning", "ClaimLost", BINDER, message)
@@ -220,6 +260,7 @@ pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
 
 const ATTACH_DETACH: &str = "attachdetach-controller";
 const BINDER: &str = "persistentvolume-controller";
+const RESIZER: &str = "external-resizer";
 const SCHEDULER: &str = "default-scheduler";
 
 fn one(
@@ -239,6 +280,15 @@ fn claim(world: &World, id: Option<ClaimId>) -> (String, String) {
     let class = world.classes().iter().find(|class| Some(&class.name) == claim.spec.class.as_ref());
     let driver = class.map(|class| class.driver.to_string()).unwrap_or_default();
     (driver, format!("{}/{}", claim.spec.namespace, claim.spec.name))
+}
+
+/// Each driver has its own words for a refusal, so the rule's name stands in where no wording is common.
+const fn driver_words(rule: Rule) -> &'static str {
+    match rule {
+        Rule::LimitReached => "attachment limit exceeded",
+        Rule::AttachmentDeleting => "volume attachment is being deleted",
+        _ => rule.as_str(),
+    }
 }
 
 /// As gRPC's Go library spells it.

@@ -64,6 +64,8 @@ pub(crate) const MESSAGES: &[Form<What>] = table! { What:
     ChangingOwner, "setting volume ownership {_}could be slow", "kubelet", "1.17–1.36", "pkg/volume/volume_linux.go";
     ChangingOwner, "setting volume ownership for {_} is taking longer than expected", "kubelet", "1.33–1.36", "pkg/volume/volume_linux.go";
     ChangingOwner, "setting volume ownership for {_}, processed {count} files", "kubelet", "1.33–1.36", "pkg/volume/volume_linux.go";
+    MountFailed, "error processing pvc {_}/{claim}: {error}", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
+    MountFailed, "has volumemode {_}, but is specified in volume{_}", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     MountTimeout, "unable to attach or mount volumes: unmounted volumes=[{mounts}]{error}", "kubelet", "1.16–1.36", "pkg/kubelet/kubelet.go";
     MountTimeout, r#"unable to mount volumes for pod "{pod}"{error}"#, "kubelet", "1.6–1.15", "pkg/kubelet/kubelet.go";
     MountTimeout, "timeout expired waiting for volumes to attach{error}", "kubelet", "1.6–1.15", "pkg/kubelet/volumemanager/volume_manager.go";
@@ -160,11 +162,17 @@ pub(crate) const MESSAGES: &[Form<What>] = table! { What:
 
 /// Reasons of events whose message may be a driver's error and nothing else.
 pub(crate) const EVENT_REASONS: &[Form<What>] = table! { What:
+    DeleteFailed, "volumefaileddelete", "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
+    ResizeFailed, "volumeresizefailed", "external-resizer", "1.0–2.2", "pkg/util/events.go";
     ProvisioningFailed, "provisioningfailed", "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
 };
 
 /// Errors inside messages, the more certain first.
 pub(crate) const FAULTS: &[Form<Fault>] = table! { Fault:
+    ClaimUnbound, "pvc is not bound", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
+    ClaimDeleted, "pvc is being deleted", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
+    ClaimMissing, "failed to fetch pvc from api server{_}not found", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
+    Passing, "failed to fetch pvc from api server", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     Secret, r#"secret "{name}" not found"#, "kubelet", "1.6–1.36", "k8s.io/apimachinery/pkg/api/errors/errors.go";
     Secret, r#"secrets "{name}" not found"#, "API server", "1.6–1.36", "k8s.io/apimachinery/pkg/api/errors/errors.go";
     Secret, "references non-existent secret key: {name}", "kubelet", "1.14–1.36", "pkg/volume/secret/secret.go";
@@ -245,6 +253,9 @@ pub(crate) const REASONS: &[Form<Reason>] = table! { Reason:
     VolumePlace, "volumenodeaffinityconflict", "scheduler", "1.9–1.17", "pkg/scheduler/algorithm/predicates/error.go";
     NoVolume, "find available persistent volumes to bind", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     NoVolume, "volumebindingnomatch", "scheduler", "1.9–1.17", "pkg/scheduler/algorithm/predicates/error.go";
+    DriverMissing, "csi driver is not installed on the node", "scheduler", "1.35–1.36", "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go";
+    DiskConflict, "had no available disk", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go";
+    NotOwner, "(pod is not owner)", "scheduler", "1.23–1.36", "k8s.io/component-helpers/storage/ephemeral/ephemeral.go";
     TooMany, "exceed max volume count", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go";
     TooMany, "maxvolumecount", "scheduler", "1.6–1.17", "pkg/scheduler/algorithm/predicates/error.go";
     SinglePod, "readwriteoncepod access mode", "scheduler", "1.23–1.36", "pkg/scheduler/framework/plugins/volumerestrictions/volume_restrictions.go";

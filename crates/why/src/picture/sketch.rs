@@ -1,7 +1,7 @@
-//! Pictures of waits that the model cannot play from a paste: a driver that refuses, a class that is not
+//! Pictures of waits in which no disk moves from node to node: a driver that refuses, a class that is not
 //! there. They show what the answer says, and nothing between now and its end.
 
-use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, about, waits};
+use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState};
 use crate::answer::{Cause, Ends, LocalizedAnswer};
 use crate::message::What;
 use crate::situation::{Kind, Pod, Situation, text};
@@ -120,4 +120,15 @@ pub(super) fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pic
         itself: end(answer.within),
         ways: answer.ways.iter().map(|way| end(way.after)).collect(),
     })
+}
+
+/// The object of a kind that is nearest to the first cause, but for one.
+fn about<'a>(answer: &'a LocalizedAnswer, kind: &str, not: &str) -> Option<&'a str> {
+    let objects = answer.because.iter().rev().flat_map(|because| &because.objects);
+    objects.filter_map(|object| object.strip_prefix(kind)).find(|name| !["", "?", not].contains(name))
+}
+
+/// Whether a pod has yet to start.
+fn waits(pod: &Pod) -> bool {
+    !matches!(text(&pod.status), Some("Running" | "Terminating" | "Completed" | "Unknown" | "NodeLost"))
 }

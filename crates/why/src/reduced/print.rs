@@ -24,12 +24,13 @@ enum Output {
     Text(String),
 }
 
-/// Rows with the same columns are one table.
-pub(super) fn print(seen: &Situation, items: &[Item]) -> String {
+/// Rows with the same columns are one table. A `prompt` at the end says that no event was cut off.
+pub(super) fn print(seen: &Situation, items: &[Item], prompt: bool) -> String {
     let together = |a: &Item, b: &Item| match (&a.output, &b.output) {
         (Output::Row { head: a, .. }, Output::Row { head: b, .. }) => a == b,
         _ => false,
     };
+    let mut listed = Vec::new();
     let output = |items: &[Item]| match &items[0].output {
         Output::Text(text) => text.clone(),
         Output::Row { kind, head, .. } => {
@@ -38,12 +39,14 @@ pub(super) fn print(seen: &Situation, items: &[Item]) -> String {
                 Output::Text(_) => None,
             });
             let (names, rows): (Vec<_>, Vec<_>) = rows.unzip();
-            let which = if seen.lists(*kind) || *kind == Kind::Event { "-A".into() } else { names.join(" ") };
+            // A second whole list would take the first back.
+            let whole = seen.lists(*kind) && !listed.contains(kind);
+            listed.push(*kind);
+            let which = if whole || *kind == Kind::Event { "-A".into() } else { names.join(" ") };
             format!("$ kubectl get {} {which}\n{}", kind.short(), table(head, rows, "  "))
         }
     };
-    // A prompt says that no event was cut off.
-    let end = if seen.all_followed || !seen.followed.is_empty() { "\n$\n" } else { "" };
+    let end = if prompt { "\n$\n" } else { "" };
     items.chunk_by(together).map(output).collect::<Vec<_>>().join("\n") + end
 }
 

@@ -23,6 +23,9 @@ impl Proposals<'_> {
                 "イメージの名前とタグ、レジストリの認証を直す。",
                 "Correct the image's name and tag, or the registry's credentials."
             ),
+            (Operation::Schedule(_), What::Unschedulable, _) => {
+                say!("スケジューラーが挙げている理由を取り除く。", "Remove what the scheduler objects to.")
+            }
             (Operation::Start(_), ..) => {
                 say!("コンテナが動かない原因を直す。", "Repair what makes the container fail.")
             }

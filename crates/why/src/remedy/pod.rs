@@ -162,7 +162,7 @@ impl Proposals<'_> {
                 self.restart(*id, node_name);
             } else {
                 self.propose(
-                    say!("{node_name} を開ける。", "Open {node_name} again."),
+                    say!("{node_name} を開ける(uncordon)。", "Open {node_name} again (uncordon)."),
                     [Command::Uncordon(*id)],
                 )
                 .by(&[format!("kubectl uncordon {node_name}")]);

@@ -1,6 +1,5 @@
 //! Who uses what in a situation, and the part of it that some pods depend on.
 
-use super::objects::{labels, reaches};
 use super::workloads::{WorkloadKey, key};
 use crate::constraints::Resources;
 use crate::message::What;
@@ -21,7 +20,7 @@ pub(crate) struct Index<'s> {
     /// How many they are.
     pub(super) pods_on: HashMap<&'s str, usize>,
     /// How many volumes are attached, by node and driver.
-    pub(super) attached: HashMap<(&'s str, &'s str), u32>,
+    attached: HashMap<(&'s str, &'s str), u32>,
     /// When an event last said that a node does not answer.
     pub(super) lost: HashMap<&'s str, When>,
 }
@@ -100,7 +99,18 @@ impl<'s> Index<'s> {
         })
     }
 
-    pub(super) fn replicas(&self, key: WorkloadKey<'s>) -> &[&'s Pod] {
+    /// What its pods leave of a node.
+    pub(crate) fn free(&self, node: &Node) -> Option<Resources> {
+        let requested = self.requested.get(node.meta.name.as_str()).copied().unwrap_or_default();
+        node.allocatable.map(|all| [0, 1].map(|at| all[at].saturating_sub(requested[at])))
+    }
+
+    /// How many volumes of a driver a node has.
+    pub(crate) fn attached(&self, node: &str, driver: &str) -> u32 {
+        self.attached.get(&(node, driver)).copied().unwrap_or(0)
+    }
+
+    pub(crate) fn replicas(&self, key: WorkloadKey<'s>) -> &[&'s Pod] {
         self.replicas.get(&key).map_or(&[], Vec::as_slice)
     }
 
@@ -159,35 +169,6 @@ impl<'s> Index<'s> {
         }
         let mut volumes = HashSet::new();
         slice.volumes.retain(|volume| volumes.insert(&volume.meta.name));
-        slice
-    }
-
-    /// The slice of one pod. Of the nodes that have nothing of it, a few stand for all: some that
-    /// could take the pod, and one that shows that the cluster is not down.
-    pub(crate) fn around(&self, pod: &'s Pod) -> Slice<'s> {
-        const SPARE: usize = 3;
-        let mut slice = self.slice(vec![pod], None);
-        let attachments = slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name));
-        let mut kept: HashSet<&str> = attachments.filter_map(|one| text(&one.node)).collect();
-        kept.extend(slice.pods.iter().filter_map(|pod| pod.on()));
-        let claims = pod.claim_names().filter_map(|name| self.seen.claims.get(&pod.meta.namespace, name));
-        let volumes: Vec<&Volume> = claims.filter_map(|claim| self.volume_of(claim)).collect();
-        let takes = |node: &&Node| {
-            let requested = self.requested.get(node.meta.name.as_str()).copied().unwrap_or_default();
-            let room =
-                |all: Resources| (0..2).all(|at| requested[at] + pod.constraints.requests[at] <= all[at]);
-            node.allocatable.is_none_or(room)
-                && pod.selector.iter().all(|wanted| node.labels.contains(&wanted.value))
-                && pod.constraints.allow(node, &labels(node))
-                && volumes.iter().all(|volume| reaches(volume, node))
-        };
-        let open = || self.seen.nodes.iter().filter(|node| text(&node.status) == Some("Ready"));
-        kept.extend(
-            open().filter(takes).take(SPARE).chain(open().take(1)).map(|node| node.meta.name.as_str()),
-        );
-        if slice.nodes.len() > 2 * SPARE {
-            slice.nodes.retain(|node| kept.contains(node.meta.name.as_str()));
-        }
         slice
     }
 }

@@ -2,10 +2,11 @@
 
 use crate::constraints::{NOT_READY, OUT_OF_SERVICE, UNREACHABLE};
 use crate::situation::{self, Object, text};
-use tsunagu_model::cluster::seen::{Claim, Node, Pod, Volume};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use tsunagu_model::cluster::seen::{Claim, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
-    ClaimName, Class, Effect, HOSTNAME, Label, Modes, Operator, PodPhase, PodSpec, Quantity, Requirement,
-    Term, VolumePhase, ZONE,
+    ClaimName, Class, Condition, Effect, HOSTNAME, Label, Modes, Operator, PodPhase, PodSpec, Quantity,
+    Requirement, Term, VolumePhase, ZONE,
 };
 use tsunagu_model::place::{Name, Zone};
 use tsunagu_model::time::Millis;
@@ -20,8 +21,10 @@ pub(super) fn at(when: situation::When) -> Millis {
     NOW - Millis::secs(when.ago.map_or(LONG_AGO, |ago| ago.min(LONG_AGO)))
 }
 
-pub(super) fn name(text: &str) -> Option<Name> {
-    Name::new(text).ok()
+/// The model takes valid names only: what people have blacked out or cut short gets one that stands for it.
+pub(crate) fn name(text: &str) -> Option<Name> {
+    let hashed = |_| Name::new(&format!("x{:x}", BuildHasherDefault::<DefaultHasher>::new().hash_one(text)));
+    Name::new(text).or_else(hashed).ok().filter(|_| !text.is_empty())
 }
 
 pub(super) fn namespace(object: &impl Object) -> Option<Name> {
@@ -45,11 +48,11 @@ fn modes(short: Option<&str>) -> Modes {
 }
 
 pub(super) fn volume(volume: &situation::Volume, driver: Name) -> Option<Volume> {
-    let name = Name::new(&volume.meta.name).ok()?;
+    let name = name(&volume.meta.name)?;
     let (namespace, claim) = text(&volume.claim).and_then(|claim| claim.split_once('/')).unzip();
     let claim_ref = namespace.zip(claim).and_then(|(namespace, name)| {
-        let namespace = Name::new(if namespace.is_empty() { "default" } else { namespace }).ok()?;
-        Some(ClaimName { namespace, name: Name::new(name).ok()? })
+        let namespace = self::name(if namespace.is_empty() { "default" } else { namespace })?;
+        Some(ClaimName { namespace, name: self::name(name)? })
     });
     let phase = match text(&volume.status) {
         Some("Available") => VolumePhase::Available,
@@ -78,7 +81,7 @@ pub(super) fn volume(volume: &situation::Volume, driver: Name) -> Option<Volume>
 
 /// Where a volume can be used. A description has lost which conditions belong to which term: those
 /// on one label are taken as alternatives.
-fn affinity(volume: &situation::Volume) -> Option<Vec<Term>> {
+pub(crate) fn affinity(volume: &situation::Volume) -> Option<Vec<Term>> {
     volume.affinity.clone().or_else(|| {
         let mut expressions: Vec<Requirement> = Vec::new();
         for (key, values) in &volume.places.as_ref()?.value {
@@ -106,15 +109,28 @@ pub(super) fn claim(claim: &situation::Claim, volume: Option<Name>) -> Option<Cl
         Some(volume) => Claim::bound(namespace(claim)?, name(&claim.meta.name)?, volume),
         None => Claim::pending(namespace(claim)?, name(&claim.meta.name)?),
     };
+    if let Some(status @ ("Pending" | "Lost")) = text(&claim.status) {
+        found.spec.volume = text(&claim.volume).and_then(name);
+        found.phase = if status == "Lost" && found.spec.volume.is_some() {
+            ClaimPhase::Lost
+        } else {
+            ClaimPhase::Pending
+        };
+    }
     found.deleted = claim.meta.deleted.as_ref().map(|deleted| at(deleted.value));
     found.spec.modes = modes(text(&claim.modes));
     found.spec.class = text(&claim.class).and_then(name);
     found.spec.block = text(&claim.volume_mode) == Some("Block");
     if found.spec.volume.is_none() {
         found.selected = text(&claim.selected_node).and_then(name);
-        found.spec.size =
-            text(&claim.request).and_then(|size| Quantity::parse(size).ok()).unwrap_or(found.spec.size);
     }
+    let size = |fact| Quantity::parse(text(fact)?).ok().filter(|size| size.sign() > 0);
+    found.capacity = size(&claim.capacity).filter(|_| found.phase != ClaimPhase::Pending);
+    found.spec.size = size(&claim.request).or(size(&claim.capacity)).unwrap_or(found.spec.size);
+    found.spec.selector = claim.selector.iter().flat_map(|selector| selector.value.clone()).collect();
+    let on_node =
+        claim.conditions.iter().any(|one| one.value.contains(Condition::FileSystemResizePending.as_str()));
+    found.node_resize = on_node.then_some(NOW);
     Some(found)
 }
 
@@ -132,7 +148,7 @@ pub(super) fn class(class: &situation::Class) -> Option<Class> {
     })
 }
 
-pub(super) fn labels(node: &situation::Node) -> Vec<Label> {
+pub(crate) fn labels(node: &situation::Node) -> Vec<Label> {
     let mut labels: Vec<Label> = node.labels.iter().map(|(key, value)| Label::new(key, value)).collect();
     if Label::find(&labels, HOSTNAME).is_none() {
         labels.push(Label::new(HOSTNAME, &node.meta.name));
@@ -143,7 +159,7 @@ pub(super) fn labels(node: &situation::Node) -> Vec<Label> {
 /// `lost`: when an event said that it does not answer.
 pub(super) fn node(node: &situation::Node, lost: situation::When) -> Option<Node> {
     let (name, status) = (name(&node.meta.name)?, text(&node.status)?);
-    let mut found = match status.starts_with("Ready") {
+    let mut found = match !node.silent() {
         true => Node::ready(name),
         false => Node::lost(name, at(if node.since.ago.is_some() { node.since } else { lost })),
     };
@@ -174,6 +190,7 @@ pub(super) fn pod(pod: &situation::Pod, spec: PodSpec, answers: bool) -> Option<
         "Completed" => PodPhase::Succeeded,
         _ if pod.finished() => PodPhase::Failed,
         status if ready || status == "Running" || pod.runs == Some(true) => PodPhase::Running,
+        _ if answers && found.deleted.is_some() && pod.ended.is_some() => PodPhase::Stopped,
         _ => PodPhase::Pending,
     };
     if found.phase == PodPhase::Running {

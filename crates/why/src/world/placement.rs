@@ -43,7 +43,7 @@ impl<'s> Placement<'s> {
                 let played = ours
                     .iter()
                     .filter(|one| text(&one.node) == Some(here) && text(&one.driver) == Some(driver));
-                let all = index.attached.get(&(here, driver)).copied().unwrap_or(0);
+                let all = index.attached(here, driver);
                 let told = count.map(|count| count.saturating_sub(all.saturating_sub(played.count() as u32)));
                 let limit = driver_name(driver).map(|driver| Limit { driver, told, real: None });
                 found.spec.limits.extend(limit.filter(|_| told.is_some()));

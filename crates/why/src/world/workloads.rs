@@ -14,9 +14,9 @@ use tsunagu_model::volume::Reclaim;
 const MOST: u32 = 5000;
 
 /// Kind, namespace and name.
-pub(super) type WorkloadKey<'s> = (Kind, &'s str, &'s str);
+pub(crate) type WorkloadKey<'s> = (Kind, &'s str, &'s str);
 
-pub(super) fn key(pod: &situation::Pod) -> Option<WorkloadKey<'_>> {
+pub(crate) fn key(pod: &situation::Pod) -> Option<WorkloadKey<'_>> {
     match pod.controller()? {
         // A Deployment's ReplicaSet has its name and a hash.
         (Kind::ReplicaSet, set) => Some((Kind::Deployment, &pod.meta.namespace, set.rsplit_once('-')?.0)),
@@ -36,8 +36,7 @@ fn manifest<'s>(
     seen: &'s Situation,
     (kind, namespace, name): WorkloadKey<'_>,
 ) -> Option<&'s situation::Workload> {
-    let table = if kind == Kind::StatefulSet { &seen.stateful_sets } else { &seen.deployments };
-    table.get(namespace, name).filter(|one| one.strategy.is_some())
+    seen.workloads(kind).get(namespace, name).filter(|one| one.strategy.is_some())
 }
 
 /// Whether a pod's controller is none of the model's: a Job, an operator, a StatefulSet whose pods do
@@ -168,6 +167,6 @@ fn revisions<'s>(pods: &[&'s situation::Pod]) -> Vec<&'s str> {
 }
 
 /// The number at the end of a pod's name.
-fn ordinal(pod: &situation::Pod) -> Option<u32> {
+pub(crate) fn ordinal(pod: &situation::Pod) -> Option<u32> {
     pod.meta.name.rsplit('-').next()?.parse::<u16>().ok().map(u32::from)
 }

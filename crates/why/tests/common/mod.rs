@@ -52,6 +52,10 @@ pub fn cases_in(folder: &str) -> Vec<Case> {
 }
 
 impl Case {
+    pub fn section(&self, name: &str) -> Option<&str> {
+        Some(&self.sections.iter().find(|(known, _)| known == name)?.1)
+    }
+
     /// What a person may have at hand: its name, the text, and whether it holds all that is needed.
     pub fn forms(&self) -> Vec<(&'static str, String, bool)> {
         let all = ["get", "describe-pod", "describe-pvc", "events"];
@@ -63,9 +67,7 @@ impl Case {
             ("paste", &["paste"], true),
         ];
         let join = |names: &[&str]| {
-            let parts = names
-                .iter()
-                .filter_map(|name| Some(self.sections.iter().find(|(known, _)| known == name)?.1.as_str()));
+            let parts = names.iter().filter_map(|name| self.section(name));
             parts.collect::<Vec<_>>().join("\n")
         };
         forms

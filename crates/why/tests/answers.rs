@@ -1,0 +1,97 @@
+//! What holds for every answer, whatever its cause.
+
+mod common;
+
+use common::{Verdict, cases, cases_in};
+use tsunagu_why::{Answers, Ends, answer, read};
+use tsunagu_words::Lang;
+
+/// Each form of each case about Kubernetes: its name, its text and its answers.
+fn all(lang: Lang) -> Vec<(String, String, Answers)> {
+    let cases =
+        cases().into_iter().chain(cases_in("tests/invented")).filter(|case| case.want["object"] != "etcd");
+    let forms = cases.flat_map(|case| {
+        case.forms().into_iter().map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
+    });
+    forms
+        .map(|(name, text)| {
+            let answers = answer(&read(&text), lang);
+            (name, text, answers)
+        })
+        .collect()
+}
+
+#[test]
+fn no_name_that_was_made_up_for_the_model_gets_out() {
+    for (name, text, answers) in Lang::ALL.into_iter().flat_map(all) {
+        assert!(!serde_json::to_string(&answers).expect("JSON").contains("\\u000"), "{name}: {answers:?}");
+        // A name may be wrapped.
+        let text = text.replace([' ', '\n', '│'], "");
+        let objects =
+            answers.answers.iter().flat_map(|answer| &answer.because).flat_map(|link| &link.objects);
+        for object in objects.filter_map(|object| object.rsplit('/').next()) {
+            assert!(text.contains(object), "{name}: {object}");
+        }
+    }
+}
+
+#[test]
+fn a_wait_without_end_rests_on_lines_and_has_a_way_out_that_the_model_has_timed() {
+    let mut lacking = Vec::new();
+    for (name, _, answers) in all(Lang::En) {
+        // What the API server refused to create is not there to be played.
+        for answer in answers
+            .answers
+            .iter()
+            .filter(|one| one.ends == Ends::Never && !one.sentence.contains("API server"))
+        {
+            let timed = !answer.ways.is_empty() && answer.ways.iter().all(|way| way.after.is_some());
+            let rests = answer
+                .because
+                .iter()
+                .all(|link| !link.lines.is_empty() || link.sentence.starts_with("Before you act"));
+            if !timed || !rests {
+                lacking.push(format!("{name}, timed {timed}, lines {rests}: {}", answer.sentence));
+            }
+        }
+    }
+    assert!(lacking.is_empty(), "{lacking:#?}");
+}
+
+/// The recorded `get` has all kinds in one, so it stands for any table; the YAML for what else was not recorded.
+#[test]
+fn doing_what_an_open_answer_asks_settles_it() {
+    let (mut rounds, mut unsettled) = ([0; 3], Vec::new());
+    for case in cases().iter().filter(|case| {
+        case.section("yaml").is_some() && case.judge(&case.forms()[0].1, false) == Verdict::Right
+    }) {
+        for (form, mut text, _) in case.forms() {
+            let round = (0..rounds.len()).find(|_| {
+                let right = case.judge(&text, false) == Verdict::Right;
+                for ask in answer(&read(&text), Lang::En).ask {
+                    let words: Vec<&str> = ask.command.split(' ').collect();
+                    let section = if words.contains(&"yaml") {
+                        "yaml".into()
+                    } else if words[1] == "get" {
+                        "get".into()
+                    } else {
+                        format!("describe-{}", words[2])
+                    };
+                    text = format!(
+                        "{text}\n$\n{}\n$\n",
+                        case.section(&section).or(case.section("yaml")).unwrap_or_default()
+                    );
+                }
+                right
+            });
+            match round {
+                Some(round) => rounds[round] += 1,
+                None => unsettled.push(format!("{}/{form}", case.name)),
+            }
+        }
+    }
+    println!("right at once, after asking once, twice: {rounds:?}; not: {unsettled:?}");
+    // There only more time shows it, and the record is of one moment.
+    assert_eq!(unsettled, ["73-unmount-fails-healthy-node/yaml"]);
+    assert!(rounds[1] > 10 * rounds[2]);
+}
