@@ -119,8 +119,15 @@ fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut us
             answer.sentence
         ));
     }
+    if let (Goal::Pod(pod), Ends::Never) = (goal, answer.ends)
+        && !answer.ways.iter().any(|way| way.after.is_some())
+        && let Some(way) = forecast.ways_out(pod).first()
+    {
+        return Some(format!("no way out, though there is {:?}", way.commands));
+    }
     answer.ways.iter().find_map(|way| {
-        let [line] = &way.commands[..] else { return None };
+        // A way of several steps may have one that is no command.
+        let ([line], false) = (&way.commands[..], way.sentence.contains("Then: ")) else { return None };
         let (command, said) = (command(world, &Name::new(&answer.namespace).unwrap(), line)?, way.after?);
         let when = forecast.try_out(goal, vec![command]).map_or(When::Never, |way| way.ready);
         *ways += 1;
@@ -178,5 +185,5 @@ fn what_kubectl_shows_of_a_world_is_answered_as_the_world_answers() {
     println!("{counts:?}, {ways} ways out");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert_eq!(excused, INVISIBLE.iter().collect());
-    assert!(counts["Never"] + counts["Itself"] > 3 * counts["Unknown"] && ways > 100, "{counts:?}");
+    assert!(counts["Never"] + counts["Itself"] > 420 && counts["Unknown"] < 135 && ways > 100, "{counts:?}");
 }

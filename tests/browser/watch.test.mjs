@@ -40,7 +40,7 @@ for (const javaScriptEnabled of [true, false]) {
     assert.match(await page.locator('#nodes .refused').innerText(), /held by node-[ab]/);
     assert.match(await page.locator('[data-seconds]').innerText(), /^6:[0-4]\d$/, 'six minutes from the forced deletion');
     await page.locator('#waits li[data-ends="itself"] a').press('Enter');
-    await page.locator('[data-ends="itself"] [data-action="try"]').press('Enter');
+    await page.locator('[data-ends="itself"] [data-action="try"]').last().press('Enter');
     await page.locator('.ways [data-attached="true"] [data-pod^="web-"]:not(.waits)').waitFor();
     if (javaScriptEnabled) assert.equal(await page.locator(':focus').getAttribute('data-action'), 'try');
 

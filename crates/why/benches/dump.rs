@@ -8,16 +8,25 @@ use tsunagu_why::{answer, read};
 use tsunagu_words::Lang;
 
 fn main() {
-    for (form, text, _) in common::cases()[0].forms() {
+    // A dead node has the most ways out to try.
+    let cases = common::cases().into_iter().filter(|case| ["01-", "23-"].contains(&&case.name[..3]));
+    for (name, (form, text, _)) in
+        cases.flat_map(|case| case.forms().into_iter().map(move |form| (case.name.clone(), form)))
+    {
         let copy = |at| {
             text.replace("roll", &format!("roll{at}"))
                 .replace("web", &format!("web{at}"))
-                .replace("pvc-7", &format!("pvc-{at}"))
-                .replace("csi-f", &format!("csi-{at}"))
+                .replace("shop", &format!("shop{at}"))
+                .replace("pvc-", &format!("pvc-{at}-"))
+                .replace("csi-", &format!("csi-{at}-"))
         };
         let dump = (0..10_000_000 / text.len()).map(copy).collect::<Vec<_>>().join("---\n\n");
         let began = Instant::now();
         let count = answer(&read(&dump), Lang::En).answers.len();
-        println!("{form:8} {:.1} MB: {count} answers in {:.2?}", dump.len() as f64 / 1e6, began.elapsed());
+        println!(
+            "{name:32}{form:8} {:.1} MB: {count} answers in {:.2?}",
+            dump.len() as f64 / 1e6,
+            began.elapsed()
+        );
     }
 }

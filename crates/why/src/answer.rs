@@ -63,11 +63,11 @@ pub enum Cause {
 
 /// The same in both languages.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Text {
+pub(crate) struct Text {
     /// Japanese.
-    pub ja: String,
+    pub(crate) ja: String,
     /// English.
-    pub en: String,
+    pub(crate) en: String,
 }
 
 impl Text {
@@ -76,9 +76,14 @@ impl Text {
         Text { ja, en }
     }
 
+    /// With one more sentence.
+    pub(crate) fn and(self, next: &Text) -> Text {
+        Text { ja: self.ja + &next.ja, en: format!("{} {}", self.en, next.en) }
+    }
+
     /// In one of them.
     #[must_use]
-    pub fn get(&self, lang: Lang) -> &str {
+    pub(crate) fn get(&self, lang: Lang) -> &str {
         match lang {
             Lang::Ja => &self.ja,
             Lang::En => &self.en,
@@ -96,37 +101,37 @@ pub(crate) use say;
 
 /// A link of the chain of causes.
 #[derive(Clone, Debug)]
-pub struct Because {
+pub(crate) struct Because {
     /// What is so.
-    pub sentence: Text,
+    pub(crate) sentence: Text,
     /// The objects that it is about, as `kind/name`.
-    pub objects: Vec<String>,
+    pub(crate) objects: Vec<String>,
     /// Where the paste says it.
-    pub lines: Vec<Lines>,
+    pub(crate) lines: Vec<Lines>,
 }
 
 /// A way out.
 #[derive(Clone, Debug)]
-pub struct Remedy {
+pub(crate) struct Remedy {
     /// What is to be done.
-    pub sentence: Text,
+    pub(crate) sentence: Text,
     /// What is to be typed; nothing where it is no matter of a command.
-    pub commands: Vec<String>,
+    pub(crate) commands: Vec<String>,
     /// Seconds until the pod runs: earliest and latest.
-    pub after: Option<[u64; 2]>,
+    pub(crate) after: Option<[u64; 2]>,
     /// What it costs, and when it must not be done.
-    pub risk: Option<Text>,
+    pub(crate) risk: Option<Text>,
     /// The same for the model.
     pub(crate) moves: Vec<Command>,
 }
 
 /// A command whose answer settles what the paste leaves open.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Ask {
+pub(crate) struct Ask {
     /// What is to be typed.
-    pub command: String,
+    pub(crate) command: String,
     /// What it settles.
-    pub settles: Text,
+    pub(crate) settles: Text,
 }
 
 impl Ask {
@@ -140,27 +145,27 @@ impl Ask {
 
 /// The answer about one object, in both languages.
 #[derive(Clone, Debug)]
-pub struct Answer {
+pub(crate) struct Answer {
     /// `kind/name`; `pod/?` when the paste does not name it.
-    pub object: String,
+    pub(crate) object: String,
     /// Its namespace; empty where it has none, or none was seen.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// What happens if nobody does anything.
-    pub ends: Ends,
+    pub(crate) ends: Ends,
     /// When it ends by itself: seconds from the moment of the paste, earliest and latest.
-    pub within: Option<[u64; 2]>,
+    pub(crate) within: Option<[u64; 2]>,
     /// Why it waits.
-    pub cause: Cause,
+    pub(crate) cause: Cause,
     /// What waits for what.
-    pub sentence: Text,
+    pub(crate) sentence: Text,
     /// Whether it ends, and when.
-    pub outlook: Text,
+    pub(crate) outlook: Text,
     /// The chain of causes, from the object to the first cause.
-    pub because: Vec<Because>,
+    pub(crate) because: Vec<Because>,
     /// The ways out, least harm first.
-    pub ways: Vec<Remedy>,
+    pub(crate) ways: Vec<Remedy>,
     /// What would settle what is open.
-    pub ask: Vec<Ask>,
+    pub(crate) ask: Vec<Ask>,
 }
 
 /// All answers in one language, in the form of `tsunagu why --json`.
@@ -174,7 +179,7 @@ pub struct Answers {
     pub unread: Vec<Lines>,
 }
 
-/// An [`Answer`] in one language.
+/// An answer in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub struct LocalizedAnswer {
@@ -189,7 +194,7 @@ pub struct LocalizedAnswer {
     pub ways: Vec<LocalizedRemedy>,
 }
 
-/// A [`Because`] in one language.
+/// A link of the chain of causes in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub struct LocalizedBecause {
@@ -198,7 +203,7 @@ pub struct LocalizedBecause {
     pub lines: Vec<Lines>,
 }
 
-/// A [`Remedy`] in one language.
+/// A way out in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub struct LocalizedRemedy {
@@ -208,7 +213,7 @@ pub struct LocalizedRemedy {
     pub risk: Option<String>,
 }
 
-/// An [`Ask`] in one language.
+/// An open question with its command, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub struct LocalizedAsk {
@@ -310,16 +315,11 @@ impl Answer {
         self
     }
 
-    pub(crate) fn way(
-        mut self,
-        sentence: Text,
-        commands: &[String],
-        after: Option<[u64; 2]>,
-        risk: Option<Text>,
-    ) -> Answer {
-        // Also what the paste does not name cannot be typed.
-        let commands = commands.iter().filter(|command| is_safe(command)).cloned().collect();
-        self.ways.push(Remedy { sentence, commands, after, risk, moves: Vec::new() });
+    /// Advice that the model of the cluster cannot try, and so has no time.
+    pub(crate) fn advice(mut self, sentence: Text, commands: &[String], risk: Option<Text>) -> Answer {
+        self.ways
+            .push_mut(Remedy { sentence, commands: Vec::new(), after: None, risk, moves: Vec::new() })
+            .by(commands);
         self
     }
 
@@ -340,5 +340,13 @@ pub(crate) fn span(earliest: u64, latest: u64, lang: Lang) -> String {
         (Lang::En, true) => format!("within {} minutes", minutes(latest)),
         (Lang::Ja, false) => format!(" {}〜{} 分で", earliest / 60, minutes(latest)),
         (Lang::En, false) => format!("in {} to {} minutes", earliest / 60, minutes(latest)),
+    }
+}
+
+/// `a, b, c (+7)`
+pub(crate) fn listed(names: &[&str]) -> String {
+    match names.split_at_checked(3) {
+        Some((first, rest)) if !rest.is_empty() => format!("{} (+{})", first.join(", "), rest.len()),
+        _ => names.join(", "),
     }
 }

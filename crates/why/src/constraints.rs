@@ -130,7 +130,16 @@ impl Constraints {
             Some(Toleration { seconds: Some(seconds), .. }) => {
                 Tolerates::For(Millis::secs((*seconds).into()))
             }
-            Some(_) => Tolerates::Forever,
+            Some(_)
+                if self
+                    .tolerations
+                    .iter()
+                    .any(|one| one.matches([OUT_OF_SERVICE, "nodeshutdown", "NoExecute"])) =>
+            {
+                Tolerates::Forever
+            }
+            // The model's `Forever` holds against that taint as well.
+            Some(_) => Tolerates::For(Millis::secs(u32::MAX.into())),
             None => Tolerates::default(),
         }
     }

@@ -7,9 +7,10 @@ use crate::hypothesis::{Hypothesis, Sign};
 use crate::question::Question;
 use crate::situation::{Claim, Node, Pod, Volume, filled};
 use crate::{unnamed, world};
+use std::rc::Rc;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    About, Command, Forecast, Goal, HORIZON, Link, Rule, VolumeId, VolumePhase, When, World,
+    self, About, ClaimId, Command, Forecast, Goal, HORIZON, Link, Rule, VolumeId, VolumePhase, When, World,
 };
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
@@ -19,9 +20,9 @@ const A_GLANCE: Millis = Millis(300);
 
 /// What the model makes of one hypothesis.
 pub(crate) struct Outcome {
-    pub(crate) hypothesis: Hypothesis,
+    pub(crate) hypothesis: Rc<Hypothesis>,
     pub(crate) goal: Goal,
-    pub(crate) forecast: Forecast,
+    pub(crate) forecast: Rc<Forecast>,
     pub(crate) ends: Ends,
     /// Seconds, where it ends by itself.
     pub(crate) within: Option<[u64; 2]>,
@@ -66,7 +67,32 @@ impl Outcome {
                 (world, chain) = (later, then);
             }
         }
-        Some(Outcome { hypothesis, goal, forecast, ends, within, chain, world })
+        Some(Outcome {
+            hypothesis: hypothesis.into(),
+            goal,
+            forecast: forecast.into(),
+            ends,
+            within,
+            chain,
+            world,
+        })
+    }
+
+    /// What the goal waits for once these are done and all has come to rest; `None` if one is refused.
+    pub(crate) fn after(&self, moves: &[Command]) -> Option<Outcome> {
+        let mut world = self.forecast.world().clone();
+        moves
+            .iter()
+            .chain([&Command::Settle(Millis::hours(1))])
+            .try_for_each(|command| world.apply(command).map(drop))
+            .ok()?;
+        let (hypothesis, forecast) = (self.hypothesis.clone(), self.forecast.clone());
+        Some(Outcome { hypothesis, forecast, chain: world.why_not(self.goal), world, ..*self })
+    }
+
+    /// The objects of a link, with its other pod for the pod.
+    pub(crate) fn other(&self, link: &Link) -> Objects {
+        self.objects(&About { pod: link.about.other, ..link.about.clone() })
     }
 
     /// Whether a link is a failure that was only tried, and of which nothing was seen.
@@ -84,14 +110,25 @@ impl Outcome {
 
     /// The volume that a link's claim names, or else that comes nearest to it; and what keeps them apart.
     pub(crate) fn misfit(&self, link: &Link) -> Option<(VolumeId, Rule)> {
-        let id = link.about.claim?;
+        let unbound = |id: &ClaimId| {
+            link.rule == Rule::NoVolumeToBind && self.world.claim(*id).is_some_and(|claim| !claim.bound)
+        };
+        let id = link.about.claim.or_else(|| self.claims(link).find(unbound))?;
         let claim = self.world.claim(id).filter(|claim| !claim.bound && link.rule != Rule::Stalled)?;
         if let Some(name) = &claim.spec.volume {
             return Some((self.world.volume_named(name)?, link.rule));
         }
+        // The scheduler also passes over a free volume for its node, of which the binder knows nothing.
+        let released = |volume: &cluster::Volume| {
+            link.rule == Rule::NoVolumeToBind
+                && volume.phase == VolumePhase::Released
+                && volume.spec.class == claim.spec.class
+        };
         let by_hand = matches!(link.rule, Rule::UnknownClass | Rule::NoClass | Rule::NoProvisioner);
-        let others =
-            self.world.passed_over(id).filter(|(volume, _)| by_hand && volume.phase != VolumePhase::Bound);
+        let others = self
+            .world
+            .passed_over(id)
+            .filter(|(volume, _)| released(volume) || by_hand && volume.phase != VolumePhase::Bound);
         // The later a check, the more the volume has passed.
         let (volume, rule) =
             others.max_by_key(|(volume, rule)| (volume.spec.class == claim.spec.class, *rule))?;
@@ -147,12 +184,12 @@ impl Outcome {
     }
 
     /// The volumes of a link's pod.
-    pub(crate) fn volumes(&self, link: &Link) -> Vec<&tsunagu_model::cluster::Volume> {
+    pub(crate) fn volumes(&self, link: &Link) -> Vec<&cluster::Volume> {
         self.claims(link).filter_map(|id| self.world.volume(self.world.claim(id)?.volume?)).collect()
     }
 
     /// The claims of a link's pod.
-    pub(crate) fn claims(&self, link: &Link) -> impl Iterator<Item = tsunagu_model::cluster::ClaimId> {
+    pub(crate) fn claims(&self, link: &Link) -> impl Iterator<Item = ClaimId> {
         let pod = link.about.pod.and_then(|id| self.world.pod(id)).into_iter();
         pod.flat_map(|pod| {
             pod.spec.claims.iter().filter_map(|name| self.world.claim_named(&pod.spec.namespace, name))
@@ -179,14 +216,19 @@ pub(crate) struct Objects {
 
 /// What the model makes of all hypotheses about one object.
 pub(crate) struct Diagnosis {
-    /// The likeliest first.
+    /// The likeliest first; none if one could not be played, for the rest might agree by chance.
     pub(crate) outcomes: Vec<Outcome>,
 }
 
 impl Diagnosis {
     pub(crate) fn of(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnosis {
         let all = Hypothesis::all(evidence, subject).into_iter();
-        Diagnosis { outcomes: all.filter_map(|(hypothesis, goal)| Outcome::of(hypothesis, goal)).collect() }
+        Diagnosis {
+            outcomes: all
+                .map(|(hypothesis, goal)| Outcome::of(hypothesis, goal))
+                .collect::<Option<_>>()
+                .unwrap_or_default(),
+        }
     }
 
     pub(crate) fn ends(&self) -> Ends {
@@ -221,7 +263,9 @@ impl Diagnosis {
 
     /// The beginning of the chain, as far as it is the same in all.
     pub(crate) fn certain(&self) -> &[Link] {
-        let Some(first) = self.outcomes.first() else { return &[] };
+        let Some(first) = self.outcomes.first().filter(|first| first.hypothesis.untried.is_none()) else {
+            return &[];
+        };
         let shared = |(at, link): &(usize, &Link)| {
             self.outcomes.iter().all(|other| {
                 other.chain.get(*at).is_some_and(|its| {

@@ -15,7 +15,11 @@ use crate::situation::{
 };
 use crate::unnamed;
 use crate::world::Index;
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
+
+/// How many events of one meaning are looked at for an object.
+const MOST_ALIKE: usize = 16;
 
 /// What an answer is about.
 #[derive(Clone, Copy)]
@@ -58,14 +62,24 @@ impl<'s> Subject<'s> {
 pub(crate) struct Evidence<'s> {
     pub(crate) seen: &'s Situation,
     pub(crate) index: Index<'s>,
-    pub(crate) events: BTreeMap<Kind, BTreeMap<&'s str, Vec<&'s Event>>>,
+    /// By kind, name and namespace of their object.
+    pub(crate) events: BTreeMap<(Kind, &'s str, &'s str), Vec<&'s Event>>,
 }
 
 impl<'s> Evidence<'s> {
     pub(crate) fn new(seen: &'s Situation) -> Evidence<'s> {
         let mut evidence = Evidence { seen, index: Index::new(seen), events: BTreeMap::new() };
         for event in &seen.events {
-            evidence.events.entry(event.kind).or_default().entry(&event.name).or_default().push(event);
+            evidence.events.entry((event.kind, &event.name, &event.namespace)).or_default().push(event);
+        }
+        // A log says the same a thousand times. What counts of each message is when it began and how it stands.
+        for events in evidence.events.values_mut().filter(|events| events.len() > MOST_ALIKE) {
+            events.sort_by_key(|event| (event.message.what as u8, Reverse(event.last.ago)));
+            let alike = events.chunk_by(|one, other| one.message.what == other.message.what);
+            *events = alike
+                .flat_map(|all| all[..1].iter().chain(&all[all.len().saturating_sub(MOST_ALIKE).max(1)..]))
+                .copied()
+                .collect();
         }
         evidence
     }
@@ -76,6 +90,7 @@ impl<'s> Evidence<'s> {
             Subject::Pod(pod) => match self.life(pod) {
                 Life::Running => match self.home(pod).1 {
                     NodeLife::Silent | NodeLife::OutOfService => true,
+                    NodeLife::Gone if pod.claim_names().next().is_some() => true,
                     NodeLife::Unknown | NodeLife::Gone => self.lost(pod).is_some(),
                     NodeLife::Ready => false,
                 },
@@ -91,15 +106,21 @@ impl<'s> Evidence<'s> {
     }
 
     /// The events of an object, without those of an earlier one of its name. kubectl rounds ages down.
-    pub(crate) fn events_of<T: Object>(&self, object: &T) -> impl Iterator<Item = &'s Event> {
+    pub(crate) fn events_of<'a, T: Object>(&'a self, object: &'a T) -> impl Iterator<Item = &'s Event> {
         let Meta { namespace, name, made, .. } = object.meta();
         let name = if [unnamed::POD, unnamed::CLAIM].contains(&name.as_str()) { "" } else { name };
-        let all = self.events.get(&T::KIND).and_then(|named| named.get(name)).into_iter().flatten().copied();
+        // A namespace that was not said fits every other.
+        let named = self.events.range((T::KIND, name, "")..).take_while(move |((kind, of, within), _)| {
+            (*kind, *of) == (T::KIND, name) && (namespace.is_empty() || within.is_empty())
+        });
+        let own = self.events.get(&(T::KIND, name, namespace)).filter(|_| !namespace.is_empty());
         let oldest = made.most().map_or(u64::MAX, |made| made.saturating_add(made / 8 + 5));
-        all.filter(move |event| {
-            (event.namespace.is_empty() || namespace.is_empty() || event.namespace == *namespace)
-                && event.last.ago <= Some(oldest)
-        })
+        named
+            .map(|(_, events)| events)
+            .chain(own)
+            .flatten()
+            .copied()
+            .filter(move |event| event.last.ago <= Some(oldest))
     }
 
     /// The newest event of an object that is so.
@@ -110,6 +131,16 @@ impl<'s> Evidence<'s> {
     /// The newest event of an object that says one of these.
     pub(crate) fn last(&self, object: &impl Object, says: &[What]) -> Option<&'s Event> {
         self.newest(object, |event| says.contains(&event.message.what))
+    }
+
+    /// Whether a volume may need an attachment. A whole manifest without `csi` is of NFS, a local disk or the like.
+    pub(crate) fn attachable(&self, volume: &Volume) -> bool {
+        match text(&volume.driver) {
+            Some(driver) => {
+                self.seen.drivers.get("", driver).is_none_or(|driver| driver.attaches != Some(false))
+            }
+            None => volume.provisioned.is_none(),
+        }
     }
 
     pub(crate) fn attachment(&self, volume: &str, node: &str) -> Option<&'s Attachment> {
@@ -144,5 +175,11 @@ impl<'s> Evidence<'s> {
 
 /// The newest of some events; of those equally old the last.
 pub(crate) fn newest<'e>(events: impl Iterator<Item = &'e Event>) -> Option<&'e Event> {
-    events.reduce(|best, event| if event.older_than(best) { best } else { event })
+    events.reduce(|best, event| {
+        if event.older_than(best) || !best.older_than(event) && event.lines < best.lines {
+            best
+        } else {
+            event
+        }
+    })
 }

@@ -8,12 +8,12 @@ mod scheduling;
 
 use crate::answer::{Answer, Because, Cause, Ends, Text, say, span};
 use crate::diagnosis::{Diagnosis, Outcome, agreed};
-use crate::evidence::{ClaimLife, Evidence, Life, Subject};
+use crate::evidence::{ClaimLife, Evidence, Life, NodeLife, Subject};
 use crate::message::What;
 use crate::question::{Question, ask};
 use crate::situation::{Kind, lines};
 use crate::{Lines, remedy, unnamed};
-use tsunagu_model::cluster::{self, Link, World};
+use tsunagu_model::cluster::Link;
 use tsunagu_words::{Lang, cluster as words};
 
 /// The answer about an object that waits.
@@ -171,7 +171,8 @@ fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Ans
             &volume.status,
         ),
     };
-    let cause = if ends == Ends::Itself { Cause::SlowButNormal } else { Cause::Unknown };
+    let ending = matches!(subject, Subject::Pod(pod) if evidence.life(pod) == Life::Ending && evidence.home(pod).1 == NodeLife::Ready);
+    let cause = if ends == Ends::Itself || ending { Cause::SlowButNormal } else { Cause::Unknown };
     let answer = Answer::new(subject.kind().object(name), ends, cause, sentence);
     match status.as_ref().map(|status| (&status.value, status.line)) {
         Some((status, line)) => {
@@ -183,13 +184,6 @@ fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Ans
             &[(subject.meta().line, subject.meta().line)],
         ),
     }
-}
-
-/// What a link says in the words of the model, without when it ends.
-pub(crate) fn sentence(world: &World, link: &Link) -> Text {
-    let plain = Link { ends: cluster::Ends::WithNext, ..link.clone() };
-    let [ja, en] = [Lang::Ja, Lang::En].map(|lang| words::link(world, &plain, lang));
-    Text { ja, en }
 }
 
 /// An answer that is being written.
@@ -231,6 +225,17 @@ impl Teller<'_> {
         }
         if teller.answer.because.is_empty() {
             teller.answer.because = state;
+        }
+        // The chain is that of a pod which is yet to be made.
+        if chain.first().is_some_and(|link| {
+            link.about.pod.is_some() && outcome.objects(&link.about).pod.name() == unnamed::NEXT_POD
+        }) {
+            let name = teller.name;
+            teller.answer.sentence = say!(
+                "{name} は作り直されますが、そのあとが続きません。",
+                "{name} will be replaced, and the new pod will wait."
+            )
+            .and(&teller.answer.sentence);
         }
         teller.answer
     }

@@ -2,7 +2,9 @@
 //!
 //! The model needs a whole cluster, and a paste shows a part. Here the part around one object is made
 //! whole: by what messages imply (a Multi-Attach error: there is an attachment elsewhere), and where nothing
-//! tells, once with each answer to a [`Question`]. Nothing here says why anything waits or whether that ends.
+//! tells, once with each answer to a [`Question`]. What the controllers make of that is the model's to say.
+//! One thing is judged here that no model can know: whether a driver or a kubelet is broken ([`Failure`]), by
+//! its errors and by how long it has taken.
 
 mod attachment;
 mod claim;
@@ -16,7 +18,7 @@ use crate::Lines;
 use crate::evidence::{Evidence, Subject};
 use crate::message::{Fault, Message};
 use crate::question::Question;
-use crate::situation::{Event, Kind, Situation};
+use crate::situation::{Event, Kind, Meta, Object, Situation};
 use tsunagu_model::cluster::{Goal, Operation, Timings};
 
 /// A question that comes after so many others is not tried both ways, and the answer stays open.
@@ -25,6 +27,8 @@ const MOST_QUESTIONS: usize = 6;
 const MOST_NEIGHBOURS: usize = 8;
 /// How long the same error lasts until nobody calls it passing, in seconds.
 const LASTING: u64 = 600;
+/// Within so many seconds an error that goes on is told again: back-off and throttling take five minutes each.
+const RETOLD: u64 = 900;
 /// How long a driver may take to register on a new node, in seconds.
 const REGISTERING: u64 = 10;
 /// How long a slow driver may take for a call before anybody doubts it, in seconds: the kubelet's own patience.
@@ -41,7 +45,7 @@ pub(crate) struct Hypothesis {
     pub(crate) head_start: u64,
     /// What sets it apart from the others.
     pub(crate) assumed: Vec<(Question, bool)>,
-    /// What had to be taken for granted, as there were too many questions.
+    /// What had to be taken for granted, as there was more than can be played.
     pub(crate) untried: Option<Question>,
     /// What all signs point to, and whoever acts should make sure of.
     pub(crate) inferred: Option<Question>,
@@ -170,7 +174,9 @@ impl Draft<'_> {
 
     /// An event tells of an error. One of a kind that often passes may have, unless it has lasted.
     fn error(&mut self, operation: Operation, event: &Event) {
-        let young = event.first.ago.map(|ago| ago <= LASTING);
+        let young = event.first.ago.map(|first| first.saturating_sub(event.last.ago.unwrap_or(0)) <= LASTING);
+        // What goes on failing is told again, and events stay for an hour.
+        let outdated = event.last.ago > Some(RETOLD);
         let may_pass = match event.message.fault {
             Fault::Silent | Fault::Passing | Fault::Busy | Fault::HeldElsewhere => young != Some(false),
             Fault::DriverMissing if matches!(operation, Operation::Mount(_)) => {
@@ -185,8 +191,20 @@ impl Draft<'_> {
             }
             _ => Question::KeepsFailing(event.kind, event.name.clone()),
         };
-        let lasts = !may_pass || self.probably(question);
+        let lasts = !(may_pass || outdated) || self.probably(question);
         self.failure(operation, event.into(), lasts);
+    }
+
+    /// Somebody's finalizer keeps an object. Those of Kubernetes, as for a snapshot, usually go within a minute.
+    fn finalizer<T: Object>(&mut self, operation: Operation, object: &T) {
+        let Meta { name, deleted, .. } = object.meta();
+        let young = deleted.as_ref().and_then(|since| since.value.most()).is_some_and(|ago| ago < 60);
+        let builtin = object
+            .meta()
+            .foreign_finalizers()
+            .is_some_and(|all| all.split(", ").all(|one| one.contains("kubernetes.io/")));
+        let lasts = !(young && builtin) || self.probably(Question::HeldUp(T::KIND, name.clone()));
+        self.failure(operation, Sign::State, lasts);
     }
 
     fn cite(&mut self, kind: Kind, name: &str, message: &Message, lines: Lines) {

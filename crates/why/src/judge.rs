@@ -4,7 +4,7 @@ mod etcd;
 mod healthy;
 mod refused;
 
-use crate::answer::{Answer, Cause, Ends};
+use crate::answer::{Answer, Cause, Ends, say};
 use crate::evidence::{Evidence, Life, Subject};
 use crate::explain;
 use crate::situation::{Kind, Meta, Pod, Situation, text};
@@ -20,6 +20,17 @@ pub(crate) fn answers(seen: &Situation) -> Vec<Answer> {
     let (diskless, others): (Vec<_>, Vec<_>) =
         seen.pods.iter().partition(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
     answers.extend(waiting(&evidence, others.into_iter().chain(diskless), MOST));
+    let count = seen.pods.iter().filter(|pod| evidence.waits(Subject::Pod(pod))).count();
+    if count > MOST {
+        let sentence = say!(
+            "待っている Pod は {count} 個あり、最初の {MOST} 個にだけ答えました。",
+            "{count} pods wait, and only the first {MOST} are answered."
+        );
+        answers.push(
+            Answer::new("pods".into(), Ends::Unknown, Cause::Unknown, sentence)
+                .outlook(say!("ほかの Pod は、名前で尋ねてください。", "Ask about another by its name.")),
+        );
+    }
     answers.extend(refused::creations(&evidence).take(MOST));
     ranked(if answers.is_empty() { healthy::healthy(&evidence) } else { answers })
 }
@@ -75,7 +86,15 @@ fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, mos
     for (pod, answer) in waiting.iter().zip(&answers) {
         let linked =
             answer.because.iter().flat_map(|link| &link.objects).filter(|one| **one != answer.object);
-        let claims = pod.claim_names().map(|claim| Kind::Pvc.object(claim));
+        // One that is Lost or being deleted has a trouble of its own.
+        let troubled = |name: &&str| {
+            evidence
+                .seen
+                .claims
+                .get(&pod.meta.namespace, name)
+                .is_some_and(|claim| matches!(text(&claim.status), Some("Lost" | "Terminating")))
+        };
+        let claims = pod.claim_names().filter(|name| !troubled(name)).map(|claim| Kind::Pvc.object(claim));
         let volumes = evidence
             .claims_of(pod)
             .into_iter()

@@ -356,7 +356,8 @@ impl Kubectl {
             "  priority: {}\n  schedulerName: default-scheduler\n  tolerations:",
             spec.priority
         );
-        for key in ["not-ready", "unreachable"] {
+        let always = (spec.tolerates == Tolerates::Forever).then_some("out-of-service");
+        for key in ["not-ready", "unreachable"].into_iter().chain(always) {
             let _ = writeln!(
                 text,
                 "  - effect: NoExecute\n    key: node.kubernetes.io/{key}\n    operator: Exists"

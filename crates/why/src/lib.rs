@@ -44,10 +44,7 @@ pub use resource::Resource;
 pub use situation::Situation;
 pub use what_if::{Action, PodOutcome, Runs, WhatIf, what_if};
 
-pub use answer::{
-    Answer, Answers, Ask, Because, Cause, Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause,
-    LocalizedRemedy, Remedy, Text,
-};
+pub use answer::{Answers, Cause, Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause, LocalizedRemedy};
 use tsunagu_words::Lang;
 
 /// Answers for everything in a situation that waits, in one language.

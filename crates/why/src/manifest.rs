@@ -3,7 +3,7 @@
 use crate::constraints::{Constraints, labels, resources, selector, terms};
 use crate::event::about;
 use crate::message::Message;
-use crate::situation::{Claim, Fact, Kind, Meta, Pod, Situation, TextFact, When, Workload, fact};
+use crate::situation::{Claim, Fact, Kind, Meta, Pod, Situation, TextFact, When, Workload, fact, filled};
 use crate::time::date;
 use crate::tree::Node;
 use tsunagu_model::cluster::WorkloadKind;
@@ -188,6 +188,7 @@ fn claim(node: &Node<'_>, claim: &mut Claim) {
     claim.class = said(node, &["spec", "storageClassName"])
         .or_else(|| said(node, &["metadata", "annotations", "volume.beta.kubernetes.io/storage-class"]))
         .or_else(|| fact("", spec));
+    claim.classless = node.at(&["spec", "storageClassName"]).is_some() && filled(&claim.class).is_none();
     claim.volume_mode = said(node, &["spec", "volumeMode"]);
     claim.selected_node = said(node, &["metadata", "annotations", "volume.kubernetes.io/selected-node"]);
     claim.provisioner = said(node, &["metadata", "annotations", "volume.kubernetes.io/storage-provisioner"])

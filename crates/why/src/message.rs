@@ -134,6 +134,16 @@ pub enum Fault {
     ClaimDeleted,
     /// That claim does not exist.
     ClaimMissing,
+    /// The volume that a claim names is too small.
+    TooSmall,
+    /// It has another class.
+    OtherClass,
+    /// It has another volumeMode.
+    VolumeMode,
+    /// It lacks an access mode.
+    AccessMode,
+    /// It is being deleted.
+    VolumeDeleted,
     /// A Secret is missing.
     Secret,
     /// A ConfigMap is missing.

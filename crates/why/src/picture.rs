@@ -1,5 +1,5 @@
-//! The part of a cluster that an answer is about, for somebody who draws it: as it is now, and as the
-//! model says that it is after each way out.
+//! The part of a cluster that an answer is about, for somebody who draws it: as it is now, and after
+//! each way out. A disk that moves is played by the model; of other waits only the end is sketched.
 
 mod quorum;
 mod sketch;
@@ -9,7 +9,7 @@ pub use quorum::quorum_link;
 use crate::answer::{Cause, Ends, LocalizedAnswer};
 use crate::diagnosis::{Diagnosis, Outcome};
 use crate::evidence::{Evidence, Subject};
-use crate::situation::{Situation, text};
+use crate::situation::{Kind, Situation, text};
 use crate::{remedy, unnamed};
 use serde::{Deserialize, Serialize};
 use tsunagu_model::Model;
@@ -145,7 +145,7 @@ struct Scene<'o> {
 impl Scene<'_> {
     /// Each picture that differs from the one before, until the wait is over.
     fn frames(&self, commands: &[Command]) -> Option<Vec<Frame>> {
-        let end = self.outcome.forecast.outcome(self.outcome.goal, commands)?;
+        let end = self.outcome.forecast.world_after(self.outcome.goal, commands)?;
         let mut world = self.outcome.forecast.world().clone();
         let last = (end.now() - world.now()).as_secs().max(1);
         commands.iter().try_for_each(|command| world.apply(command).map(drop)).ok()?;
@@ -210,7 +210,11 @@ impl Scene<'_> {
 
     fn pod(&self, world: &World, id: PodId, node: NodeState) -> Option<PodPicture> {
         let (pod, seen) = (world.pod(id)?, &self.outcome.hypothesis.cluster.pods);
-        let name = match seen.iter().nth(id.index()).or(seen.get("", pod.name.as_str())) {
+        let namesake = || {
+            seen.get("", world.workload(pod.owner?.workload)?.name().as_str())
+                .filter(|one| matches!(one.controller(), Some((Kind::StatefulSet, _))))
+        };
+        let name = match seen.iter().nth(id.index()).or(seen.get("", pod.name.as_str())).or_else(namesake) {
             Some(seen) => unnamed::as_seen(seen.name()).into(),
             // Whoever makes it will draw lots for the end of its name.
             None => {

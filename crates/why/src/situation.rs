@@ -204,6 +204,8 @@ objects! {
         class: TextFact,
         /// Filesystem or Block.
         volume_mode: TextFact,
+        /// Whether it was seen to say `storageClassName: ""`, and so gets no default class.
+        classless: bool,
         /// The pods that use it.
         used_by: Option<Fact<Vec<String>>>,
         /// The node that the scheduler chose for it.

@@ -14,6 +14,8 @@ pub(crate) const OTHER_NODE: &str = "\u{1}other-node";
 pub(crate) const SPARE_NODE: &str = "\u{1}spare-node";
 pub(crate) const LOST_NODE: &str = "\u{1}lost-node";
 pub(crate) const CORDONED_NODE: &str = "\u{1}cordoned-node";
+/// The host of a volume that no node reaches. No sentence has it.
+pub(crate) const NOWHERE: &str = "\u{1}nowhere";
 
 /// Where a sentence has the kind in front of the name, that says enough.
 const WORDS: [(&str, &str, &str); 18] = [

@@ -1,11 +1,11 @@
 //! Before somebody acts: which pods would wait for a disk, how long, and which would not come back.
 
 use crate::answer::{Text, say};
-use crate::explain::sentence;
 use crate::situation::{Kind, Node, Pod, Situation, Workload};
 use crate::world::{Index, Slice, named, stand_in};
 use serde::Serialize;
 use tsunagu_model::cluster::{Command, Forecast, Impact, Operator, Rule, When, WorkloadKind};
+use tsunagu_model::cluster::{Link, World};
 use tsunagu_model::time::Millis;
 use tsunagu_words::Lang;
 use tsunagu_words::watch::Label;
@@ -399,4 +399,11 @@ fn assumptions(seen: &Situation, action: &Action, pods: &[PodOutcome]) -> Vec<Te
         }),
     ];
     all.into_iter().flatten().filter(|_| !pods.is_empty()).collect()
+}
+
+/// What a link says in the words of the model, without when it ends.
+fn sentence(world: &World, link: &Link) -> Text {
+    let plain = Link { ends: tsunagu_model::cluster::Ends::WithNext, ..link.clone() };
+    let [ja, en] = [Lang::Ja, Lang::En].map(|lang| tsunagu_words::cluster::link(world, &plain, lang));
+    Text { ja, en }
 }

@@ -8,8 +8,11 @@ use tsunagu_words::Lang;
 
 /// Each form of each case about Kubernetes: its name, its text and its answers.
 fn all(lang: Lang) -> Vec<(String, String, Answers)> {
-    let cases =
-        cases().into_iter().chain(cases_in("tests/invented")).filter(|case| case.want["object"] != "etcd");
+    let cases = cases()
+        .into_iter()
+        .chain(cases_in("tests/invented"))
+        .chain(cases_in("tests/regressions"))
+        .filter(|case| case.want["object"] != "etcd");
     let forms = cases.flat_map(|case| {
         case.forms().into_iter().map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
     });

@@ -47,3 +47,10 @@ fn a_message_below_a_description_is_not_taken_for_a_part_of_it() {
         Verdict::Right
     );
 }
+
+#[test]
+fn what_was_once_answered_wrongly_stays_right() {
+    let mut cases = cases_in("tests/regressions");
+    cases.retain(|case| case.judge(&case.forms()[0].1, true) != Verdict::Right);
+    assert_eq!(Vec::from_iter(cases.iter().map(|case| case.name.as_str())), [""; 0]);
+}

@@ -48,7 +48,7 @@ pub struct WayOut {
     /// What is done, in this order. [`Command::PowerOn`] with [`Command::Connect`] is a node that is
     /// repaired.
     pub commands: Vec<Command>,
-    /// When the pod is Ready after it, or one that takes its place.
+    /// When the goal is reached after it.
     pub ready: When,
     /// The worst that may happen to the contents of a volume.
     pub damage: Option<Damage>,
@@ -119,6 +119,8 @@ impl Forecast {
         When::of(&self.worlds.iter().map(after).collect::<Vec<_>>())
     }
 
+    /// A search of all single moves, against which the ways out of `tsunagu why` are tested.
+    ///
     /// What ends a pod's wait, least harm first: no damage before damage, certain before uncertain,
     /// nothing that runs stopped before something, nothing given up, then the quickest. A pod that will run by itself
     /// has ways too, if they are quicker or surer.
@@ -169,7 +171,7 @@ impl Forecast {
     /// The cluster, at the usual pace, at the moment when a goal is reached after these; `None`
     /// if they do not help, or are refused.
     #[must_use]
-    pub fn outcome(&self, goal: impl Into<Goal>, commands: &[Command]) -> Option<World> {
+    pub fn world_after(&self, goal: impl Into<Goal>, commands: &[Command]) -> Option<World> {
         let (goal, now) = (goal.into(), self.world());
         let found = now.after(commands)?.until(now.now, &|world| world.reached(goal, now))?;
         Some(found.1)

@@ -340,10 +340,7 @@ impl World {
                 chain.end(rule, about, Ends::after(gone, self.timings.orphaned));
             }
             (Rule::SinglePodHere, Some(volume)) => {
-                chain.link(rule, about);
-                if let Some(user) = self.mounting(volume, node).next() {
-                    self.why_wanted(user, None, chain);
-                }
+                chain.end(rule, about.held(None, self.mounting(volume, node).next()), Ends::Never)
             }
             _ => chain.end(rule, about, Ends::Never),
         }

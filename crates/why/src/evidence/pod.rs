@@ -4,6 +4,8 @@ use super::{Evidence, NodeLife};
 use crate::Lines;
 use crate::message::{Message, What};
 use crate::situation::{Claim, Event, Kind, Pod, text};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 /// Where a pod is in its life.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,6 +25,9 @@ pub(crate) enum Life {
     Stopped,
     Unknown,
 }
+
+/// How long the cluster-autoscaler waits for a node, in seconds (`--max-node-provision-time`).
+const NODE_PROVISION: u64 = 900;
 
 /// How the reasons end with which the kubelet says that a container does not run
 /// (pkg/kubelet/images, pkg/kubelet/kuberuntime).
@@ -86,14 +91,7 @@ impl<'s> Evidence<'s> {
             (None, Some(_)) => Life::Placed,
             (None, None) => {
                 let asked = |event: &Event| {
-                    matches!(
-                        event.message.what,
-                        What::Unschedulable
-                            | What::BindingFailed
-                            | What::ClaimMissing
-                            | What::ClaimDeleted
-                            | What::ClaimLost
-                    )
+                    matches!(event.message.what, What::ClaimMissing | What::ClaimDeleted | What::ClaimLost)
                 };
                 let mounts = |event: &Event| {
                     !asked(event)
@@ -122,8 +120,11 @@ impl<'s> Evidence<'s> {
     /// The last word of the scheduler on a pod: in an event, or else in its condition.
     pub(crate) fn scheduler_message(&self, pod: &Pod) -> Option<(Message, Lines)> {
         use What::{BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable};
-        let event =
-            self.last(pod, &[BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable]);
+        // The scheduler goes on complaining while a machine starts.
+        let scaling = self.last(pod, &[ScaleUp]).filter(|event| event.first.ago <= Some(NODE_PROVISION));
+        let event = scaling.or_else(|| {
+            self.last(pod, &[BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, Unschedulable])
+        });
         let condition =
             || pod.message.as_ref().map(|said| (Message::read(&said.value), (said.line, said.line)));
         event
@@ -132,23 +133,42 @@ impl<'s> Evidence<'s> {
             .filter(|(message, _)| message.what != What::Other)
     }
 
-    /// The last complaint about the volumes of a pod with a node, unless something shows that it is over.
-    pub(crate) fn volume_trouble(&self, pod: &Pod) -> Option<&'s Event> {
-        let attached: Vec<_> =
-            self.events_of(pod).filter(|event| event.message.what == What::Attached).collect();
-        self.newest(pod, |event| match event.message.what {
-            What::MountFailed | What::ConfigMissing => true,
-            what if what == What::AttachFailed || what.is_multi_attach() => {
-                let volume = event.message.get("volume");
-                let here = volume.zip(pod.on()).and_then(|(volume, node)| self.attachment(volume, node));
-                !here.is_some_and(|one| {
-                    one.is_attached() && one.meta.deleted.is_none() && what.is_multi_attach()
-                }) && !attached
-                    .iter()
-                    .any(|done| done.message.get("volume") == volume && !done.older_than(event))
+    /// The event that shows a pod to have got past its volumes: images are pulled only after that.
+    pub(crate) fn mounted(&self, pod: &Pod) -> Option<&'s Event> {
+        self.newest(pod, |event| matches!(event.reason.as_str(), "Pulling" | "Pulled"))
+    }
+
+    /// The last complaint about each volume of a pod with a node, unless something shows that it is over;
+    /// the newest first.
+    pub(crate) fn volume_troubles(&self, pod: &Pod) -> Vec<&'s Event> {
+        let mounted = self.mounted(pod);
+        let mut last: BTreeMap<Option<&str>, &Event> = BTreeMap::new();
+        for event in self.events_of(pod) {
+            let what = event.message.what;
+            let about_volume = what.is_multi_attach()
+                || matches!(what, What::Attached | What::AttachFailed | What::MountFailed);
+            if what == What::ConfigMissing
+                || about_volume && mounted.is_none_or(|mounted| !event.older_than(mounted))
+            {
+                // Of those equally old, that of the later step.
+                let step = |event: &Event| {
+                    [What::Attached, What::MountFailed].iter().position(|what| *what == event.message.what)
+                };
+                let known = last.entry(event.message.get("volume")).or_insert(event);
+                if known.older_than(event) || !event.older_than(known) && step(event) >= step(known) {
+                    *known = event;
+                }
             }
-            _ => false,
-        })
+        }
+        last.retain(|volume, event| {
+            let here = volume.zip(pod.on()).and_then(|(volume, node)| self.attachment(volume, node));
+            let arrived = event.message.what.is_multi_attach()
+                && here.is_some_and(|one| one.is_attached() && one.meta.deleted.is_none());
+            event.message.what != What::Attached && !arrived
+        });
+        let mut troubles: Vec<&Event> = last.into_values().collect();
+        troubles.sort_by_key(|event| (event.last.ago, Reverse(event.lines)));
+        troubles
     }
 
     /// Another pod with this claim on another node.

@@ -46,10 +46,7 @@ impl Teller<'_> {
                 self.because(keeps, &both, &[of.pod.lines()]);
             }
             Rule::RolloutWaits => {
-                let old = self
-                    .outcome
-                    .objects(&tsunagu_model::cluster::About { pod: link.about.other, ..Default::default() })
-                    .pod;
+                let old = self.outcome.other(link).pod;
                 let deployment = Vec::from_iter(workload_key(&old).map(|(kind, _, name)| (kind, name)));
                 self.because(
                     say!(
@@ -96,12 +93,11 @@ impl Teller<'_> {
             Rule::CallUnderWay | Rule::Starting | Rule::NotReportedInUse | Rule::BackOff => {
                 let one = self.evidence.attachment(volume, node);
                 if one.is_some_and(|one| !one.is_attached()) {
-                    let here = node;
                     self.waits(
                         Cause::SlowButNormal,
                         say!(
-                            "{name} のディスクは {here} につながれているところです。",
-                            "The disk of {name} is being attached to {here}."
+                            "{name} のディスクは {node} につながれているところです。",
+                            "The disk of {name} is being attached to {node}."
                         ),
                     );
                 }
@@ -235,8 +231,7 @@ impl Teller<'_> {
         let placed =
             self.outcome.hypothesis.cluster.pods.get("", name).map_or((0, 0), |pod| lines(&pod.node));
         let at = [
-            placed,
-            self.message_lines(Kind::Pod, name),
+            Some(self.message_lines(Kind::Pod, name)).filter(|at| at.0 > 0).unwrap_or(placed),
             self.attachment_lines(&of.volume.meta.name, &there),
         ];
         self.because(
@@ -288,6 +283,10 @@ impl Teller<'_> {
             );
         } else if self.kind == Kind::Pod {
             let sentence = match (own, ending) {
+                (true, _) if of.node.status.is_none() => say!(
+                    "{name} のノード {node} はもうなく、{name} を作り直すものもありません。",
+                    "The node {node} of {name} is gone, and nothing makes the pod again."
+                ),
                 (true, true) => say!(
                     "{name} は、応答しない {node} で終了を待っています。",
                     "{name} waits to end on {node}, which does not answer."

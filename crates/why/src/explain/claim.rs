@@ -1,7 +1,7 @@
 //! Why a claim gets no volume, does not grow or does not go.
 
 use super::Teller;
-use crate::answer::{Cause, Ends, Text, say};
+use crate::answer::{Cause, Ends, Text, listed, say};
 use crate::diagnosis::Objects;
 use crate::situation::{Claim, Kind, Pod, TextFact, Volume, filled, lines, text};
 use crate::{Lines, unnamed};
@@ -177,6 +177,10 @@ impl Teller<'_> {
             }
             Rule::NoClass => {
                 let sentence = match seen.default_class() {
+                    _ if claim.classless => say!(
+                        "PVC {name} は、クラスのないボリュームだけを求めています。",
+                        "The claim {name} asks for a volume without a class, and none fits."
+                    ),
                     Some(_) => say!(
                         "PVC {name} にはクラスがなく、既定のクラスも付いていません。",
                         "The claim {name} has no class, and was not given the default one."
@@ -224,7 +228,7 @@ impl Teller<'_> {
         }
     }
 
-    fn misfit(&mut self, claim: &Claim, volume: &Volume, rule: Rule, at: &[Lines]) {
+    pub(super) fn misfit(&mut self, claim: &Claim, volume: &Volume, rule: Rule, at: &[Lines]) {
         let (name, other, owner) = (claim.name(), volume.meta.name.as_str(), owner(volume));
         let released = text(&volume.status) == Some("Released");
         let compared = |has: &TextFact, wants: &TextFact, Text { ja, en }| {
@@ -311,6 +315,8 @@ impl Teller<'_> {
             self.outcome.hypothesis.cluster.pods.iter().find(|pod| pod.claim_names().any(|one| one == name));
         if let Some((pod, node)) = user.and_then(|pod| Some((pod, pod.on()?))) {
             let (claim_name, name) = (name, pod.name());
+            let told = self.message_lines(Kind::Pod, name);
+            let at = &[at, &[told]].concat();
             self.waits(
                 Cause::NodeNameSet,
                 say!(
@@ -324,7 +330,7 @@ impl Teller<'_> {
                     "{name} chose {node} by itself (nodeName), so no scheduler sees it."
                 ),
                 &[(Kind::Node, node)],
-                &[lines(&pod.node)],
+                &[lines(&pod.node), told],
             );
             return self.because(
                 say!(
@@ -393,7 +399,7 @@ impl Teller<'_> {
         let users = || {
             self.outcome.hypothesis.cluster.pods.iter().filter(|pod| pod.claim_names().any(|one| one == name))
         };
-        let all = users().map(Pod::name).collect::<Vec<_>>().join(", ");
+        let all = listed(&users().map(Pod::name).collect::<Vec<_>>());
         let (objects, seen): (Vec<_>, Vec<_>) =
             users().map(|pod| ((Kind::Pod, pod.name()), pod.lines())).unzip();
         let finished = users().find(|pod| pod.finished());
@@ -401,7 +407,7 @@ impl Teller<'_> {
             Cause::InUseProtection,
             say!(
                 "PVC {name} の削除は、それを使う {all} がなくなるのを待っています。",
-                "The deletion of the claim {name} waits for {all}, which uses it."
+                "The deletion of the claim {name} waits for {all} to go."
             ),
         );
         self.because(

@@ -461,6 +461,7 @@ impl Teller<'_> {
                 "{name} waits for a disk that {node} does not let go of."
             ),
         );
+        self.unless(say!("正常ならもう外れている時間です。切り離しに何分もかかるストレージでないかぎり、このままでは終わりません。", "A healthy detach would be over by now. Unless your storage takes minutes for one, this does not end by itself."));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();
         if let Some(last) =
             pods.find(|pod| pod.on() == Some(node) && (pod.finished() || pod.meta.deleted.is_some()))

@@ -95,6 +95,9 @@ impl<'a> Teller<'a> {
                     &[(Kind::Pvc, claim.name())],
                     &[at, lines(&claim.modes)],
                 );
+                if link.about.other.is_some() {
+                    self.single_pod(&self.outcome.other(link));
+                }
             }
             Rule::TooManyVolumes => {
                 self.waits(
@@ -128,6 +131,15 @@ impl<'a> Teller<'a> {
                 self.see_also(
                     "kubectl describe csinode".into(),
                     say!("ノードの上限(allocatable.count)", "the node's limit (allocatable.count)"),
+                );
+            }
+            Rule::NoVolumeToBind if let Some((volume, rule)) = self.outcome.misfit(link) => {
+                let claim = self.claim_that(pod, |claim| text(&claim.status) == Some("Pending"));
+                self.misfit(
+                    &claim,
+                    &self.outcome.hypothesis.cluster.volumes[volume.index()],
+                    rule,
+                    &[at, lines(&claim.status)],
                 );
             }
             Rule::NoVolumeToBind => self.nothing_to_bind(pod),

@@ -9,6 +9,7 @@ use crate::situation::{Event, Kind, Pod, Volume, When, filled, text};
 use crate::unnamed;
 use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
 use tsunagu_model::cluster::{Operation, PodId, VolumeId};
+use tsunagu_model::time::Millis;
 
 /// A pod that waits for a volume which another node has.
 struct Held<'s> {
@@ -59,7 +60,7 @@ impl Draft<'_> {
         let others = evidence
             .index
             .users(self.namespace, &claim)
-            .filter(|other| other.on() == Some(&held.node) && other.status.is_some());
+            .filter(|other| other.on() == Some(&held.node) && other.status.is_some() && !other.finished());
         for other in others.take(MOST_NEIGHBOURS) {
             let other = self.add_neighbour(other);
             self.mount(other, &claim);
@@ -168,6 +169,18 @@ impl Draft<'_> {
             return;
         }
         let ending = holder.filter(|(holder, _)| self.evidence.life(holder) == Life::Ending);
+        // Where the driver is seen to have been asked, it may be a slow one.
+        let detaching =
+            self.evidence.attachment(&key.0, &key.1).and_then(|one| Some(one.meta.deleted.as_ref()?.value));
+        if let Some(asked) = detaching.filter(|asked| asked.ago <= Some(super::LASTING)) {
+            let detach = &mut self.so_far.timings.detach;
+            (detach.usual, detach.latest) = (Millis::secs(super::SLOW_CALL), Millis::secs(super::SLOW_CALL));
+            if asked.most().is_none_or(|most| most > super::SLOW_CALL) {
+                self.may_fail(Operation::Detach(volume), Question::DetachFails);
+            }
+            return;
+        }
+        // A table does not show whether the driver has been asked. By this time it has, and most have answered.
         let limit = ending.map_or(0, |(holder, _)| self.grace_period(holder)) + self.letting_go();
         let unwanted = |event: &&Event| {
             event.message.what == What::AttachedElsewhere || event.message.fault == Fault::HeldElsewhere

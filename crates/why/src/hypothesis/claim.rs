@@ -1,7 +1,7 @@
 //! A claim that does not go, does not grow, or has lost its volume; and who uses it.
 
 use super::objects::{assume, reported, seen_or_blank};
-use super::{Draft, MOST_NEIGHBOURS, Sign};
+use super::{Draft, Sign};
 use crate::evidence::{ClaimLife, Growth, Life};
 use crate::message::What;
 use crate::question::Question;
@@ -28,14 +28,14 @@ impl Draft<'_> {
             .get(self.namespace, unnamed::as_seen(claim))
             .and_then(|claim| claim.used_by.as_ref());
         let Some(named) = named.filter(|named| !named.value.is_empty()) else {
-            return self.evidence.index.users(self.namespace, claim).take(MOST_NEIGHBOURS).cloned().collect();
+            return self.evidence.index.users(self.namespace, claim).cloned().collect();
         };
         let user = |name: &String| {
             let mut pod = seen_or_blank(&self.seen.pods, self.namespace, name);
             pod.meta.line = named.line;
             pod
         };
-        named.value.iter().take(MOST_NEIGHBOURS).map(user).collect()
+        named.value.iter().map(user).collect()
     }
 
     /// A Pending claim that is asked about by itself, with the pod for which it may wait.
@@ -82,10 +82,10 @@ impl Draft<'_> {
         let (id, _) = self.add_bound_claim(name, None);
         let mut users = self.users(name);
         users.retain(|user| self.evidence.life(user) != Life::Unplaced);
-        users.sort_by_key(|user| self.evidence.life(user) == Life::Ending);
+        users.sort_by_key(|user| (self.evidence.life(user) == Life::Ending, user.finished()));
         if users.is_empty() {
             if claim.meta.foreign_finalizers().is_some() {
-                self.fails(Operation::FinalizeClaim(id), Sign::State);
+                self.finalizer(Operation::FinalizeClaim(id), claim);
             } else if !self.evidence.unused(claim) && self.probably(Question::ClaimUsed(name.into())) {
                 users.push(seen_or_blank(&self.seen.pods, self.namespace, unnamed::OTHER_POD));
             } else {

@@ -16,7 +16,7 @@ pub(super) fn assumed<T>(value: T) -> Option<Fact<T>> {
     Some(Fact { value, line: 0 })
 }
 
-/// Gives a fact this value. Its line stays if that is what it says.
+/// Gives a fact this value, also against what was seen. Its line stays if that is what it says.
 pub(super) fn assume(seen: &mut TextFact, value: &str) {
     if text(seen) != Some(value) {
         *seen = fact(value, 0);
@@ -56,10 +56,20 @@ impl Draft<'_> {
 
     /// `node` is empty for a pod that has none.
     pub(super) fn add_pod(&mut self, seen: &Pod, life: Life, node: &str) -> PodId {
+        if let Some(at) = self.so_far.cluster.pods.position(seen.name()) {
+            return PodId::nth(at);
+        }
         let mut pod = seen.clone();
         (pod.meta.namespace, pod.meta.name) = (self.namespace.into(), seen.name().into());
         pod.meta.line = seen.lines().0;
-        pod.owner = pod.owner.or_else(|| assumed(owner(seen.name())?));
+        // Many names end in a number. Nobody is told to scale a StatefulSet unless a claim has its pod's name, too.
+        let cluster = &self.so_far.cluster;
+        let likely = |owner: &String| {
+            !owner.starts_with("statefulset")
+                || cluster.pods.is_empty()
+                || cluster.claims.iter().any(|claim| claim.name().ends_with(seen.name()))
+        };
+        pod.owner = pod.owner.or_else(|| assumed(owner(seen.name()).filter(likely)?));
         // The pod that waits is of the newest version, although a pod of the old one may have been made since.
         let same_version =
             self.so_far.cluster.pods.iter().next().is_none_or(|first| text(&first.owner) == text(&pod.owner));
@@ -197,13 +207,24 @@ impl Draft<'_> {
     /// The volume that a message about a pod speaks of, with the name of its claim.
     pub(super) fn volume_in_question(&mut self, pod: PodId, volume: Option<&str>) -> (String, VolumeId) {
         let names = self.mounted(pod);
-        let of = |name: &str| filled(&self.seen.claims.get(self.namespace, name)?.volume);
+        let of = |name: &str| {
+            filled(
+                &self
+                    .so_far
+                    .cluster
+                    .claims
+                    .get("", name)
+                    .or(self.seen.claims.get(self.namespace, name))?
+                    .volume,
+            )
+        };
+        let nameless = unnamed::nth(unnamed::CLAIM, self.so_far.cluster.claims.iter().len());
         let by_volume =
             || self.seen.claims.iter().find(|claim| volume.is_some() && text(&claim.volume) == volume);
         let claim = (names.iter().map(String::as_str).find(|name| volume.is_none() || of(name) == volume))
             .or_else(|| by_volume().map(Claim::name))
             .or_else(|| names.iter().map(String::as_str).find(|name| of(name).is_none()))
-            .unwrap_or(unnamed::CLAIM);
+            .unwrap_or(&nameless);
         self.mount(pod, claim);
         (claim.into(), self.add_bound_claim(claim, volume).1)
     }

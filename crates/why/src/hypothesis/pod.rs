@@ -1,12 +1,12 @@
 //! A pod that has a node: it does not start, does not end, or its node is in doubt.
 
-use super::objects::{assume, assumed, reported};
-use super::{Draft, SLOW_CALL, Sign};
+use super::objects::{assume, assumed};
+use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL, Sign};
 use crate::constraints::OUT_OF_SERVICE;
 use crate::evidence::{Life, NodeLife};
-use crate::message::{Fault, What};
+use crate::message::{Fault, Message, What};
 use crate::question::Question;
-use crate::situation::{Kind, Pod, When, fact, filled, many_nodes, text};
+use crate::situation::{Event, Kind, Pod, When, fact, filled, lines, many_nodes, text};
 use crate::unnamed;
 use tsunagu_model::cluster::{Operation, PodId};
 use tsunagu_model::place::NodeId;
@@ -15,6 +15,8 @@ use tsunagu_model::volume::Binding;
 
 /// How long a pod may take to start, its image included, before anybody doubts it, in seconds.
 const SLOW_START: u64 = 60;
+/// A forecast does not look far enough for a longer grace period.
+const LONGEST_GRACE: Millis = Millis::hours(12);
 
 impl Draft<'_> {
     pub(super) fn waiting_pod(&mut self, pod: &Pod) -> PodId {
@@ -25,7 +27,7 @@ impl Draft<'_> {
         let node = self.home(pod, unnamed::NODE);
         let id = self.add_pod(pod, life, &node);
         if life == Life::Ending && pod.runs == Some(false) && pod.meta.foreign_finalizers().is_some() {
-            self.fails(Operation::FinalizePod(id), Sign::State);
+            self.finalizer(Operation::FinalizePod(id), pod);
             return id;
         }
         let in_doubt = life == Life::Ending || life == Life::Running && self.evidence.lost(pod).is_some();
@@ -107,8 +109,12 @@ impl Draft<'_> {
 
     /// How many seconds the containers of a pod that is ending may take.
     pub(super) fn grace_period(&mut self, pod: &Pod) -> u64 {
+        let grace = Millis::secs(pod.constraints.grace.into());
+        if grace > LONGEST_GRACE {
+            self.so_far.untried = Some(Question::PodRuns(pod.name().into()));
+        }
         let stop = &mut self.so_far.timings.stop.latest;
-        *stop = (*stop).max(Millis::secs(pod.constraints.grace.into()).min(Millis::hours(12)));
+        *stop = (*stop).max(grace.min(LONGEST_GRACE));
         stop.as_secs()
     }
 
@@ -124,16 +130,63 @@ impl Draft<'_> {
         self.fails(Operation::Start(id), event.map_or(Sign::State, Sign::from));
     }
 
-    /// The pod has got past attaching, whoever else has its volumes.
+    /// The volumes of a pod are attached to its node, unless more is known of them.
     fn has_its_volumes(&mut self, id: PodId) {
         let node = self.pod(id).on().unwrap_or_default().to_owned();
         for volume in self.volumes_of(id) {
-            self.attach(volume, &node).attached = assumed(true);
+            let cluster = &self.so_far.cluster;
+            let name = cluster.volumes[volume.index()].meta.name.as_str();
+            if !cluster.attachments.iter().any(|one| text(&one.volume) == Some(name)) {
+                self.attach(volume, &node);
+            }
         }
     }
 
     fn starting(&mut self, pod: &Pod, id: PodId, node: NodeId) {
-        let Some(event) = self.evidence.volume_trouble(pod) else { return self.quiet(pod, id, node) };
+        let mut troubles = self.evidence.volume_troubles(pod);
+        troubles.truncate(MOST_NEIGHBOURS);
+        // What is said of attachments first: a failure to mount takes them for granted.
+        troubles.sort_by_key(|event| matches!(event.message.what, What::MountFailed | What::ConfigMissing));
+        troubles.iter().for_each(|event| self.trouble(pod, id, node, event));
+        if !self.by_attachments(pod, id, node, &troubles) && troubles.is_empty() {
+            self.quiet(pod, id, node);
+        }
+    }
+
+    /// What attachments say of the volumes of which no event tells; whether that is any trouble.
+    fn by_attachments(&mut self, pod: &Pod, id: PodId, node: NodeId, told: &[&Event]) -> bool {
+        let (evidence, mut trouble) = (self.evidence, false);
+        let Some(here) = pod.on() else { return false };
+        for claim in evidence.claims_of(pod) {
+            let Some(name) = filled(&claim.volume) else { continue };
+            let shared =
+                many_nodes(evidence.index.volume_of(claim).map_or(&claim.modes, |volume| &volume.modes));
+            match evidence.attachment(name, here) {
+                _ if told
+                    .iter()
+                    .any(|event| event.message.get("volume").is_none_or(|volume| volume == name)) =>
+                {
+                    continue;
+                }
+                None if !shared && evidence.attached_elsewhere(name, here).is_some() => {
+                    self.held(pod, id, Some(name), None)
+                }
+                Some(one) if let Some(error) = &one.attach_error => {
+                    let (message, lines) = (Message::read(&error.value), lines(&one.attach_error));
+                    let (_, volume) = self.volume_in_question(id, Some(name));
+                    self.error(
+                        Operation::Attach(volume, node),
+                        &Event { message, lines, first: one.meta.made, ..Event::default() },
+                    );
+                }
+                _ => continue,
+            }
+            trouble = true;
+        }
+        trouble
+    }
+
+    fn trouble(&mut self, pod: &Pod, id: PodId, node: NodeId, event: &Event) {
         let (message, here) = (&event.message, self.node(node).meta.name.clone());
         self.cite(Kind::Pod, pod.name(), message, event.lines);
         let volume = message.get("volume");
@@ -197,21 +250,10 @@ impl Draft<'_> {
             self.has_its_volumes(id);
             return self.failure(Operation::Mount(id), event.into(), false);
         }
-        let (mut attaching, mut attachment) = (false, false);
-        for volume in self.volumes_of(id).into_iter().filter(|_| pod.on().is_some()) {
-            let (name, shared) =
-                (self.volume(volume).meta.name.clone(), many_nodes(&self.volume(volume).modes));
-            let Some(one) = evidence.attachment(&name, &here) else {
-                if !shared && evidence.attached_elsewhere(&name, &here).is_some() {
-                    return self.held(pod, id, Some(&name), None);
-                }
-                continue;
-            };
-            if let Some(error) = &one.attach_error {
-                return self.fails(Operation::Attach(volume, node), reported(error));
-            }
-            (attaching, attachment) = (attaching || !one.is_attached(), true);
-        }
+        let mut attachments =
+            claims.iter().filter_map(|claim| evidence.attachment(text(&claim.volume)?, &here));
+        let (attachment, attaching) =
+            (attachments.clone().next().is_some(), attachments.any(|one| !one.is_attached()));
         let timeout = evidence.last(pod, &[What::MountTimeout]);
         if let Some(event) = timeout {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
@@ -227,10 +269,11 @@ impl Draft<'_> {
         }
         // That nothing tells of a failure counts only where it would stand.
         let all_events = self.seen.all_events_of(Kind::Pod, &pod.meta.name);
-        let attached = evidence.last(pod, &[What::Attached]).is_some();
+        let attached = evidence.last(pod, &[What::Attached]).or(evidence.mounted(pod)).is_some();
         // The Multi-Attach event is told once, and is gone after an hour.
         if let [claim] = claims[..]
             && text(&claim.modes) == Some("RWO")
+            && evidence.index.volume_of(claim).is_none_or(|volume| evidence.attachable(volume))
             && !(young || attached || attachment || self.seen.lists(Kind::VolumeAttachment))
             && pod.on().is_some()
             && evidence.user_elsewhere(pod, claim.name()).is_some()

@@ -1,12 +1,12 @@
 //! A claim without a volume: its class, the volumes that it could take, and what its provisioner does.
 
 use super::objects::{assume, assumed, seen_or_blank};
-use super::scheduling::NOWHERE;
+
 use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL};
-use crate::message::What;
+use crate::message::{Fault, What};
 use crate::question::Question;
 use crate::situation::{Claim, Class, Event, Kind, Volume, When, fact, filled, lines, text};
-use crate::unnamed;
+use crate::unnamed::{self, NOWHERE};
 use crate::world::{NO_PROVISIONER, affinity};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
 use tsunagu_model::time::Millis;
@@ -149,20 +149,17 @@ impl Draft<'_> {
             return;
         }
         let block = text(&self.claim(id).volume_mode) == Some("Block");
-        match event.message.error() {
-            reason if reason.contains("too small") => self.claim(id).request = fact("1Ei", 0),
-            reason if reason.contains("volumeMode") => {
+        let class = text(&self.claim(id).class).map(String::from);
+        match event.message.fault {
+            Fault::TooSmall => self.claim(id).request = fact("1Ei", 0),
+            Fault::VolumeMode => {
                 assume(&mut self.volume(at).volume_mode, if block { "Filesystem" } else { "Block" })
             }
-            reason if reason.contains("accessMode") => self.claim(id).modes = fact("RWX,RWOP", 0),
-            reason
-                if reason.contains("storageClassName")
-                    && self.volume(at).class.as_ref().map(|one| one.value.clone())
-                        == text(&self.claim(id).class).map(Into::into) =>
-            {
-                self.volume(at).class = fact(unnamed::CLASS, 0);
+            Fault::AccessMode => self.claim(id).modes = fact("RWX,RWOP", 0),
+            Fault::OtherClass if text(&self.volume(at).class) == class.as_deref() => {
+                self.volume(at).class = fact(unnamed::CLASS, 0)
             }
-            reason if reason.contains("deletion") => self.volume(at).meta.deleted = assumed(When::default()),
+            Fault::VolumeDeleted => self.volume(at).meta.deleted = assumed(When::default()),
             _ => {}
         }
     }
@@ -179,11 +176,15 @@ impl Draft<'_> {
         volumes.sort_by_key(|volume| {
             (text(&volume.class) != text(&claim.class), filled(&volume.claim).is_some())
         });
+        if volumes.len() > MOST_NEIGHBOURS && claim.meta.made.ago < Some(PROMPT) && !self.binds_late(id) {
+            self.so_far.untried = Some(Question::ClaimPending(claim.name().into()));
+        }
         // One that fits would have been taken by now, so the claim asks for something that was not seen.
         if claim.selector.is_none()
             && claim.meta.made.ago >= Some(PROMPT)
             && !self.binds_late(id)
             && !volumes.is_empty()
+            && volumes.iter().all(|volume| volume.meta.made.ago.is_none_or(|ago| ago >= PROMPT))
         {
             self.claim(id).selector = assumed(vec![Requirement::is(Label::new(HOSTNAME, NOWHERE))]);
         }
@@ -225,13 +226,19 @@ impl Draft<'_> {
         if let Some(failed) = evidence.last(claim, &[What::ProvisioningFailed]) {
             return self.error(operation, failed);
         }
-        // The scheduler tells of a claim without a volume, too.
-        let unbound = || {
-            let events = self.seen.events.iter().filter(|event| {
-                event.message.what == What::Unschedulable && event.message.text.contains("unbound")
-            });
-            events.filter_map(|event| event.first.ago).max()
-        };
+        // The pod that waits for it has been refused for as long.
+        let unbound =
+            || {
+                evidence
+                    .events_of(
+                        self.so_far.cluster.pods.iter().next().and_then(|pod| {
+                            self.seen.pods.get(self.namespace, unnamed::as_seen(pod.name()))
+                        })?,
+                    )
+                    .filter(|event| event.message.what == What::Unschedulable)
+                    .filter_map(|event| event.first.ago)
+                    .max()
+            };
         let (own, before): (Vec<_>, Vec<_>) = evidence
             .events_of(claim)
             .partition(|event| matches!(event.message.what, What::ProvisionerAsked | What::Provisioning));

@@ -9,15 +9,13 @@ use crate::question::Question;
 use crate::schedule::{Reason, reasons};
 use crate::situation::{Kind, Node, Pod, When, fact, filled, text};
 use crate::unnamed;
-use crate::world::{affinity, reaches};
+use crate::world::{NO_PROVISIONER, affinity, reaches};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::Binding;
 
 /// After so many seconds a scheduler that runs has looked at a pod.
 const CONSIDERED: u64 = 10;
-/// A place where no node is.
-pub(super) const NOWHERE: &str = "\u{1}nowhere";
 
 impl Draft<'_> {
     pub(super) fn unplaced(&mut self, pod: &Pod) -> PodId {
@@ -30,6 +28,14 @@ impl Draft<'_> {
         if reasons.iter().any(|reason| reason.unmodelled()) {
             self.fails(Operation::Schedule(id), Sign::Message(message.clone(), at));
             reasons.retain(|reason| reason.unmodelled());
+        }
+        // The node that was cordoned has been opened since: the message is of another time.
+        if reasons.contains(&Reason::Cordoned)
+            && self.seen.lists(Kind::Node)
+            && !self.seen.nodes.iter().any(Node::cordoned)
+            && all.iter().map(|(_, count, _)| *count as usize).sum::<usize>() <= self.seen.nodes.iter().len()
+        {
+            reasons.clear();
         }
         // Newer schedulers do not say which taint it is: that of a dead node is one, too.
         let any_taint = all.iter().any(|(reason, _, words)| *reason == Reason::Taint && !words.contains('{'));
@@ -47,6 +53,8 @@ impl Draft<'_> {
             self.so_far.timings.start.latest += leaving;
             self.failure(schedule, Sign::State, false);
         } else if message.what == What::ScaleUp {
+            // The autoscaler asks for a node that will do.
+            self.add_node(unnamed::SPARE_NODE);
             let joins = self.probably(Question::NodeJoins);
             self.failure(schedule, Sign::Message(message, at), !joins);
         } else if told.is_none() && !chosen && self.ignored(pod) {
@@ -135,6 +143,19 @@ impl Draft<'_> {
             }
             _ => {}
         }
+        // Of several, it is rather one whose class cannot make a volume everywhere.
+        pending.sort_by_key(|claim| {
+            let name = text(&self.so_far.cluster.claims[claim.index()].class).unwrap_or_default();
+            !seen.classes.get("", name).map_or(name.contains("local"), |class| {
+                class.places.is_some() || text(&class.provisioner) == Some(NO_PROVISIONER)
+            })
+        });
+        if let Some(first) = pending.first().map(|claim| self.claim(*claim).name().to_owned()) {
+            self.pod(id)
+                .claims
+                .iter_mut()
+                .for_each(|claims| claims.sort_by_key(|claim| claim.value != first));
+        }
         match pending.first() {
             Some(&claim) if has(Reason::Full) => {
                 self.so_far.failures.retain(|failure| !matches!(failure.sign, Sign::Unseen));
@@ -216,12 +237,22 @@ impl Draft<'_> {
         }
         let volumes = self.volumes_of(id);
         self.locate(id, &volumes, reasons);
-        let unfit = has(Reason::Other) || has(Reason::Taint);
-        let leaving = self.seen.pods.iter().filter(|_| has(Reason::TooMany)).find(|pod| {
-            text(&pod.status) == Some("Terminating") && self.evidence.home(pod).1 == NodeLife::Ready
-        });
-        let full = has(Reason::TooMany)
-            && !leaving.is_some_and(|pod| self.possibly(Question::MakesRoom(pod.name().into())));
+        let cluster = &self.so_far.cluster;
+        let near = |node: &Node| {
+            node.open()
+                && (node.labels.is_empty()
+                    || volumes.iter().all(|at| reaches(&cluster.volumes[at.index()], node)))
+        };
+        let leaving = self
+            .seen
+            .pods
+            .iter()
+            .filter(|pod| text(&pod.status) == Some("Terminating"))
+            .find(|pod| pod.on().and_then(|node| cluster.nodes.get("", node)).is_some_and(near));
+        let room = (has(Reason::TooMany) || has(Reason::Other))
+            && leaving.is_some_and(|pod| self.possibly(Question::MakesRoom(pod.name().into())));
+        let (unfit, full) =
+            ((has(Reason::Other) || has(Reason::Taint)) && !room, has(Reason::TooMany) && !room);
         let cluster = &mut self.so_far.cluster;
         let classes = cluster.classes.iter().map(|class| &class.provisioner);
         let drivers = cluster.volumes.iter().map(|volume| &volume.driver).chain(classes);
@@ -302,6 +333,6 @@ impl Draft<'_> {
             Some(node) => self.add_node(&node).is_some_and(|at| !self.node(at).open()).then_some(node),
             None => closed.into_iter().take(2).find(|node| self.probably(Question::DiskAtNode(node.clone()))),
         };
-        self.pin(volume, home.as_deref().unwrap_or(NOWHERE));
+        self.pin(volume, home.as_deref().unwrap_or(unnamed::NOWHERE));
     }
 }

@@ -1,13 +1,12 @@
 //! What stands around a wait: the other pods of its workloads, some more nodes. Of a large cluster a few
 //! of each stand for all.
 
-use super::objects::seen_or_blank;
 use super::{Draft, MOST_NEIGHBOURS};
 use crate::evidence::{Life, NodeLife};
-use crate::situation::{Kind, Node, Pod, Volume, fact, many_nodes, text};
+use crate::situation::{Kind, Node, Pod, Volume, Workload, fact, many_nodes, text};
 use crate::unnamed;
 use crate::world::{affinity, labels, ordinal, reaches, workload_key};
-use tsunagu_model::cluster::{HOSTNAME, Operator, PodId};
+use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 
 /// How many nodes of each sort.
 const MOST_NODES: usize = 3;
@@ -37,9 +36,6 @@ impl Draft<'_> {
 
     /// A pod as it was seen, on a node that is well unless it was seen not to be.
     pub(super) fn add_neighbour(&mut self, pod: &Pod) -> PodId {
-        if let Some(at) = self.so_far.cluster.pods.position(pod.name()) {
-            return PodId::nth(at);
-        }
         match self.evidence.life(pod) {
             Life::Unplaced => self.add_pod(pod, Life::Unplaced, ""),
             Life::Unknown => self.add_pod(pod, Life::Running, pod.on().unwrap_or(unnamed::OTHER_NODE)),
@@ -64,44 +60,58 @@ impl Draft<'_> {
             || id.index() > 0
                 && key.is_some()
                 && pods.any(|other| other.meta.deleted.is_none() && workload_key(other) == key);
-        if !wanted || matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _))) {
+        let first = id.index() == 0;
+        if !wanted || first && matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _))) {
             self.pod(id).owner = None;
             return;
         }
-        let Some((kind, _, name)) = key else { return };
-        if self.so_far.cluster.pods[0].on().is_none() {
-            // The nodes are as the scheduler described them: no neighbour may bring another.
-            if kind == Kind::StatefulSet && id.index() == 0 {
-                self.pod(id).owner = None;
+        match key {
+            Some((Kind::StatefulSet, _, name)) => {
+                self.add_stateful_set(&pod, name, first && manifest.is_none_or(|one| !one.parallel))
             }
-            return;
+            // The nodes for a pod that has none are as the scheduler described them: no neighbour may bring another.
+            Some((kind, _, name)) if self.so_far.cluster.pods[0].on().is_some() => {
+                let replicas = [self.namespace, ""]
+                    .map(|namespace| self.evidence.index.replicas((kind, namespace, name)))
+                    .concat();
+                let placed = replicas.iter().filter(|other| other.on().is_some() && other.status.is_some());
+                placed.take(MOST_NEIGHBOURS).for_each(|other| _ = self.add_neighbour(other));
+                if let Some(manifest) = manifest {
+                    let played =
+                        self.so_far.cluster.pods.iter().filter(|other| workload_key(other) == key).count();
+                    self.so_far.cluster.deployments.insert(Workload {
+                        replicas: manifest.replicas.min(played as u32),
+                        ..manifest.clone()
+                    });
+                }
+            }
+            _ => {}
         }
-        let replicas = [self.namespace, ""]
-            .map(|namespace| self.evidence.index.replicas((kind, namespace, name)))
-            .concat();
+    }
 
-        if kind == Kind::StatefulSet {
-            let last = ordinal(&pod).unwrap_or(0);
-            if last as usize > MOST_NEIGHBOURS {
-                return self.some_controller(id);
+    /// A pod on a dead node is made again only when those before it run. That is played where they were all
+    /// seen, each with claims of its own; else each pod of the set stands for itself.
+    fn add_stateful_set(&mut self, pod: &Pod, name: &str, ordered: bool) {
+        let dead = !matches!(self.evidence.home(pod).1, NodeLife::Ready | NodeLife::Unknown);
+        let last = ordinal(pod).filter(|last| {
+            ordered
+                && dead
+                && *last as usize <= MOST_NEIGHBOURS
+                && pod.claim_names().all(|claim| claim.ends_with(pod.name()))
+        });
+        let before = last.and_then(|last| {
+            (0..last)
+                .map(|at| self.seen.pods.get(self.namespace, &format!("{name}-{at}")))
+                .collect::<Option<Vec<_>>>()
+        });
+        match before {
+            Some(before) => before
+                .into_iter()
+                .for_each(|other| _ = self.add_neighbour(&Pod { owner: pod.owner.clone(), ..other.clone() })),
+            None => {
+                let set = self.so_far.cluster.stateful_sets.entry(self.namespace, name, 0);
+                (set.strategy, set.parallel) = (Some(WorkloadKind::StatefulSet), true);
             }
-            // It is made again only when those before it run.
-            for before in 0..last {
-                self.add_neighbour(&Pod {
-                    owner: pod.owner.clone(),
-                    ..seen_or_blank(&self.seen.pods, self.namespace, &format!("{name}-{before}"))
-                });
-            }
-        } else {
-            let placed = replicas.iter().filter(|other| other.on().is_some() && other.status.is_some());
-            placed.take(MOST_NEIGHBOURS).for_each(|other| _ = self.add_neighbour(other));
-        }
-        if let Some(mut manifest) = manifest.cloned() {
-            let played = self.so_far.cluster.pods.iter().filter(|other| workload_key(other) == key).count();
-            manifest.replicas = manifest.replicas.min(played as u32);
-            let cluster = &mut self.so_far.cluster;
-            if kind == Kind::StatefulSet { &mut cluster.stateful_sets } else { &mut cluster.deployments }
-                .insert(manifest);
         }
     }
 
@@ -114,7 +124,11 @@ impl Draft<'_> {
             let volume = &self.so_far.cluster.volumes[at.index()];
             let mut attachments = self.so_far.cluster.attachments.iter();
             let attached = attachments.any(|one| text(&one.volume) == Some(&volume.meta.name));
-            if !attached && !many_nodes(&volume.modes) && !self.seen.lists(Kind::VolumeAttachment) {
+            if !attached
+                && self.evidence.attachable(volume)
+                && !many_nodes(&volume.modes)
+                && !self.seen.lists(Kind::VolumeAttachment)
+            {
                 self.attach(at, &node);
             }
         }
@@ -140,7 +154,7 @@ impl Draft<'_> {
             .filter(takes)
             .take(MOST_NODES)
             .chain(open().find(near))
-            .chain(open().find(|node| !near(node)));
+            .chain(open().filter(|node| !near(node)).min_by_key(|node| !takes(node)));
         for node in nodes.chain(closed.filter(near).take(MOST_NODES)) {
             self.add_node(&node.meta.name);
         }
@@ -160,7 +174,11 @@ impl Draft<'_> {
                 [0, 1].map(|at| free[at] + played().map(|pod| pod.constraints.requests[at]).sum::<u64>())
             });
             for (driver, limit) in node.drivers.iter_mut().flat_map(|drivers| &mut drivers.value) {
-                let played = cluster.attachments.iter().filter(|one| text(&one.node) == here).count() as u32;
+                let played = cluster
+                    .attachments
+                    .iter()
+                    .filter(|one| text(&one.node) == here && text(&one.driver) == Some(driver))
+                    .count() as u32;
                 let rest = index.attached(&node.meta.name, driver).saturating_sub(played);
                 *limit = limit.map(|limit| limit.saturating_sub(rest));
             }

@@ -66,13 +66,12 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
         return vec![
                 Answer::new(of(), Ends::Never, Cause::MemberMismatch, sentence)
                     .because(reason, &[], &[at])
-                    .way(
+                    .advice(
                         say!(
                             "正しいデータを持つ側を確かめ、もう一方のデータディレクトリーを空にして、member remove と member add でやり直す(--initial-cluster-state existing)。",
                             "Find out which side has the real data. Empty the data directory of the other, then member remove, member add, and start it with --initial-cluster-state existing."
                         ),
                         &["etcdctl member list".into(), "etcdctl endpoint status --cluster -w table".into()],
-                        None,
                         Some(say!("逆の側を空にすると、データを失います。先にスナップショットを取ります。", "Emptying the wrong side loses the data. Take a snapshot first.")),
                     )
                     .ask("etcdctl endpoint status --cluster -w json".into(), say!("それぞれのクラスター ID とリビジョン", "the cluster id and revision of each")),
@@ -114,10 +113,9 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
                         &[],
                         &[(endpoint.line, endpoint.line)],
                     )
-                    .way(
+                    .advice(
                         say!("止まっているメンバーを起動する。", "Start the members that are down."),
                         &[],
-                        Some([1, 60]),
                         None,
                     )
                     .ask(
@@ -143,11 +141,10 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
             };
             return vec![
                     answer
-                        .way(say!("止まっているメンバーを起動する。データがあれば、それだけで戻ります。", "Start the members that are down. If their data is there, that is all it needs."), &[], Some([1, 60]), None)
-                        .way(
+                        .advice(say!("止まっているメンバーを起動する。データがあれば、それだけで戻ります。", "Start the members that are down. If their data is there, that is all it needs."), &[], None)
+                        .advice(
                             say!("ディスクを失ったなら、スナップショットから新しいクラスターを作る。", "If their disks are lost, make a new cluster from a snapshot."),
                             &[],
-                            None,
                             Some(say!("スナップショットより後の書き込みは失われます。元のメンバーが戻りうる間はしてはいけません。", "All that was written after the snapshot is lost. Never do it while an old member may come back.")),
                         ),
                 ];
@@ -164,10 +161,9 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
             } else {
                 answer.because(say!("応答しないのは {silent} です。", "{silent} do not answer."), &[], &at)
             };
-            return vec![answer.way(
+            return vec![answer.advice(
                     say!("止まっているメンバーを今のうちに起動する。ディスクを失ったものは、先に member remove、それから member add。", "Start the members that are down now. Replace one whose disk is lost: member remove first, then member add."),
                     &["etcdctl member list".into()],
-                    None,
                     None,
                 )];
         }
@@ -216,6 +212,19 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
             } else {
                 (Ends::Unknown, Cause::QuorumAtRisk)
             };
+            let (way, commands) = match ends {
+                Ends::Never => (
+                    say!(
+                        "{name} を起動する。過半数がないと、一覧からは外せません。",
+                        "Start {name}. Without a majority it cannot be removed from the list."
+                    ),
+                    vec![],
+                ),
+                _ => (
+                    say!("{name} を起動するか、一覧から外す。", "Start {name}, or remove it from the list."),
+                    vec![format!("etcdctl member remove {name}")],
+                ),
+            };
             let needed = quorum(members);
             let sentence = say!(
                 "etcd のメンバー {name} は一度も起動していません。{members} メンバーになったので、{needed} が必要です。",
@@ -231,15 +240,7 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
                         &[],
                         &[line],
                     )
-                    .way(
-                        say!(
-                            "{name} を起動するか、一覧から外す。",
-                            "Start {name}, or remove it from the list."
-                        ),
-                        &[format!("etcdctl member remove {name}")],
-                        None,
-                        None,
-                    )
+                    .advice(way, &commands, None)
                     .ask(
                         "etcdctl endpoint health --cluster".into(),
                         say!("ほかのメンバーが応答しているか", "whether the others answer"),
@@ -324,13 +325,12 @@ fn stranger(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Answer> {
                 &[],
                 &[(gone.line, gone.line)],
             )
-            .way(
+            .advice(
                 say!(
                     "{name} を一覧から外す(ID は member list の最初の列)。",
                     "Remove {name} from the list; its id is the first column of member list."
                 ),
                 &["etcdctl member list".into()],
-                None,
                 None,
             ),
     )

@@ -1,7 +1,7 @@
 //! What was seen to be well. There is no wait for the model to continue.
 
 use super::{MOST, of};
-use crate::answer::{Answer, Ask, Cause, Ends, say};
+use crate::answer::{Answer, Ask, Cause, Ends, Text, say};
 use crate::evidence::{Evidence, Life};
 use crate::message::What;
 use crate::shell::in_namespace;
@@ -22,6 +22,10 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
     {
         answers.push(of(&bound.meta, has_volume(bound)));
     }
+    let unread = |pod: &&Pod| pod.status.is_some() && evidence.life(pod) == Life::Unknown;
+    answers.extend(
+        evidence.seen.pods.iter().filter(unread).take(MOST).map(|pod| of(&pod.meta, running(evidence, pod))),
+    );
     let mentioned = evidence.seen.pods.iter().flat_map(|pod| {
         pod.claims.iter().flatten().map(move |claim| (&pod.meta.namespace, &claim.value, claim.line))
     });
@@ -44,7 +48,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
                 namespace: namespace.clone(),
                 ..Answer::new(Kind::Pvc.object(name), Ends::Unknown, Cause::Unknown, sentence)
             }
-            .outlook(crate::answer::Text::default())
+            .outlook(Text::default())
             .because(say!("{name} は名前だけ出てきます。", "{name} is only mentioned."), &[], &[(line, line)])
             .ask(
                 format!("kubectl get pvc {name}{space}"),
@@ -54,13 +58,14 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
     }
     // A pod runs and a claim is Bound for a while on a dead node, or with a volume that is being deleted.
     let seen = evidence.seen;
-    let whole = [Kind::Node, Kind::Pv, Kind::VolumeAttachment].into_iter().all(|kind| seen.lists(kind))
-        && seen
-            .claims
-            .iter()
-            .all(|claim| evidence.index.volume_of(claim).is_some_and(|volume| volume.modes.is_some()))
-        && !seen.cut
-        && seen.last_row.is_none();
+    let whole =
+        [Kind::Pod, Kind::Node, Kind::Pv, Kind::VolumeAttachment].into_iter().all(|kind| seen.lists(kind))
+            && seen
+                .claims
+                .iter()
+                .all(|claim| evidence.index.volume_of(claim).is_some_and(|volume| volume.modes.is_some()))
+            && !seen.cut
+            && seen.last_row.is_none();
     if let [only @ Answer { ends: Ends::Healthy, .. }] = &mut answers[..]
         && !whole
     {
@@ -80,6 +85,16 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     }
     let line = pod.status.as_ref().map_or(pod.meta.line, |status| status.line);
     let of = Kind::Pod.object(&pod.meta.name);
+    if evidence.life(pod) != Life::Running {
+        let sentence = say!(
+            "{name} の状態は、ここからは読み取れません。",
+            "How {name} stands cannot be read from this."
+        );
+        let command = format!("kubectl describe pod {name}{}", in_namespace(&pod.meta.namespace));
+        return Answer::new(of, Ends::Unknown, Cause::Unknown, sentence)
+            .outlook(Text::default())
+            .ask(command, say!("最後のイベント", "its latest events"));
+    }
     let old = evidence.newest(pod, |event| {
         use What::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
         matches!(

@@ -18,32 +18,26 @@ pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Answer> {
         "Only a bound claim whose class allows expansion can grow. None can shrink."
     );
     let way = say!(
-        "クラスに allowVolumeExpansion: true を付ける(ドライバーが拡張できるとき)。",
-        "Set allowVolumeExpansion: true on the class, if its driver can grow volumes."
+        "大きくするなら、クラスに allowVolumeExpansion: true を付ける。小さくするなら、新しい PVC にコピーする。",
+        "To grow it, set allowVolumeExpansion: true on the class. To shrink it, copy it to a new claim."
     );
     Some(
         Answer::new(Kind::Pvc.object(name), Ends::Healthy, Cause::Resize, sentence)
             .because(rule, &class, &[event.lines])
-            .way(way, &[], None, None),
+            .advice(way, &[], None),
     )
 }
 
 /// What controllers could not create.
 pub(super) fn creations(evidence: &Evidence<'_>) -> impl Iterator<Item = Answer> {
     let controllers = [Kind::StatefulSet, Kind::ReplicaSet, Kind::Job, Kind::DaemonSet, Kind::Pod];
-    let named = controllers.into_iter().filter_map(|kind| Some((kind, evidence.events.get(&kind)?)));
-    named.flat_map(|(kind, named)| {
-        named.iter().filter_map(move |(name, events)| not_created(kind, name, events))
-    })
+    let creates = |event: &&Event| matches!(event.message.what, What::CreateFailed | What::PodCreated);
+    let objects = evidence.events.iter().filter(move |((kind, ..), _)| controllers.contains(kind));
+    objects.filter_map(move |(_, events)| not_created(newest(events.iter().copied().filter(creates))?))
 }
 
-fn not_created(kind: Kind, name: &str, events: &[&Event]) -> Option<Answer> {
-    let last = newest(
-        events
-            .iter()
-            .copied()
-            .filter(|event| matches!(event.message.what, What::CreateFailed | What::PodCreated)),
-    )?;
+fn not_created(last: &Event) -> Option<Answer> {
+    let (kind, name) = (last.kind, last.name.as_str());
     if last.message.what != What::CreateFailed {
         return None;
     }
@@ -54,21 +48,27 @@ fn not_created(kind: Kind, name: &str, events: &[&Event]) -> Option<Answer> {
         (None, Some(pod)) => (Kind::Pod.object(pod), pod),
         (None, None) => (kind.object(name), if name.is_empty() { crate::unnamed::POD } else { name }),
     };
-    let sentence = say!(
-        "{what} を作ることを、API サーバーが断っています。",
-        "The API server refuses to create what {what} needs."
-    );
+    let sentence = if what == name {
+        say!(
+            "{what} の Pod を作ることを、API サーバーが断っています。",
+            "The API server refuses to create a pod of {what}."
+        )
+    } else {
+        say!("{what} を作ることを、API サーバーが断っています。", "The API server refuses to create {what}.")
+    };
     Some(
-        Answer::new(of, Ends::Never, Cause::NotStorage, sentence)
-            .because(say!("API サーバーの返事: {error}", "The API server says: {error}"), &[], &[last.lines])
-            .way(
-                say!(
-                    "断られた理由(割り当てや権限)を直す。次の試みは自分で始まります。",
-                    "Correct what it refuses for: a quota or a policy. The next try comes by itself."
-                ),
-                &[],
-                None,
-                None,
+        Answer {
+            namespace: last.namespace.clone(),
+            ..Answer::new(of, Ends::Never, Cause::NotStorage, sentence)
+        }
+        .because(say!("API サーバーの返事: {error}", "The API server says: {error}"), &[], &[last.lines])
+        .advice(
+            say!(
+                "断られた理由(割り当てや権限)を直す。次の試みは自分で始まります。",
+                "Correct what it refuses for: a quota or a policy. The next try comes by itself."
             ),
+            &[],
+            None,
+        ),
     )
 }

@@ -154,6 +154,7 @@ pub(crate) const MESSAGES: &[Form<What>] = table! { What:
     // Workloads.
     PodCreated, "created pod: {pod}", "workload controllers", "1.6–1.36", "pkg/controller/controller_utils.go";
     PodCreated, "create pod {pod} in {_} successful", "StatefulSet controller", "1.6–1.36", "pkg/controller/statefulset/stateful_pod_control.go";
+    ScaleUp, "pod should schedule on{_}", "Karpenter", "report", "aws/karpenter-provider-aws#5406";
     ScaleUp, "pod triggered scale-up{_}", "cluster-autoscaler", "1.14–1.36", "cluster-autoscaler/processors/status/eventing_scale_up_processor.go";
     CreateFailed, "error creating: {error}", "workload controllers", "1.6–1.36", "pkg/controller/controller_utils.go";
     CreateFailed, "create pod {pod} in {_} failed error: {error}", "StatefulSet controller", "1.6–1.36", "pkg/controller/statefulset/stateful_pod_control.go";
@@ -169,6 +170,11 @@ pub(crate) const EVENT_REASONS: &[Form<What>] = table! { What:
 
 /// Errors inside messages, the more certain first.
 pub(crate) const FAULTS: &[Form<Fault>] = table! { Fault:
+    TooSmall, "requested pv is too small", "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    OtherClass, "storageclassname does not match", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    VolumeMode, "incompatible volumemode", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    AccessMode, "incompatible accessmode", "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    VolumeDeleted, "the volume is marked for deletion", "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     ClaimUnbound, "pvc is not bound", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     ClaimDeleted, "pvc is being deleted", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     ClaimMissing, "failed to fetch pvc from api server{_}not found", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";

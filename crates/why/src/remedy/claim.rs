@@ -2,7 +2,7 @@
 //! is given one that fits.
 
 use super::{Proposals, WAIT};
-use crate::answer::say;
+use crate::answer::{listed, say};
 use crate::diagnosis::Objects;
 use crate::situation::{Claim, text};
 use crate::unnamed;
@@ -141,7 +141,7 @@ impl Proposals<'_> {
                 let users = self.users(spec);
                 let names: Vec<&str> =
                     users.iter().map(|id| self.outcome.hypothesis.cluster.pods[id.index()].name()).collect();
-                let first = names.join(", ");
+                let first = listed(&names);
                 self.propose(say!("{first} を削除する。", "Delete {first}."), users.into_iter().map(Command::DeletePod))
                     .by(&[format!("kubectl delete pod {}{space}", names.join(" "))])
                     .risking(say!("PVC も消え、クラスが Delete ならディスクの中身も失われます。動いている Pod の代わりは、この PVC では起動しません。", "The claim goes as well, and with reclaim policy Delete all that is on the disk. A pod made in its place will not start with this claim."));
@@ -242,6 +242,9 @@ impl Proposals<'_> {
         let (spec, volume) = (&self.world.claim(id)?.spec, self.world.volume(at)?);
         let seen = &self.outcome.hypothesis.cluster.volumes[at.index()];
         let wanted = &seen.meta.name;
+        if spec.volume.is_none() {
+            self.propose(say!("合うボリュームを作る。", "Make a volume that fits."), [fitting_volume(spec)?]);
+        }
         if text(&seen.status) == Some("Released") {
             let patch = r#"[{"op":"remove","path":"/spec/claimRef"}]"#;
             self.propose(
@@ -253,12 +256,9 @@ impl Proposals<'_> {
             )
             .by(&[format!("kubectl patch pv {wanted} --type=json -p '{patch}'")])
             .risking(say!(
-                "{wanted} が本当に誰にも使われていないときだけ。",
-                "Only if nobody uses {wanted} any more."
+                "この PVC は、前の持ち主のデータをそのまま受け取ります。渡してよいときだけ。",
+                "This claim then gets the old owner's data. Only if it may have them."
             ));
-        }
-        if spec.volume.is_none() {
-            self.propose(say!("合うボリュームを作る。", "Make a volume that fits."), [fitting_volume(spec)?]);
         }
         if volume.free() {
             let VolumeSpec { class, size, modes, block, .. } = volume.spec.clone();

@@ -10,7 +10,7 @@ use tsunagu_model::cluster::seen::Node;
 use tsunagu_model::cluster::{
     Command, Effect, Goal, HOSTNAME, Label, Link, NodeSpec, PodId, PodSpec, Rule, WorkloadKind,
 };
-use tsunagu_model::place::NodeId;
+use tsunagu_model::place::{Name, NodeId};
 
 impl Proposals<'_> {
     pub(super) fn for_pod(&mut self, link: &Link, of: &Objects) -> Option<()> {
@@ -19,6 +19,7 @@ impl Proposals<'_> {
         }
         match link.rule {
             Rule::StillWanted => self.holder(link.about.pod?, &of.pod),
+            Rule::SinglePodHere => self.holder(link.about.other?, &self.outcome.other(link).pod),
             Rule::AffinityHere => self.through_scheduler(link.about.pod?),
             Rule::TooManyVolumes => {
                 let join = self.join(link, true)?;
@@ -49,10 +50,10 @@ impl Proposals<'_> {
         Some([Command::DeletePod(id)].into_iter().chain(by_hand).collect())
     }
 
-    /// The same with a manifest that no longer asks for certain nodes.
-    fn unconstrained(&self, id: PodId) -> Option<Vec<Command>> {
+    /// The same with a manifest that no longer asks for certain nodes, or asks for this one.
+    fn unconstrained(&self, id: PodId, node_name: Option<Name>) -> Option<Vec<Command>> {
         let pod = self.world.pod(id)?;
-        let spec = PodSpec { selector: Vec::new(), node_name: None, ..(*pod.spec).clone() };
+        let spec = PodSpec { selector: Vec::new(), node_name, ..(*pod.spec).clone() };
         let orphan = pod.owner.map(|owner| Command::DeleteWorkload(owner.workload, true));
         Some(orphan.into_iter().chain([Command::DeletePod(id), WAIT, Command::CreatePod(spec)]).collect())
     }
@@ -60,8 +61,25 @@ impl Proposals<'_> {
     pub(super) fn through_scheduler(&mut self, id: PodId) -> Option<()> {
         let (name, space) =
             (self.outcome.hypothesis.cluster.pods.iter().nth(id.index())?.name(), self.space.clone());
-        self.propose(say!("nodeName を使わずに Pod を作り直し、スケジューラーに任せる。ノードを選ぶなら nodeSelector で。", "Make the pod anew without nodeName, so that it passes the scheduler. To choose a node, use a nodeSelector."), self.unconstrained(id)?)
+        self.propose(say!("nodeName を使わずに Pod を作り直し、スケジューラーに任せる。ノードを選ぶなら nodeSelector で。", "Make the pod anew without nodeName, so that it passes the scheduler. To choose a node, use a nodeSelector."), self.unconstrained(id, None)?)
             .by(&[format!("kubectl delete pod {name}{space}")]);
+        Some(())
+    }
+
+    /// A pod without a controller is not made again by itself.
+    pub(super) fn create_again(&mut self) -> Option<()> {
+        let Goal::Pod(id) = self.outcome.goal else { return None };
+        let (pod, name) = (
+            self.world.pod(id).filter(|pod| pod.owner.is_none())?,
+            self.outcome.hypothesis.cluster.pods[id.index()].name(),
+        );
+        self.propose(
+            say!(
+                "{name} にはコントローラーがないので、消えたら作り直す。",
+                "When {name} is gone, create it again: it has no controller."
+            ),
+            [WAIT, Command::CreatePod((*pod.spec).clone())],
+        );
         Some(())
     }
 
@@ -74,7 +92,9 @@ impl Proposals<'_> {
 
     fn dead_node(&mut self, id: NodeId, link: &Link, of: &Objects) -> Option<()> {
         let (node, other, space) = (&of.node.meta.name, of.pod.name(), self.space.clone());
-        of.node.status.as_ref()?;
+        if of.node.status.is_none() {
+            return self.create_again();
+        }
         let off = say!(
             "{node} の電源が切れていると確かめてから。動いていると、2 つの Pod が同じディスクに書き込みます。",
             "Only if you are sure that {node} is off: else two pods write to one disk."
@@ -109,14 +129,52 @@ impl Proposals<'_> {
     fn holder(&mut self, id: PodId, holder: &Pod) -> Option<()> {
         let (other, space) = (holder.name(), self.space.clone());
         let Goal::Pod(waiting) = self.outcome.goal else { return None };
-        let (ours, its) = (self.world.pod(waiting)?.owner, self.world.pod(id)?.owner);
+        let (ours, its) = (
+            self.outcome.chain.first().and_then(|link| self.world.pod(link.about.pod?))?.owner,
+            self.world.pod(id)?.owner,
+        );
+        let seen = &self.outcome.hypothesis.cluster.pods[waiting.index()];
+        let siblings = self
+            .seen
+            .pods
+            .get(&seen.meta.namespace, seen.name())
+            .and_then(Pod::controller)
+            .is_some_and(|own| Some(own) == holder.controller())
+            || workload_key(seen).is_some() && workload_key(seen) == workload_key(holder);
+        if !siblings && seen.on().is_some() && seen.on() != holder.on() {
+            let (waits, node) = (seen.name(), holder.on()?);
+            self.propose(say!("{waits} を {other} と同じノードで動かす(podAffinity)。同じノードなら、ディスクを一緒に使えます。", "Run {waits} on the node of {other} (podAffinity): pods of one node can share the disk."), self.unconstrained(waiting, name(node))?)
+.risking(say!("2 つが同じファイルに書き込まないときだけ。", "Only if the two do not write to the same files."));
+        }
+        match holder.controller() {
+            // Deleted, it would be back at once.
+            Some((Kind::DaemonSet, set)) => {
+                self.propose(say!("この PVC を DaemonSet {set} から外す。全ノードで使うには ReadWriteMany が必要です。", "Take this claim out of the DaemonSet {set}. A volume for all nodes has to be ReadWriteMany."), [Command::Scale(its?.workload, 0)]);
+                return Some(());
+            }
+            Some((Kind::StatefulSet, set)) if siblings => {
+                self.propose(
+                    say!(
+                        "{set} の Pod ごとに PVC を分ける(volumeClaimTemplates)。",
+                        "Give each pod of {set} a claim of its own (volumeClaimTemplates)."
+                    ),
+                    [Command::Scale(its?.workload, 0)],
+                )
+                .risking(say!(
+                    "StatefulSet は作り直しになり、新しいディスクは空です。",
+                    "The StatefulSet has to be made anew, and the new disks are empty."
+                ));
+                return Some(());
+            }
+            _ => {}
+        }
         let Some(((kind, _, theirs), its)) = workload_key(holder).zip(its) else {
             self.propose(
                 say!("{other} を削除して、ディスクを空ける。", "Delete {other} to free the disk."),
                 [Command::DeletePod(id)],
             )
             .by(&[format!("kubectl delete pod {other}{space}")])
-            .risking(say!("{other} は止まります。", "{other} stops."));
+            .risking(say!("{other} は止まります。コントローラーがあると作り直され、先にディスクを取り返すことがあります。", "{other} stops. If it has a controller, it is made again and may take the disk back first."));
             return Some(());
         };
         let scale =
@@ -156,11 +214,22 @@ impl Proposals<'_> {
     fn no_node(&mut self, link: &Link) -> Option<()> {
         let near = self.outcome.nodes_near(link).into_iter().map(|id| (id, self.outcome.node(id)));
         let closed: Vec<_> = near.filter(|(_, node)| !node.open()).collect();
+        let reached = !self.outcome.nodes_near(link).is_empty();
         for (id, node) in &closed {
             let node_name = &node.meta.name;
-            if node.silent() {
+            let now = self.world.node(*id)?;
+            if !now.ready() {
                 self.restart(*id, node_name);
-            } else {
+            } else if now.out_of_service.is_some() {
+                self.propose(
+                    say!(
+                        "{node_name} から out-of-service のテイントを外す。",
+                        "Remove the taint out-of-service from {node_name}."
+                    ),
+                    [Command::Untaint(*id)],
+                )
+                .by(&[format!("kubectl taint nodes {node_name} node.kubernetes.io/out-of-service-")]);
+            } else if now.cordoned {
                 self.propose(
                     say!("{node_name} を開ける(uncordon)。", "Open {node_name} again (uncordon)."),
                     [Command::Uncordon(*id)],
@@ -189,9 +258,12 @@ impl Proposals<'_> {
             return Some(());
         }
         if closed.is_empty() {
-            let moves = [vec![self.join(link, false)?], self.unconstrained(link.about.pod?)?].concat();
+            let moves = [vec![self.join(link, false)?], self.unconstrained(link.about.pod?, None)?].concat();
             self.propose(say!("ディスクのある場所で Pod を動かす: そこに空きのあるノードを用意し、nodeSelector と affinity を合わせる。", "Let the pod run where its disk is: have a node with room there, and a node selector and affinity that allow it."), moves);
-            self.elsewhere(link);
+            // No data are given up where the node of the disk is only full, or tainted.
+            if !reached || !self.outcome.objects(&link.about).pod.selector.is_empty() {
+                self.elsewhere(link);
+            }
         } else if !local {
             self.propose(
                 say!(

@@ -120,6 +120,7 @@ pub(super) fn claim(claim: &situation::Claim, volume: Option<Name>) -> Option<Cl
     found.deleted = claim.meta.deleted.as_ref().map(|deleted| at(deleted.value));
     found.spec.modes = modes(text(&claim.modes));
     found.spec.class = text(&claim.class).and_then(name);
+    found.spec.classless = claim.classless;
     found.spec.block = text(&claim.volume_mode) == Some("Block");
     if found.spec.volume.is_none() {
         found.selected = text(&claim.selected_node).and_then(name);
