@@ -58,6 +58,11 @@ impl Outcome {
             world.apply(&Command::Advance(A_GLANCE)).ok()?;
             chain = world.why_not(goal);
         }
+        // The binder's complaint stands until it comes round to a volume that fits.
+        chain.pop_if(|link| {
+            ends == Ends::Itself
+                && matches!(link.rule, Rule::UnknownClass | Rule::NoClass | Rule::NoProvisioner)
+        });
         // What it waits for now is not yet what it will wait for without end.
         if ends == Ends::Never && !chain.last().is_some_and(|link| link.ends.never()) {
             let mut later = world.clone();
@@ -90,6 +95,11 @@ impl Outcome {
         Some(Outcome { hypothesis, forecast, chain: world.why_not(self.goal), world, ..*self })
     }
 
+    /// What a sentence calls a pod.
+    pub(crate) fn pod_name(&self, id: cluster::PodId) -> &str {
+        self.hypothesis.cluster.pods.iter().nth(id.index()).map_or(unnamed::NEXT_POD, Pod::name)
+    }
+
     /// The objects of a link, with its other pod for the pod.
     pub(crate) fn other(&self, link: &Link) -> Objects {
         self.objects(&About { pod: link.about.other, ..link.about.clone() })
@@ -109,14 +119,19 @@ impl Outcome {
     }
 
     /// The volume that a link's claim names, or else that comes nearest to it; and what keeps them apart.
-    pub(crate) fn misfit(&self, link: &Link) -> Option<(VolumeId, Rule)> {
+    pub(crate) fn misfit(&self, link: &Link) -> Option<(VolumeId, &Volume, Rule)> {
+        // One that was made since is none to speak of.
+        let seen = |name, rule| {
+            let id = self.world.volume_named(name)?;
+            Some((id, self.hypothesis.cluster.volumes.iter().nth(id.index())?, rule))
+        };
         let unbound = |id: &ClaimId| {
             link.rule == Rule::NoVolumeToBind && self.world.claim(*id).is_some_and(|claim| !claim.bound)
         };
         let id = link.about.claim.or_else(|| self.claims(link).find(unbound))?;
         let claim = self.world.claim(id).filter(|claim| !claim.bound && link.rule != Rule::Stalled)?;
         if let Some(name) = &claim.spec.volume {
-            return Some((self.world.volume_named(name)?, link.rule));
+            return seen(name, link.rule);
         }
         // The scheduler also passes over a free volume for its node, of which the binder knows nothing.
         let released = |volume: &cluster::Volume| {
@@ -132,7 +147,7 @@ impl Outcome {
         // The later a check, the more the volume has passed.
         let (volume, rule) =
             others.max_by_key(|(volume, rule)| (volume.spec.class == claim.spec.class, *rule))?;
-        Some((self.world.volume_named(&volume.spec.name)?, rule))
+        seen(&volume.spec.name, rule)
     }
 
     /// What a link speaks of, as the paste has it. What the model has made since has no name.

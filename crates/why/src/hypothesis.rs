@@ -16,7 +16,7 @@ mod surroundings;
 
 use crate::Lines;
 use crate::evidence::{Evidence, Subject};
-use crate::message::{Fault, Message};
+use crate::message::{Fault, Message, What};
 use crate::question::Question;
 use crate::situation::{Event, Kind, Meta, Object, Situation};
 use tsunagu_model::cluster::{Goal, Operation, Timings};
@@ -182,6 +182,7 @@ impl Draft<'_> {
             Fault::DriverMissing if matches!(operation, Operation::Mount(_)) => {
                 event.first.most().is_some_and(|ago| ago < REGISTERING)
             }
+            _ if event.message.what == What::SandboxFailed => young != Some(false),
             Fault::AttachmentDeleted => young == Some(true),
             _ => event.message.cut_off(),
         };

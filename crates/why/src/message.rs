@@ -91,6 +91,8 @@ pub enum What {
     Evicting,
     /// That deletion was called off, or the pod is gone.
     EvictionCancelled,
+    /// The pod's sandbox, with its network, could not be made.
+    SandboxFailed,
     /// An image could not be pulled.
     ImageFailed,
     /// A container ends again and again.

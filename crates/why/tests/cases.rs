@@ -32,7 +32,7 @@ fn pastes_written_without_a_look_at_the_program_are_answered() {
     // An expert would dare to say more of these; each could be a part of something else, or end either way.
     assert_eq!(
         others,
-        ["B30", "B36", "B59", "B65", "B67", "C22", "C23", "C29", "C50", "C59"]
+        ["B30", "B36", "B59", "B65", "B67", "C22", "C23", "C29", "C50", "C59", "D06", "D37"]
             .map(|name| (name, Verdict::Unknown))
     );
 }

@@ -2,9 +2,9 @@
 
 mod common;
 
-use common::{Verdict, cases, judge};
+use common::{Verdict, cases, cases_in, judge};
 use std::collections::BTreeMap;
-use tsunagu_why::{Ends, answer, read};
+use tsunagu_why::{Ends, answer, pictures, read};
 use tsunagu_words::Lang;
 
 /// Numbers that look random and are the same each time (SplitMix64).
@@ -32,16 +32,19 @@ fn char_at(text: &str, mut at: usize) -> usize {
 /// much). The answer then has to name what was not seen.
 const SHOWN_ELSEWHERE: [&str; 4] = ["21-", "59-", "71-", "93-"];
 
-/// `TSUNAGU_CUTS` asks for more cuts of each form.
+/// `TSUNAGU_CUTS` asks for more.
+fn rounds() -> usize {
+    std::env::var("TSUNAGU_CUTS").map_or(100, |count| count.parse().expect("a number"))
+}
+
 #[test]
 fn no_cut_makes_an_answer_wrong() {
-    let rounds = std::env::var("TSUNAGU_CUTS").map_or(100, |count| count.parse().expect("a number"));
     let mut dice = Dice(7);
     let mut bad = BTreeMap::new();
     for case in cases() {
         let may_look_well = SHOWN_ELSEWHERE.iter().any(|one| case.name.starts_with(one));
         for (form, text, whole) in case.forms() {
-            for round in 0..rounds {
+            for round in 0..rounds() {
                 // People cut at the end of a line, buffers anywhere.
                 let mut cut = || {
                     let at = char_at(&text, dice.below(text.len()));
@@ -102,6 +105,42 @@ fn anything_can_be_read() {
         let seen = read(&String::from_utf8_lossy(&text));
         for lang in Lang::ALL {
             let _ = answer(&seen, lang);
+        }
+    }
+}
+
+/// Broken text is mostly not understood. These stay readable, and so bring clusters that contradict
+/// themselves to the model, the ways out and the pictures.
+#[test]
+fn any_state_can_be_answered() {
+    const ALIKE: [&[&str]; 8] = [
+        &["Running", "Terminating", "Pending", "ContainerCreating", "Completed", "Succeeded"],
+        &["Bound", "Pending", "Lost", "Released", "Available", "Terminating"],
+        &[" Ready ", " NotReady ", " Ready,SchedulingDisabled "],
+        &["True", "False", "Unknown"],
+        &["true", "false"],
+        &["ReadWriteOnce", "ReadWriteMany", "ReadWriteOncePod"],
+        &["node-a", "node-b", "node-d", "n1", "n2"],
+        &["ReplicaSet", "StatefulSet", "DaemonSet", "Job"],
+    ];
+    let mut dice = Dice(13);
+    let cases = ["tests/cases", "tests/invented", "tests/regressions"].into_iter().flat_map(cases_in);
+    let all: Vec<String> = cases.flat_map(|case| case.forms()).map(|(_, text, _)| text).collect();
+    for round in 0..100 * rounds() {
+        let mut text = all[dice.below(all.len())].clone();
+        if round % 2 == 0 {
+            text += &all[dice.below(all.len())];
+        }
+        for _ in 0..12 {
+            let words = ALIKE[dice.below(ALIKE.len())];
+            let (old, new) = (words[dice.below(words.len())], words[dice.below(words.len())]);
+            let (head, tail) = text.split_at(char_at(&text, dice.below(text.len())));
+            text = head.to_owned() + &tail.replacen(old, new, 1 + dice.below(2));
+        }
+        let seen = read(&text);
+        for answer in answer(&seen, Lang::En).answers {
+            let all = format!("{answer:?} {:?}", pictures(&seen, &answer));
+            assert!(!all.contains("\\u{"), "a stand-in for a name: {all}");
         }
     }
 }

@@ -133,9 +133,11 @@ impl<'s> Evidence<'s> {
             .filter(|(message, _)| message.what != What::Other)
     }
 
-    /// The event that shows a pod to have got past its volumes: images are pulled only after that.
+    /// The event that shows a pod to have got past its volumes: its sandbox is made and images are pulled only after that.
     pub(crate) fn mounted(&self, pod: &Pod) -> Option<&'s Event> {
-        self.newest(pod, |event| matches!(event.reason.as_str(), "Pulling" | "Pulled"))
+        self.newest(pod, |event| {
+            matches!(event.reason.as_str(), "Pulling" | "Pulled") || event.message.what == What::SandboxFailed
+        })
     }
 
     /// The last complaint about each volume of a pod with a node, unless something shows that it is over;

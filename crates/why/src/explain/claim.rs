@@ -12,8 +12,8 @@ impl Teller<'_> {
     pub(super) fn claim(&mut self, link: &Link, of: &Objects) -> bool {
         let (claim, name) = (&of.claim, of.claim.name());
         let at = [self.message_lines(Kind::Pvc, name), (claim.meta.line, claim.meta.line)];
-        if let Some((volume, rule)) = self.outcome.misfit(link) {
-            self.misfit(claim, &self.outcome.hypothesis.cluster.volumes[volume.index()], rule, &at);
+        if let Some((_, volume, rule)) = self.outcome.misfit(link) {
+            self.misfit(claim, volume, rule, &at);
             return true;
         }
         match link.rule {

@@ -87,6 +87,14 @@ impl Teller<'_> {
                 ),
                 node_says,
             ),
+            (_, What::SandboxFailed, _) => (
+                Cause::NotStorage,
+                say!(
+                    "{name} のサンドボックス(ネットワークなど)を作れません。ストレージの問題ではありません。",
+                    "The sandbox of {name}, with its network, cannot be made. Storage is not the problem."
+                ),
+                node_says,
+            ),
             (_, What::ImageFailed, _) => {
                 let image = message.get("image").unwrap_or_default();
                 (

@@ -133,14 +133,9 @@ impl<'a> Teller<'a> {
                     say!("ノードの上限(allocatable.count)", "the node's limit (allocatable.count)"),
                 );
             }
-            Rule::NoVolumeToBind if let Some((volume, rule)) = self.outcome.misfit(link) => {
+            Rule::NoVolumeToBind if let Some((_, volume, rule)) = self.outcome.misfit(link) => {
                 let claim = self.claim_that(pod, |claim| text(&claim.status) == Some("Pending"));
-                self.misfit(
-                    &claim,
-                    &self.outcome.hypothesis.cluster.volumes[volume.index()],
-                    rule,
-                    &[at, lines(&claim.status)],
-                );
+                self.misfit(&claim, volume, rule, &[at, lines(&claim.status)]);
             }
             Rule::NoVolumeToBind => self.nothing_to_bind(pod),
             _ => return false,

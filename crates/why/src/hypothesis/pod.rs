@@ -246,7 +246,12 @@ impl Draft<'_> {
         {
             self.pending_claim(claim.name(), Some(Binding::WaitForFirstConsumer));
         }
-        if let Some(event) = evidence.last(pod, &[What::ChangingOwner]) {
+        let mounted = evidence.mounted(pod);
+        if let Some(event) = mounted.filter(|event| event.message.what == What::SandboxFailed) {
+            self.has_its_volumes(id);
+            return self.error(Operation::Start(id), event);
+        }
+        if let Some(event) = evidence.last(pod, &[What::ChangingOwner]).filter(|_| mounted.is_none()) {
             self.has_its_volumes(id);
             return self.failure(Operation::Mount(id), event.into(), false);
         }
@@ -269,7 +274,7 @@ impl Draft<'_> {
         }
         // That nothing tells of a failure counts only where it would stand.
         let all_events = self.seen.all_events_of(Kind::Pod, &pod.meta.name);
-        let attached = evidence.last(pod, &[What::Attached]).or(evidence.mounted(pod)).is_some();
+        let attached = evidence.last(pod, &[What::Attached]).or(mounted).is_some();
         // The Multi-Attach event is told once, and is gone after an hour.
         if let [claim] = claims[..]
             && text(&claim.modes) == Some("RWO")

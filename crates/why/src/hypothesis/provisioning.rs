@@ -249,7 +249,8 @@ impl Draft<'_> {
             .filter_map(|event| event.first.ago)
             .max()
             .max(claim.meta.made.ago.or_else(unbound).filter(|_| at_once));
-        let all_events = self.seen.all_events_of(Kind::Pvc, unnamed::as_seen(claim.name()));
+        let all_events = (claim.status.is_some() || unnamed::is(claim.name()))
+            && self.seen.all_events_of(Kind::Pvc, unnamed::as_seen(claim.name()));
         let begun = evidence.last(claim, &[What::Provisioning]);
         let repeated = asked.last.ago.is_none_or(|last| asked.first.ago > Some(last.saturating_add(60)));
         let works = match since {

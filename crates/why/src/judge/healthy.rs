@@ -14,10 +14,17 @@ const MAKING_SURE: u64 = 120;
 /// knows how it stands.
 pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
     let mut answers = Vec::new();
+    // A volume is Bound also while its claim is being deleted.
+    let inferred = |claim: &Claim| {
+        evidence.index.volume_of(claim).is_some_and(|volume| {
+            claim.meta.line > 0 && claim.capacity.is_none() && volume.status == claim.status
+        })
+    };
     if let Some(pod) = evidence.seen.pods.iter().find(|pod| evidence.life(pod) == Life::Running) {
         answers.push(of(&pod.meta, running(evidence, pod)));
     }
-    if let Some(bound) = evidence.seen.claims.iter().find(|claim| text(&claim.status) == Some("Bound"))
+    if let Some(bound) =
+        evidence.seen.claims.iter().find(|claim| text(&claim.status) == Some("Bound") && !inferred(claim))
         && answers.is_empty()
     {
         answers.push(of(&bound.meta, has_volume(bound)));
@@ -33,7 +40,12 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
         evidence.seen.claims.iter().map(|claim| (&claim.meta.namespace, &claim.meta.name, claim.meta.line));
     let mut unseen: Vec<&str> = Vec::new();
     for (namespace, name, line) in mentioned.chain(only_events).take(MOST) {
-        let status = evidence.seen.claims.get(namespace, name).and_then(|claim| claim.status.as_ref());
+        let status = evidence
+            .seen
+            .claims
+            .get(namespace, name)
+            .filter(|claim| !inferred(claim))
+            .and_then(|claim| claim.status.as_ref());
         if status.is_some() || name.is_empty() || unseen.contains(&name.as_str()) {
             continue;
         }

@@ -71,6 +71,8 @@ pub(crate) const MESSAGES: &[Form<What>] = table! { What:
     MountTimeout, "timeout expired waiting for volumes to attach{error}", "kubelet", "1.6–1.15", "pkg/kubelet/volumemanager/volume_manager.go";
     MountTimeout, "unmounted volumes=[{mounts}], unattached volumes={error}", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/volume_manager.go";
     // Containers.
+    SandboxFailed, "failed to create pod sandbox{error}", "kubelet", "1.17–1.36", "pkg/kubelet/kuberuntime/kuberuntime_manager.go";
+    SandboxFailed, "failed create pod sandbox{error}", "kubelet", "1.8–1.16", "pkg/kubelet/kuberuntime/kuberuntime_manager.go";
     ImageFailed, r#"failed to pull image "{image}"{error}"#, "kubelet", "1.6–1.36", "pkg/kubelet/images/image_manager.go";
     ImageFailed, r#"back-off pulling image "{image}""#, "kubelet", "1.6–1.36", "pkg/kubelet/images/image_manager.go";
     ImageFailed, r#"container image "{image}" is not present with pull policy of never"#, "kubelet", "1.6–1.36", "pkg/kubelet/images/image_manager.go";
@@ -200,6 +202,7 @@ pub(crate) const FAULTS: &[Form<Fault>] = table! { Fault:
     TooMany, "max number of volumes {_}already attached to instance", "linode/linode-blockstorage-csi-driver", "def6be4", "internal/driver/errors.go";
     TooMany, "cannot attach more volumes to the droplet", "digitalocean/csi-digitalocean", "0711283d", "driver/controller.go";
     TooMany, "volumes to a single droplet", "digitalocean/csi-digitalocean", "0711283d", "driver/controller.go";
+    TooMany, "cannot attach more", "any", "common words", "";
     TooMany, "volume_attachment_limit", "unknown", "not found", "";
     TooMany, "maximum number of attached", "unknown", "not found", "";
     TooMany, "too many volumes", "unknown", "not found", "";

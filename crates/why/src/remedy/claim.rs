@@ -4,7 +4,7 @@
 use super::{Proposals, WAIT};
 use crate::answer::{listed, say};
 use crate::diagnosis::Objects;
-use crate::situation::{Claim, text};
+use crate::situation::{self, Claim, text};
 use crate::unnamed;
 use crate::world::{NO_PROVISIONER, name};
 use tsunagu_model::cluster::seen::{self, Node, Volume};
@@ -25,8 +25,8 @@ impl Proposals<'_> {
             claims.find(|id| self.world.lost(*id) || self.world.claim(*id).is_some_and(troubled))
         })?;
         let (spec, claim) = (&self.world.claim(id)?.spec, self.seen_claim(id));
-        if let Some((volume, _)) = self.outcome.misfit(link) {
-            return self.misfit(id, volume);
+        if let Some((volume, seen, _)) = self.outcome.misfit(link) {
+            return self.misfit(id, volume, seen);
         }
         let (name, space, class) = (claim.name(), self.space.clone(), text(&claim.class).unwrap_or_default());
         let delete = [format!("kubectl delete pvc {name}{space}")];
@@ -139,8 +139,7 @@ impl Proposals<'_> {
             },
             Rule::ClaimInUse => {
                 let users = self.users(spec);
-                let names: Vec<&str> =
-                    users.iter().map(|id| self.outcome.hypothesis.cluster.pods[id.index()].name()).collect();
+                let names: Vec<&str> = users.iter().map(|id| self.outcome.pod_name(*id)).collect();
                 let first = listed(&names);
                 self.propose(say!("{first} を削除する。", "Delete {first}."), users.into_iter().map(Command::DeletePod))
                     .by(&[format!("kubectl delete pod {}{space}", names.join(" "))])
@@ -238,9 +237,9 @@ impl Proposals<'_> {
         Some(())
     }
 
-    fn misfit(&mut self, id: ClaimId, at: VolumeId) -> Option<()> {
+    fn misfit(&mut self, id: ClaimId, at: VolumeId, seen: &situation::Volume) -> Option<()> {
         let (spec, volume) = (&self.world.claim(id)?.spec, self.world.volume(at)?);
-        let seen = &self.outcome.hypothesis.cluster.volumes[at.index()];
+
         let wanted = &seen.meta.name;
         if spec.volume.is_none() {
             self.propose(say!("合うボリュームを作る。", "Make a volume that fits."), [fitting_volume(spec)?]);
@@ -297,7 +296,11 @@ fn working_class() -> Option<Class> {
 
 fn fitting_volume(claim: &ClaimSpec) -> Option<Command> {
     let ClaimSpec { class, size, modes, block, volume, selector, namespace, name: claim, .. } = claim.clone();
-    let labels = selector.iter().filter_map(|one| Some(Label::new(&one.key, one.values.first()?))).collect();
+    let labels = selector
+        .iter()
+        .filter(|one| !one.holds(&[]))
+        .map(|one| Label::new(&one.key, one.values.first().map_or("", |value| value)))
+        .collect();
     let plain = Volume::bound(volume.or(new_name())?, name(unnamed::DRIVER)?, namespace, claim).spec;
     Some(Command::CreateVolume(VolumeSpec { class, size, modes, block, labels, claim_ref: None, ..plain }))
 }

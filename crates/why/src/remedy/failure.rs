@@ -26,7 +26,7 @@ impl Proposals<'_> {
             (Operation::Schedule(_), What::Unschedulable, _) => {
                 say!("スケジューラーが挙げている理由を取り除く。", "Remove what the scheduler objects to.")
             }
-            (Operation::Start(_), ..) => {
+            (Operation::Start(_), What::Other, _) => {
                 say!("コンテナが動かない原因を直す。", "Repair what makes the container fail.")
             }
             (Operation::Schedule(_), ..)
@@ -106,8 +106,7 @@ impl Proposals<'_> {
                 let moves =
                     [vec![Command::Cordon(id)], self.anew(pod)?, vec![super::WAIT, Command::Uncordon(id)]]
                         .concat();
-                let (name, space) =
-                    (self.outcome.hypothesis.cluster.pods[pod.index()].name(), self.space.clone());
+                let (name, space) = (self.outcome.pod_name(pod), self.space.clone());
                 self.propose(
                     say!(
                         "{node} を閉じてから Pod を作り直し、別のノードに置く。",

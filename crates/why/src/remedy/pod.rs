@@ -59,8 +59,7 @@ impl Proposals<'_> {
     }
 
     pub(super) fn through_scheduler(&mut self, id: PodId) -> Option<()> {
-        let (name, space) =
-            (self.outcome.hypothesis.cluster.pods.iter().nth(id.index())?.name(), self.space.clone());
+        let (name, space) = (self.outcome.pod_name(id), self.space.clone());
         self.propose(say!("nodeName を使わずに Pod を作り直し、スケジューラーに任せる。ノードを選ぶなら nodeSelector で。", "Make the pod anew without nodeName, so that it passes the scheduler. To choose a node, use a nodeSelector."), self.unconstrained(id, None)?)
             .by(&[format!("kubectl delete pod {name}{space}")]);
         Some(())
@@ -69,10 +68,7 @@ impl Proposals<'_> {
     /// A pod without a controller is not made again by itself.
     pub(super) fn create_again(&mut self) -> Option<()> {
         let Goal::Pod(id) = self.outcome.goal else { return None };
-        let (pod, name) = (
-            self.world.pod(id).filter(|pod| pod.owner.is_none())?,
-            self.outcome.hypothesis.cluster.pods[id.index()].name(),
-        );
+        let (pod, name) = (self.world.pod(id).filter(|pod| pod.owner.is_none())?, self.outcome.pod_name(id));
         self.propose(
             say!(
                 "{name} にはコントローラーがないので、消えたら作り直す。",
@@ -133,7 +129,7 @@ impl Proposals<'_> {
             self.outcome.chain.first().and_then(|link| self.world.pod(link.about.pod?))?.owner,
             self.world.pod(id)?.owner,
         );
-        let seen = &self.outcome.hypothesis.cluster.pods[waiting.index()];
+        let seen = self.outcome.hypothesis.cluster.pods.iter().nth(waiting.index())?;
         let siblings = self
             .seen
             .pods
