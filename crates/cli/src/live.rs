@@ -39,12 +39,14 @@ pub(crate) fn recording(file: &Path, text: &str) -> Result<Recording, Unread> {
     Recording::open(text).map_err(|error| Unread::new(file.display().to_string(), format!("{error:#}")))
 }
 
-/// Several files are one situation; of a recording it is the last moment.
-pub(crate) fn from_files(paths: &[PathBuf]) -> Result<Situation, Unread> {
+/// Several files are one situation; of a recording it is the last moment. Also says how many of its lines
+/// each file takes.
+pub(crate) fn from_files(paths: &[PathBuf]) -> Result<(Situation, Vec<u32>), Unread> {
     let texts = paths.iter().map(|path| files::text(path)).collect::<Result<Vec<_>, _>>()?;
-    Ok(match &texts[..] {
+    let seen = match &texts[..] {
         [text] if Recording::begins(text) => recording(&paths[0], text)?.latest(),
         [text] => tsunagu_why::read(text),
         _ => tsunagu_why::read(&texts.join("\n\n")),
-    })
+    };
+    Ok((seen, texts.iter().map(|text| text.matches('\n').count() as u32 + 2).collect()))
 }

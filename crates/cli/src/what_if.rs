@@ -16,7 +16,7 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, Unread> {
     // A slip of the pen is told before the cluster is asked.
     action(&args.verb, "")?;
     let (seen, namespace, err) = match &args.from {
-        Some(file) => (live::from_files(std::slice::from_ref(file))?, String::new(), String::new()),
+        Some(file) => (live::from_files(std::slice::from_ref(file))?.0, String::new(), String::new()),
         None => {
             // Pods of every namespace fill the nodes.
             let (cluster, recording) = live::block_on(live::read(&args.cluster, true))?;

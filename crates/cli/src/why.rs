@@ -9,7 +9,7 @@ use std::fmt::Write;
 use std::io::{self, IsTerminal};
 use std::path::Path;
 use tsunagu_why::situation::Kind;
-use tsunagu_why::{Answers, Ends, LocalizedAnswer, Situation, answer, answer_about};
+use tsunagu_why::{Answers, Ends, Lines, LocalizedAnswer, Situation, answer, answer_about};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 
@@ -31,6 +31,7 @@ pub(crate) fn why(args: &Why) -> Result<Output, Unread> {
     if args.about.is_empty() && !named && !io::stdin().is_terminal() {
         files.push("-".into());
     }
+    let mut inputs = Vec::new();
     let (answers, err) = if files.is_empty() {
         let (_, recording) = live::block_on(live::read(cluster, args.all_namespaces))?;
         let namespace = recording.source().namespace.as_deref();
@@ -47,13 +48,15 @@ pub(crate) fn why(args: &Why) -> Result<Output, Unread> {
         }
         (answers, err)
     } else {
-        (answered(&live::from_files(&files)?, &objects, "the input", lang)?, String::new())
+        let (seen, lengths) = live::from_files(&files)?;
+        inputs.extend(files.iter().map(|file| file.as_path()).zip(lengths));
+        (answered(&seen, &objects, "the input", lang)?, String::new())
     };
     let code = if answers.answers.is_empty() && !files.is_empty() { FAILED } else { 0 };
     let out = if args.json {
         serde_json::to_string_pretty(&answers).map_err(|error| Unread::new("<answer>", error))? + "\n"
     } else {
-        spoken(&answers, lang)
+        spoken(&answers, &inputs, lang)
     };
     Ok(Output { out, err, code })
 }
@@ -73,7 +76,20 @@ fn is_object(typed: &Path) -> bool {
     kind.is_some_and(|kind| !kind.contains('.') && Kind::named(kind) != Kind::Other) && !typed.exists()
 }
 
-fn spoken(answers: &Answers, lang: Lang) -> String {
+/// `3-4`, or among several inputs, each with its length, `get.txt:3-4`.
+fn place((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> String {
+    let mut file = String::new();
+    for (path, length) in inputs.iter().filter(|_| inputs.len() > 1) {
+        if first <= *length {
+            file = format!("{}:", path.file_name().unwrap_or_default().display());
+            break;
+        }
+        (first, last) = (first - length, last - length);
+    }
+    if first == last { format!("{file}{first}") } else { format!("{file}{first}-{last}") }
+}
+
+fn spoken(answers: &Answers, inputs: &[(&Path, u32)], lang: Lang) -> String {
     let pick = |ja: &'static str, en: &'static str| if lang == Lang::Ja { ja } else { en };
     let mut text = String::new();
     if answers.answers.is_empty() {
@@ -87,18 +103,25 @@ fn spoken(answers: &Answers, lang: Lang) -> String {
         {
             let _ = writeln!(text, "{DIM}namespace {}{DIM:#}", answer.namespace);
         }
-        one(&mut text, answer, lang);
+        one(&mut text, answer, inputs, lang);
     }
     if !answers.ask.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::NotSeen.text(lang));
         for ask in &answers.ask {
             let _ = writeln!(text, "  {}\n    {}", ask.settles, ask.command);
         }
+        if !inputs.is_empty() && answers.answers.iter().any(|answer| answer.ends == Ends::Unknown) {
+            let again = pick(
+                "その出力を今の入力に足して、もう一度。クラスターに直接尋ねるなら: tsunagu why -n NAMESPACE",
+                "Add its output to this input and ask again, or ask the cluster: tsunagu why -n NAMESPACE",
+            );
+            let _ = writeln!(text, "{DIM}{again}{DIM:#}");
+        }
     }
     text
 }
 
-fn one(text: &mut String, answer: &LocalizedAnswer, lang: Lang) {
+fn one(text: &mut String, answer: &LocalizedAnswer, inputs: &[(&Path, u32)], lang: Lang) {
     let pick = |ja, en| if lang == Lang::Ja { ja } else { en };
     let (mark, style) = match answer.ends {
         Ends::Never => ("✗", BAD),
@@ -112,14 +135,11 @@ fn one(text: &mut String, answer: &LocalizedAnswer, lang: Lang) {
         answer.sentence, answer.outlook
     );
     for (number, link) in (1..).zip(&answer.because) {
-        let lines: Vec<String> = link
-            .lines
-            .iter()
-            .map(|(first, last)| if first == last { first.to_string() } else { format!("{first}-{last}") })
-            .collect();
+        let lines: Vec<String> = link.lines.iter().map(|lines| place(*lines, inputs)).collect();
         let _ = write!(text, "  {number}. {}", link.sentence);
         if !lines.is_empty() {
-            let _ = write!(text, " {DIM}({} {}){DIM:#}", pick("行", "line"), lines.join(", "));
+            let word = if inputs.len() > 1 { "" } else { pick("行 ", "line ") };
+            let _ = write!(text, " {DIM}({word}{}){DIM:#}", lines.join(", "));
         }
         text.push('\n');
     }
@@ -140,4 +160,16 @@ fn one(text: &mut String, answer: &LocalizedAnswer, lang: Lang) {
         }
     }
     text.push('\n');
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_line_is_counted_in_its_own_file() {
+        let inputs = [(Path::new("a/pod.txt"), 60), (Path::new("get.txt"), 18)];
+        assert_eq!([(58, 58), (63, 64)].map(|lines| place(lines, &inputs)), ["pod.txt:58", "get.txt:3-4"]);
+        assert_eq!(place((58, 58), &inputs[..1]), "58");
+    }
 }

@@ -332,6 +332,8 @@ impl Answer {
 /// `in about 4 minutes`, `within 2 minutes`.
 pub(crate) fn span(earliest: u64, latest: u64, lang: Lang) -> String {
     let minutes = |seconds: u64| seconds.div_ceil(60);
+    // No more exact than the timings are.
+    let latest = latest.max(1).next_multiple_of(5);
     let close = latest <= 90;
     match (lang, earliest < 60) {
         (Lang::Ja, _) if close => format!(" {latest} 秒以内に"),

@@ -105,6 +105,16 @@ impl<'s> Evidence<'s> {
         }
     }
 
+    /// For how many seconds it has waited, where its age tells: it was deleted, or is a pod that has yet to start.
+    pub(crate) fn waited(&self, subject: Subject<'_>) -> Option<u64> {
+        match subject {
+            Subject::Pod(pod) if matches!(self.life(pod), Life::Unplaced | Life::Placed) => {
+                self.last(pod, &[What::Scheduled]).map_or(pod.meta.made, |event| event.last).ago
+            }
+            _ => subject.meta().deleted.as_ref()?.value.ago,
+        }
+    }
+
     /// The events of an object, without those of an earlier one of its name. kubectl rounds ages down.
     pub(crate) fn events_of<'a, T: Object>(&'a self, object: &'a T) -> impl Iterator<Item = &'s Event> {
         let Meta { namespace, name, made, .. } = object.meta();

@@ -9,11 +9,13 @@ mod scheduling;
 use crate::answer::{Answer, Because, Cause, Ends, Text, say, span};
 use crate::diagnosis::{Diagnosis, Outcome, agreed};
 use crate::evidence::{ClaimLife, Evidence, Life, NodeLife, Subject};
+use crate::kubectl::age;
 use crate::message::What;
 use crate::question::{Question, ask};
 use crate::situation::{Kind, lines};
 use crate::{Lines, remedy, unnamed};
 use tsunagu_model::cluster::Link;
+use tsunagu_model::time::Millis;
 use tsunagu_words::{Lang, cluster as words};
 
 /// The answer about an object that waits.
@@ -30,7 +32,11 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
                 .outcomes
                 .iter()
                 .find(|one| one.ends == Ends::Never && !one.chain.iter().any(|link| one.unseen(link)));
-            if let Some(feared) = feared.map(|one| tell(one, &one.chain, Ends::Never)) {
+            // That storage is not the problem is nothing to guess at.
+            if let Some(feared) = feared
+                .map(|one| tell(one, &one.chain, Ends::Never))
+                .filter(|one| one.cause != Cause::NotStorage)
+            {
                 if answer.cause == Cause::Unknown {
                     let Text { ja, en } = feared.sentence;
                     answer = answer.because(say!("考えられること: {ja}", "It may be this: {en}"), &[], &[]);
@@ -39,7 +45,7 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
             }
             let mut questions = diagnosis.deciding(|one| one.ends);
             match questions.first() {
-                Some(question) => answer.outlook = hangs_on(&diagnosis, question),
+                Some(question) => answer.outlook = hangs_on(&diagnosis, question, evidence.waited(subject)),
                 None => {
                     if first.ends == Ends::Unknown {
                         answer.outlook = say!(
@@ -88,14 +94,21 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
     answer
 }
 
-/// What comes of each answer to a question.
-fn hangs_on(diagnosis: &Diagnosis, question: &Question) -> Text {
+/// What comes of each answer to a question. `waited`: seconds so far, where they are known.
+fn hangs_on(diagnosis: &Diagnosis, question: &Question, waited: Option<u64>) -> Text {
     if let (Question::HeldUp(..), (_, Some([_, to]))) = (question, agreed(&diagnosis.outcomes)) {
-        let [ja, en] = [Lang::Ja, Lang::En].map(|lang| span(0, to.max(1), lang));
-        return say!(
-            "問題がなければ{ja}終わるものですが、問題がないかどうかは、ここからは分かりません。",
-            "If nothing is wrong, that ends {en}; whether something is, this does not show."
-        );
+        let [ja, en] = [Lang::Ja, Lang::En].map(|lang| span(0, to, lang));
+        return match waited.filter(|waited| *waited > 2 * to.max(30)).map(|waited| age(Millis::secs(waited)))
+        {
+            Some(age) => say!(
+                "ふつうは{ja}終わるのに、もう {age} たっています。理由は、ここには出ていません。",
+                "That usually ends {en}, and it has been {age}. This does not show why."
+            ),
+            None => say!(
+                "ふつうは{ja}終わります。問題があるかどうかは、ここには出ていません。",
+                "That usually ends {en}. This does not show whether anything is wrong."
+            ),
+        };
     }
     let [yes, no] = [true, false].map(|answer| match agreed(diagnosis.given(question, answer)) {
         (Ends::Never, _) => say!("このままでは終わりません", "it does not end by itself"),

@@ -31,6 +31,10 @@ pub(crate) enum Question {
 impl Question {
     pub(crate) fn whether(&self) -> Text {
         match self {
+            Self::NodeAnswers(node) if node == unnamed::LOST_NODE => say!(
+                "テイントのあるノードが、今は Ready に戻っているか",
+                "whether a tainted node is Ready again by now"
+            ),
             Self::NodeAnswers(node) => say!("{node} が今は応答しているか", "whether {node} answers now"),
             Self::OutOfService(node) => say!(
                 "{node} に out-of-service のテイントがあるか",

@@ -59,7 +59,9 @@ impl Evidence<'_> {
     pub(crate) fn lost(&self, pod: &Pod) -> Option<Lines> {
         match text(&pod.status) {
             Some("Unknown" | "NodeLost") => Some(lines(&pod.status)),
-            _ if pod.cut_off.is_some() => Some(lines(&pod.cut_off)),
+            _ if pod.cut_off.is_some() => {
+                Some(self.last(pod, &[What::NodeNotReady]).map_or(lines(&pod.cut_off), |event| event.lines))
+            }
             None | Some("Terminating") => {
                 let lost = self.last(pod, &[What::NodeNotReady, What::Evicting])?;
                 self.last(pod, &[What::Started])

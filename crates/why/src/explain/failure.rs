@@ -31,9 +31,15 @@ impl Teller<'_> {
             (_, Operation::Start(_)) => {
                 let (name, status, space) =
                     (of.pod.name(), text(&of.pod.status).unwrap_or("BackOff"), &self.space);
+                // Only a container that has run has a log.
+                let ran = status == "CrashLoopBackOff";
                 self.see_also(
-                    format!("kubectl logs {name}{space} --previous"),
-                    say!("コンテナが終わる理由", "why the container ends"),
+                    if ran {
+                        format!("kubectl logs {name}{space} --previous")
+                    } else {
+                        format!("kubectl describe pod {name}{space}")
+                    },
+                    say!("コンテナが動かない理由", "why the container does not run"),
                 );
                 self.waits(
                     Cause::NotStorage,

@@ -53,7 +53,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
         let space = in_namespace(namespace);
         let sentence = say!(
             "PVC {name} の今の状態は、ここにはありません。",
-            "How the claim {name} stands now is not in this."
+            "The state of the claim {name} is not shown here."
         );
         answers.push(
             Answer {
@@ -61,7 +61,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
                 ..Answer::new(Kind::Pvc.object(name), Ends::Unknown, Cause::Unknown, sentence)
             }
             .outlook(Text::default())
-            .because(say!("{name} は名前だけ出てきます。", "{name} is only mentioned."), &[], &[(line, line)])
+            .because(say!("名前だけが出てきます。", "Only its name appears."), &[], &[(line, line)])
             .ask(
                 format!("kubectl get pvc {name}{space}"),
                 say!("PVC {name} の状態", "how the claim {name} stands"),
@@ -164,7 +164,10 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     );
     match old {
         Some(event) => answer.because(
-            say!("この警告は過去のもので、もう解消しています。", "This warning is old; it is over."),
+            say!(
+                "イベントに残っているボリュームの警告は、もう解消しています。",
+                "Its events still have a warning about a volume, which is over."
+            ),
             &[],
             &[event.lines],
         ),

@@ -27,7 +27,7 @@ impl Proposals<'_> {
                 say!("スケジューラーが挙げている理由を取り除く。", "Remove what the scheduler objects to.")
             }
             (Operation::Start(_), What::Other, _) => {
-                say!("コンテナが動かない原因を直す。", "Repair what makes the container fail.")
+                say!("コンテナが動かない原因を直す。", "Repair what keeps the container from running.")
             }
             (Operation::Schedule(_), ..)
                 if of.pod.gates.is_some() || text(&of.pod.status) == Some("SchedulingGated") =>
