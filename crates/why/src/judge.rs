@@ -105,11 +105,9 @@ fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, mos
             .chain(volumes)
             .for_each(|one| told.entry(one).or_default().push(&pod.meta.namespace));
     }
-    let explained = |answer: &Answer| {
-        let same = |namespace: &&str| {
-            namespace.is_empty() || answer.namespace.is_empty() || *namespace == answer.namespace
-        };
-        told.get(&answer.object).is_some_and(|namespaces| namespaces.iter().any(same))
+    let explained = |object: &str, namespace: &str| {
+        let same = |other: &&str| other.is_empty() || namespace.is_empty() || *other == namespace;
+        told.get(object).is_some_and(|namespaces| namespaces.iter().any(same))
     };
     let waits_with_pod = |answer: &Answer| {
         let named = |pod: &&Pod| {
@@ -119,13 +117,19 @@ fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, mos
             && waiting.iter().any(|pod| pod.meta.name.is_empty() || named(pod))
     };
     answers.retain(|answer| {
-        !matches!(answer.cause, Cause::NodeDead | Cause::ForceDetachWait) || !explained(answer)
+        !matches!(answer.cause, Cause::NodeDead | Cause::ForceDetachWait)
+            || !explained(&answer.object, &answer.namespace)
     });
 
-    let claims = evidence.seen.claims.iter().filter_map(|claim| wait(evidence, Subject::Claim(claim)));
-    answers.extend(claims.filter(|answer| !explained(answer) && !waits_with_pod(answer)).take(most));
-    let volumes = evidence.seen.volumes.iter().filter_map(|volume| wait(evidence, Subject::Volume(volume)));
-    answers.extend(volumes.filter(|answer| !explained(answer)).take(most));
+    let untold = |subject: &Subject<'_>| {
+        let Meta { name, namespace, .. } = subject.meta();
+        !explained(&subject.kind().object(name), namespace)
+    };
+    let claims = evidence.seen.claims.iter().map(Subject::Claim).filter(untold);
+    let claims = claims.filter_map(|claim| wait(evidence, claim));
+    answers.extend(claims.filter(|answer| !waits_with_pod(answer)).take(most));
+    let volumes = evidence.seen.volumes.iter().map(Subject::Volume).filter(untold);
+    answers.extend(volumes.filter_map(|volume| wait(evidence, volume)).take(most));
     answers
 }
 

@@ -76,7 +76,7 @@ pub fn overview(seen: &Situation) -> Vec<NodeOverview> {
     for claim in seen.claims.iter() {
         let mut at: BTreeMap<&str, DiskOverview> = BTreeMap::new();
         let attachments = index.attachments(text(&claim.volume).unwrap_or_default());
-        let attached = attachments.iter().filter(|one| one.attached.as_ref().is_some_and(|fact| fact.value));
+        let attached = attachments.iter().filter(|one| one.is_attached());
         attached.filter_map(|one| text(&one.node)).for_each(|node| at.entry(node).or_default().here = true);
         for pod in index.users(&claim.meta.namespace, &claim.meta.name).filter(|pod| !pod.finished()) {
             let Some(node) = pod.on() else { continue };

@@ -320,6 +320,13 @@ impl Claim {
     }
 }
 
+impl Class {
+    /// Whether it was seen to have no provisioner.
+    pub(crate) fn by_hand(&self) -> bool {
+        text(&self.provisioner) == Some(crate::world::NO_PROVISIONER)
+    }
+}
+
 impl Attachment {
     pub(crate) fn is_attached(&self) -> bool {
         self.attached.as_ref().is_some_and(|attached| attached.value)
@@ -350,6 +357,10 @@ impl Pod {
     /// The claims that it was seen to mount.
     pub(crate) fn claim_names(&self) -> impl Iterator<Item = &str> {
         self.claims.iter().flatten().map(|claim| claim.value.as_str())
+    }
+
+    pub(crate) fn mounts(&self, claim: &str) -> bool {
+        self.claim_names().any(|name| name == claim)
     }
 
     /// Whether its containers have ended for good.

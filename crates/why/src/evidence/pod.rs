@@ -76,7 +76,7 @@ impl<'s> Evidence<'s> {
                     | What::BindingFailed
             )
         });
-        let placed = self.newest(pod, |event| event.message.what == What::Scheduled);
+        let placed = self.last(pod, &[What::Scheduled]);
         match (last.map(|event| event.message.what), placed) {
             (Some(What::Started), _) => Life::Running,
             (Some(What::Killing), _) => Life::Stopped,

@@ -311,8 +311,7 @@ impl Teller<'_> {
 
     fn first_consumer(&mut self, claim: &Claim, at: &[Lines]) {
         let (name, class) = (claim.name(), filled(&claim.class).unwrap_or(unnamed::CLASS));
-        let user =
-            self.outcome.hypothesis.cluster.pods.iter().find(|pod| pod.claim_names().any(|one| one == name));
+        let user = self.outcome.hypothesis.cluster.pods.iter().find(|pod| pod.mounts(name));
         if let Some((pod, node)) = user.and_then(|pod| Some((pod, pod.on()?))) {
             let (claim_name, name) = (name, pod.name());
             let told = self.message_lines(Kind::Pod, name);
@@ -396,9 +395,7 @@ impl Teller<'_> {
 
     fn in_use(&mut self, claim: &Claim, at: &[Lines]) {
         let name = claim.name();
-        let users = || {
-            self.outcome.hypothesis.cluster.pods.iter().filter(|pod| pod.claim_names().any(|one| one == name))
-        };
+        let users = || self.outcome.hypothesis.cluster.pods.iter().filter(|pod| pod.mounts(name));
         let all = listed(&users().map(Pod::name).collect::<Vec<_>>());
         let (objects, seen): (Vec<_>, Vec<_>) =
             users().map(|pod| ((Kind::Pod, pod.name()), pod.lines())).unzip();

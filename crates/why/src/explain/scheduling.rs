@@ -6,7 +6,6 @@ use crate::diagnosis::Objects;
 use crate::schedule::reasons;
 use crate::situation::{Claim, Kind, Places, Pod, filled, lines, text};
 use crate::unnamed;
-use crate::world::NO_PROVISIONER;
 use tsunagu_model::cluster::{Link, Rule};
 
 impl<'a> Teller<'a> {
@@ -16,17 +15,6 @@ impl<'a> Teller<'a> {
         let at = self.message_lines(Kind::Pod, name);
         match link.rule {
             _ if link.about.claim.is_some() => return false,
-            // Nodes that are ruled out for one reason explain nothing where others fail on a later one.
-            Rule::NodeUnavailable
-            | Rule::SelectorMismatch
-            | Rule::PodsApart
-            | Rule::NoRoom
-            | Rule::VolumeAffinity
-            | Rule::VolumeZone
-                if self.outcome.cause_link() != Some(link) =>
-            {
-                self.scheduler_says(name)
-            }
             Rule::NodeUnavailable
             | Rule::SelectorMismatch
             | Rule::PodsApart
@@ -167,6 +155,10 @@ impl<'a> Teller<'a> {
     fn no_node(&mut self, link: &Link, pod: &Pod) {
         let (name, outcome) = (pod.name(), self.outcome);
         self.scheduler_says(name);
+        // Nodes that are ruled out for one reason explain nothing where others fail on a later one.
+        if outcome.cause_link() != Some(link) {
+            return;
+        }
         let near: Vec<_> = outcome.nodes_near(link).into_iter().map(|id| outcome.node(id)).collect();
         let tied = outcome.volumes(link).iter().any(|volume| volume.spec.affinity.is_some());
         let closed = near.first().filter(|_| tied && !near.iter().any(|node| node.open()));
@@ -317,7 +309,7 @@ impl<'a> Teller<'a> {
         );
         let class = self.outcome.hypothesis.cluster.classes.get("", class_name).cloned().unwrap_or_default();
         let named = [(Kind::StorageClass, class_name)];
-        if text(&class.provisioner) == Some(NO_PROVISIONER) {
+        if class.by_hand() {
             self.waits(
                 Cause::NoMatchingVolume,
                 say!(

@@ -81,7 +81,7 @@ impl Draft<'_> {
         });
         assume(&mut pod.node, node);
         match life {
-            Life::Running => pod.runs = Some(true),
+            Life::Running => (pod.runs, pod.ready) = (Some(true), assumed(true)),
             Life::Ending => {
                 pod.runs.get_or_insert(true);
                 pod.terminal = None;
@@ -95,16 +95,14 @@ impl Draft<'_> {
             Life::Over | Life::Stopped => pod.terminal = Some(true),
             _ => (pod.runs, pod.ready) = (Some(false), None),
         }
-        if life == Life::Running {
-            pod.ready = assumed(true);
-        }
+
         self.add_node(node);
         PodId::nth(self.so_far.cluster.pods.insert(pod))
     }
 
     pub(super) fn mount(&mut self, pod: PodId, claim: &str) {
         let pod = self.pod(pod);
-        if !pod.claim_names().any(|name| name == claim) {
+        if !pod.mounts(claim) {
             pod.claims.get_or_insert_default().extend(fact(claim, 0));
         }
     }

@@ -56,7 +56,7 @@ impl Draft<'_> {
                 assume(&mut class.provisioner, NO_PROVISIONER);
             }
         }
-        let dynamic = self.class_of(id).is_some_and(|class| text(&class.provisioner) != Some(NO_PROVISIONER));
+        let dynamic = self.class_of(id).is_some_and(|class| !class.by_hand());
         if !dynamic {
             self.add_candidates(id);
         }

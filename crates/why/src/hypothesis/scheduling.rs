@@ -9,7 +9,7 @@ use crate::question::Question;
 use crate::schedule::{Reason, reasons};
 use crate::situation::{Kind, Node, Pod, When, fact, filled, text};
 use crate::unnamed;
-use crate::world::{NO_PROVISIONER, affinity, reaches};
+use crate::world::{affinity, reaches};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::Binding;
@@ -146,9 +146,10 @@ impl Draft<'_> {
         // Of several, it is rather one whose class cannot make a volume everywhere.
         pending.sort_by_key(|claim| {
             let name = text(&self.so_far.cluster.claims[claim.index()].class).unwrap_or_default();
-            !seen.classes.get("", name).map_or(name.contains("local"), |class| {
-                class.places.is_some() || text(&class.provisioner) == Some(NO_PROVISIONER)
-            })
+            !seen
+                .classes
+                .get("", name)
+                .map_or(name.contains("local"), |class| class.places.is_some() || class.by_hand())
         });
         if let Some(first) = pending.first().map(|claim| self.claim(*claim).name().to_owned()) {
             self.pod(id)
@@ -298,10 +299,6 @@ impl Draft<'_> {
         let (cluster, evidence) = (&self.so_far.cluster, self.evidence);
         let labelled =
             cluster.nodes.iter().all(|node| !node.labels.is_empty() || node.meta.name == unnamed::SPARE_NODE);
-        let by_host = |at: &VolumeId| {
-            affinity(&cluster.volumes[at.index()]).is_some()
-                && cluster.nodes.iter().any(|node| reaches(&cluster.volumes[at.index()], node))
-        };
         let shown = |at: &VolumeId| {
             labelled && self.seen.lists(Kind::Node) && affinity(&cluster.volumes[at.index()]).is_some()
         };
@@ -312,7 +309,7 @@ impl Draft<'_> {
         let reached = cluster
             .nodes
             .iter()
-            .find(|node| by_host(&volume) && reaches(found, node))
+            .find(|node| affinity(found).is_some() && reaches(found, node))
             .map(|node| node.meta.name.as_str());
         // It is where it was made, and where it was attached last.
         let attached = evidence.index.attachments(&found.meta.name).iter().find_map(|one| filled(&one.node));

@@ -95,7 +95,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     if pod.finished() {
         return at_rest(Kind::Pod, name, &pod.status);
     }
-    let line = pod.status.as_ref().map_or(pod.meta.line, |status| status.line);
+    let (line, _) = pod.lines();
     let of = Kind::Pod.object(&pod.meta.name);
     if evidence.life(pod) != Life::Running {
         let sentence = say!(
@@ -140,8 +140,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
                 ),
             );
     }
-    let started =
-        pod.status.is_some() && evidence.newest(pod, |event| event.message.what == What::Started).is_some();
+    let started = pod.status.is_some() && evidence.last(pod, &[What::Started]).is_some();
     let sure = pod.ready.is_some() || started || evidence.seen.all_events_of(Kind::Pod, &pod.meta.name);
     if !sure {
         let sentence = say!("{name} は動いているようです。", "{name} seems to run.");

@@ -26,7 +26,7 @@ pub(super) fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pic
     let volume = claim.and_then(|name| text(&seen.claims.get(&answer.namespace, name)?.volume));
     let told = || events().find_map(|event| event.message.get("volume"));
     let label = claim.or_else(|| subject("pv/")).or_else(told).unwrap_or_default();
-    let attachments = seen.attachments.iter().filter(|one| one.attached.as_ref().is_some_and(|is| is.value));
+    let attachments = seen.attachments.iter().filter(|one| one.is_attached());
     let mut attached = attachments.filter(|one| volume.is_some() && text(&one.volume) == volume);
     let attached = attached.find_map(|one| text(&one.node));
     let waiting = pod.is_some_and(waits) && answer.cause != Cause::InUseProtection;

@@ -6,7 +6,7 @@ use crate::answer::{listed, say};
 use crate::diagnosis::Objects;
 use crate::situation::{self, Claim, text};
 use crate::unnamed;
-use crate::world::{NO_PROVISIONER, name};
+use crate::world::name;
 use tsunagu_model::cluster::seen::{self, Node, Volume};
 use tsunagu_model::cluster::{
     self, ClaimId, ClaimSpec, Class, Command, Label, Link, Operation, PodSpec, Rule, VolumeId, VolumeSpec,
@@ -30,13 +30,8 @@ impl Proposals<'_> {
         }
         let (name, space, class) = (claim.name(), self.space.clone(), text(&claim.class).unwrap_or_default());
         let delete = [format!("kubectl delete pvc {name}{space}")];
-        let by_hand = self
-            .outcome
-            .hypothesis
-            .cluster
-            .classes
-            .get("", class)
-            .is_some_and(|class| text(&class.provisioner) == Some(NO_PROVISIONER));
+        let by_hand =
+            self.outcome.hypothesis.cluster.classes.get("", class).is_some_and(|class| class.by_hand());
         match link.rule {
             Rule::UnknownClass => {
                 let sentence = match self
@@ -64,8 +59,7 @@ impl Proposals<'_> {
                 );
             }
             Rule::NoClass => {
-                let mut classes =
-                    self.seen.classes.iter().filter(|class| text(&class.provisioner) != Some(NO_PROVISIONER));
+                let mut classes = self.seen.classes.iter().filter(|class| !class.by_hand());
                 if let Some(class) = classes
                     .next()
                     .filter(|_| self.seen.default_class().is_none())

@@ -209,8 +209,9 @@ impl Proposals<'_> {
 
     fn no_node(&mut self, link: &Link) -> Option<()> {
         let near = self.outcome.nodes_near(link).into_iter().map(|id| (id, self.outcome.node(id)));
+        let reached = near.len() > 0;
         let closed: Vec<_> = near.filter(|(_, node)| !node.open()).collect();
-        let reached = !self.outcome.nodes_near(link).is_empty();
+
         for (id, node) in &closed {
             let node_name = &node.meta.name;
             let now = self.world.node(*id)?;

@@ -66,7 +66,7 @@ impl<'s> Index<'s> {
         for claim in seen.claims.iter() {
             let names = claim.used_by.iter().flat_map(|users| &users.value);
             let users = names.filter_map(|name| seen.pods.get(&claim.meta.namespace, name));
-            for pod in users.filter(|pod| !pod.claim_names().any(|name| name == claim.meta.name)) {
+            for pod in users.filter(|pod| !pod.mounts(&claim.meta.name)) {
                 index.users.entry(&claim.meta.name).or_default().push(pod);
             }
         }
