@@ -16,12 +16,13 @@ pub(crate) struct Watched {
 
 const STORAGE: &str = "storage.k8s.io";
 
-pub(crate) static WATCHED: [Watched; 11] = [
+pub(crate) static WATCHED: [Watched; 12] = [
     Watched { group: "", name: "Pod", plural: "pods", namespaced: true },
     Watched { group: "", name: "PersistentVolumeClaim", plural: "persistentvolumeclaims", namespaced: true },
     Watched { group: "", name: "Event", plural: "events", namespaced: true },
     Watched { group: "apps", name: "Deployment", plural: "deployments", namespaced: true },
     Watched { group: "apps", name: "StatefulSet", plural: "statefulsets", namespaced: true },
+    Watched { group: "apps", name: "ReplicaSet", plural: "replicasets", namespaced: true },
     Watched { group: "", name: "Node", plural: "nodes", namespaced: false },
     Watched { group: "", name: "PersistentVolume", plural: "persistentvolumes", namespaced: false },
     Watched { group: STORAGE, name: "VolumeAttachment", plural: "volumeattachments", namespaced: false },

@@ -34,6 +34,7 @@ mod bytes;
 mod command;
 mod contents;
 pub mod csi;
+mod data_loss;
 mod event;
 mod eviction;
 mod forecast;
@@ -82,6 +83,7 @@ mod zones;
 
 pub use command::{Actor, Command, Move};
 pub use contents::Damage;
+pub use data_loss::{DataLoss, LossKind};
 pub use event::{About, Event, What};
 pub use forecast::{Forecast, HORIZON, WayOut, When};
 pub use goal::Goal;

@@ -213,6 +213,7 @@ pub(crate) fn take(
             provisioner: said("Provisioner"),
             binding: said("VolumeBindingMode"),
             default: value("IsDefaultClass").map(|value| value == "Yes"),
+            reclaim: said("ReclaimPolicy"),
             grows: value("AllowVolumeExpansion").map(|value| value == "True"),
         ),
         Kind::VolumeAttachment => {

@@ -1,6 +1,7 @@
 //! Text that people paste when a pod waits for its volume, and the answer.
 mod answer;
 mod constraints;
+mod data_loss;
 mod describe;
 mod diagnosis;
 pub mod etcd;

@@ -36,6 +36,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
         Kind::Pvc => claim(node, seen.claims.entry(namespace, name, line)),
         Kind::Deployment => workload(node, kind, seen.deployments.entry(namespace, name, line)),
         Kind::StatefulSet => workload(node, kind, seen.stateful_sets.entry(namespace, name, line)),
+        Kind::ReplicaSet => workload(node, kind, seen.replica_sets.entry(namespace, name, line)),
         Kind::Pv => volume(node, seen, name),
         Kind::Node => machine(node, seen, name),
         Kind::StorageClass => {
@@ -48,6 +49,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
                 default("storageclass.kubernetes.io/is-default-class")
                     || default("storageclass.beta.kubernetes.io/is-default-class"),
             );
+            class.reclaim = said(node, &["reclaimPolicy"]);
             class.grows = Some(node.text_at(&["allowVolumeExpansion"]) == Some("true"));
             let terms = node.list_at(&["allowedTopologies"]).iter();
             let places: Vec<_> =
@@ -105,6 +107,13 @@ fn meta(node: &Node<'_>, meta: &mut Meta) {
     meta.finalizers = texts(node, &["metadata", "finalizers"]);
 }
 
+/// The first of the `ownerReferences`, as `kind/name`.
+fn owner(node: &Node<'_>) -> TextFact {
+    let first = node.list_at(&["metadata", "ownerReferences"]).first()?;
+    let kind = Kind::named(first.text_at(&["kind"])?).short();
+    fact(format!("{kind}/{}", first.text_at(&["name"])?), first.line)
+}
+
 fn texts(node: &Node<'_>, keys: &[&str]) -> Option<Fact<Vec<String>>> {
     let at = node.at(keys)?;
     Some(Fact { value: at.list().iter().filter_map(Node::text).map(Into::into).collect(), line: at.line })
@@ -139,6 +148,10 @@ fn modes(node: &Node<'_>) -> TextFact {
 
 fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
     meta(node, &mut workload.meta);
+    workload.owner = owner(node);
+    workload.revision = node.parsed_at(&["metadata", "annotations", "deployment.kubernetes.io/revision"]);
+    workload.when_scaled = said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"]);
+    workload.when_deleted = said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"]);
     // Without it the object was cut off, and says nothing for sure.
     let Some(template) = node.at(&["spec", "template"]) else { return };
     let replicas = node.parsed_at(&["spec", "replicas"]).unwrap_or(1_u32);
@@ -176,6 +189,7 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
 
 fn claim(node: &Node<'_>, claim: &mut Claim) {
     meta(node, &mut claim.meta);
+    claim.owner = owner(node);
     let spec = node.at(&["spec"]).map_or(node.line, |spec| spec.line);
     claim.status = match &claim.meta.deleted {
         Some(deleted) => fact("Terminating", deleted.line),
@@ -297,15 +311,8 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod) {
         node.list_at(&["spec", "volumes"]).iter().filter(|volume| volume.at(&["ephemeral"]).is_some());
     pod.ephemeral =
         ephemeral.filter_map(|volume| Some(format!("{name}-{}", volume.text_at(&["name"])?))).collect();
-    let owner = node.list_at(&["metadata", "ownerReferences"]).first();
-    pod.owner = owner.and_then(|one| {
-        fact(
-            format!("{}/{}", Kind::named(one.text_at(&["kind"])?).short(), one.text_at(&["name"])?),
-            one.line,
-        )
-    });
     // Where the head of the metadata was seen and the spec behind it, an owner would have been, too.
-    pod.owner = pod.owner.take().or_else(|| node.at(&["spec"]).and_then(|_| fact("", node.line)));
+    pod.owner = owner(node).or_else(|| node.at(&["spec"]).and_then(|_| fact("", node.line)));
     let selector = node.at(&["spec", "nodeSelector"]).map(Node::pairs).unwrap_or_default().iter();
     pod.selector = selector
         .map(|(key, value)| Fact {

@@ -24,6 +24,7 @@ enum Facts {
     Driver(Box<Driver>),
     Deployment(Box<Workload>),
     StatefulSet(Box<Workload>),
+    ReplicaSet(Box<Workload>),
     Event(Box<Event>),
 }
 
@@ -46,6 +47,7 @@ impl Resource {
             Kind::CsiDriver => Facts::Driver(seen.drivers.into_last()?.into()),
             Kind::Deployment => Facts::Deployment(seen.deployments.into_last()?.into()),
             Kind::StatefulSet => Facts::StatefulSet(seen.stateful_sets.into_last()?.into()),
+            Kind::ReplicaSet => Facts::ReplicaSet(seen.replica_sets.into_last()?.into()),
             Kind::Event => {
                 Facts::Event(seen.events.pop().filter(|one| one.message.what != What::Other)?.into())
             }
@@ -90,6 +92,7 @@ impl Situation {
                 Facts::Driver(one) => _ = seen.drivers.insert((**one).clone()),
                 Facts::Deployment(one) => _ = seen.deployments.insert((**one).clone()),
                 Facts::StatefulSet(one) => _ = seen.stateful_sets.insert((**one).clone()),
+                Facts::ReplicaSet(one) => _ = seen.replica_sets.insert((**one).clone()),
                 Facts::Event(one) => seen.events.push(Event::clone(one)),
             }
         }

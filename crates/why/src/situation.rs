@@ -175,7 +175,7 @@ objects! {
         /// What else it asks of its node.
         constraints: Constraints,
     }
-    /// A Deployment or a StatefulSet.
+    /// A Deployment, a StatefulSet or a ReplicaSet.
     Workload: Other {
         /// How many pods it wants.
         replicas: u32,
@@ -187,6 +187,14 @@ objects! {
         template: Pod,
         /// `volumeClaimTemplates`
         claim_templates: Vec<Claim>,
+        /// `persistentVolumeClaimRetentionPolicy.whenScaled`: Retain or Delete.
+        when_scaled: TextFact,
+        /// `persistentVolumeClaimRetentionPolicy.whenDeleted`: Retain or Delete.
+        when_deleted: TextFact,
+        /// Its owner, such as `deployment/web`.
+        owner: TextFact,
+        /// The annotation `deployment.kubernetes.io/revision`.
+        revision: Option<u32>,
     }
     /// A claim (PersistentVolumeClaim).
     Claim: Pvc {
@@ -216,6 +224,8 @@ objects! {
         conditions: Vec<Fact<String>>,
         /// The labels that its volume must have.
         selector: Option<Fact<Vec<Requirement>>>,
+        /// The object with which it is garbage-collected, such as `pod/web-0`.
+        owner: TextFact,
     }
     /// A volume (PersistentVolume).
     Volume: Pv {
@@ -277,6 +287,8 @@ objects! {
         default: Option<bool>,
         /// Whether its volumes can grow.
         grows: Option<bool>,
+        /// The reclaim policy of the PVs that it provisions: Retain or Delete.
+        reclaim: TextFact,
         /// Where it may make volumes: key and allowed values.
         places: Option<Places>,
     }
@@ -666,6 +678,8 @@ pub struct Situation {
     pub deployments: Table<Workload>,
     /// StatefulSets.
     pub stateful_sets: Table<Workload>,
+    /// ReplicaSets.
+    pub replica_sets: Table<Workload>,
     /// When the last pod with a volume left a node, by both names. No object says that: only who
     /// watched knows it.
     pub(crate) released: HashMap<(String, String), When>,

@@ -232,6 +232,7 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
                 provisioner: said("PROVISIONER"),
                 binding: said("VOLUMEBINDINGMODE"),
                 default: Some(shown.ends_with("(default)")),
+                reclaim: said("RECLAIMPOLICY"),
                 grows: get("ALLOWVOLUMEEXPANSION").map(|cell| cell == "true"),
             );
         }

@@ -30,7 +30,7 @@ impl Damage {
 }
 
 impl Session {
-    fn meets(&self, other: &Session) -> bool {
+    pub(super) fn meets(&self, other: &Session) -> bool {
         self.to.is_none_or(|to| other.from < to) && other.to.is_none_or(|to| self.from < to)
     }
 }

@@ -4,7 +4,9 @@
 use super::attach::Kind;
 use super::id::{ClaimId, VolumeId};
 use super::object;
-use super::seen::{Attachment, CallError, Claim, ClaimPhase, Node, Owner, Pod, Seen, Volume, Workload};
+use super::seen::{
+    Attachment, CallError, Claim, ClaimOwner, ClaimPhase, Node, Owner, Pod, Seen, Volume, Workload,
+};
 use super::snapshot::{Snapshot, Taken};
 use super::terms::{ClaimName, ClaimSpec, PodSpec, VolumeSpec, WorkloadSpec};
 use super::world::World;
@@ -95,7 +97,11 @@ impl World {
             (true, false) => ClaimPhase::Bound,
             (true, true) => ClaimPhase::Lost,
         };
+        let pod = claim.goes_with.map(|id| &self.pods[id.index()]).filter(|pod| !pod.gone);
+        let workload =
+            claim.owning_workload.map(|id| ClaimOwner::Workload(self.workloads[id.index()].name().clone()));
         Claim {
+            owner: pod.map(|pod| ClaimOwner::Pod(pod.name.clone())).or(workload),
             spec: ClaimSpec { volume, ..claim.spec.clone() },
             phase,
             capacity: claim.capacity.clone(),

@@ -222,8 +222,10 @@ pub struct Claim {
     pub(crate) told: bool,
     /// `deletionTimestamp`
     pub deleted: Option<Millis>,
-    /// The surplus pod of a StatefulSet with which it goes.
+    /// The pod in its `ownerReferences`, with which it is garbage-collected.
     pub(crate) goes_with: Option<PodId>,
+    /// The workload in its `ownerReferences`, likewise.
+    pub(crate) owning_workload: Option<WorkloadId>,
     /// Whether the object is gone.
     pub gone: bool,
 }

@@ -6,7 +6,9 @@
 use super::attach::Kind;
 use super::id::{ClaimId, PodId, VolumeId};
 use super::object::{self, Owner, PodPhase, ReplicaSet, Session, VolumePhase};
-use super::seen::{Attachment, BadSeen, Claim, ClaimPhase, Node, Pod, Seen, Volume, Workload, Wrong};
+use super::seen::{
+    Attachment, BadSeen, Claim, ClaimOwner, ClaimPhase, Node, Pod, Seen, Volume, Workload, Wrong,
+};
 use super::set::add;
 use super::terms::{ClaimName, VolumeSpec, WorkloadKind};
 use super::world::{Flight, Log, World};
@@ -69,6 +71,7 @@ impl World {
         seen.volumes.iter().enumerate().try_for_each(|(at, volume)| world.resume_volume(at, volume))?;
         seen.workloads.iter().for_each(|workload| world.resume_workload(workload));
         seen.pods.iter().try_for_each(|pod| world.resume_pod(pod))?;
+        world.resume_claim_owners(&seen.claims);
         world.resume_sets(&seen.workloads);
         seen.attachments.iter().try_for_each(|one| world.resume_attachment(one))?;
         world.resume_use(&seen.nodes);
@@ -133,6 +136,20 @@ impl World {
         };
         self.claims.push(claim);
         Ok(())
+    }
+
+    fn resume_claim_owners(&mut self, claims: &[Claim]) {
+        for (at, Claim { spec, owner, .. }) in claims.iter().enumerate() {
+            match owner {
+                Some(ClaimOwner::Pod(name)) => {
+                    self.claims[at].goes_with = self.pod_named(&spec.namespace, name)
+                }
+                Some(ClaimOwner::Workload(name)) => {
+                    self.claims[at].owning_workload = self.workload_named(&spec.namespace, name);
+                }
+                None => {}
+            }
+        }
     }
 
     /// A volume that is no longer there, for what still names it.

@@ -76,6 +76,11 @@ impl World {
                 self.terminate(pod, Actor::Workloads, log);
             }
         }
+        for at in 0..self.claims.len() {
+            if self.claims[at].owning_workload == Some(id) {
+                self.end_owned(ClaimId(at as u32), log);
+            }
+        }
         let workload = &self.workloads[id.index()];
         if workload.spec.when_deleted == Reclaim::Delete {
             let own = |claim: ClaimId| {

@@ -226,6 +226,17 @@ pub struct Claim {
     pub refused: Option<Rule>,
     /// Since when the condition FileSystemResizePending is True.
     pub node_resize: Option<Millis>,
+    /// `ownerReferences`. An owner that is not in the cluster is ignored.
+    pub owner: Option<ClaimOwner>,
+}
+
+/// The object, in the same namespace, with which a PVC is garbage-collected.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ClaimOwner {
+    /// A pod: for a generic ephemeral volume, or during a scale-down with `whenScaled: Delete`.
+    Pod(Name),
+    /// A workload, such as a StatefulSet with `whenDeleted: Delete`.
+    Workload(Name),
 }
 
 impl Claim {
@@ -255,6 +266,7 @@ impl Claim {
             work: None,
             refused: None,
             node_resize: None,
+            owner: None,
         }
     }
 

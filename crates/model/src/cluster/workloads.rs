@@ -356,9 +356,7 @@ impl World {
                 self.workloads[owner.workload.index()].pods.retain(|&pod| pod != id);
             }
             self.wish(id);
-            if owner.is_some() {
-                self.end_claims_of(id, log);
-            }
+            self.end_claims_of(id, log);
         }
         let pod = &self.pods[id.index()];
         if !pod.alive && pod.mounted.is_none() {

@@ -399,6 +399,7 @@ impl World {
             told: false,
             deleted: None,
             goes_with: None,
+            owning_workload: None,
             gone: false,
         }
     }

@@ -3,7 +3,7 @@
 use crate::constraints::{NOT_READY, OUT_OF_SERVICE, UNREACHABLE};
 use crate::situation::{self, Object, text};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-use tsunagu_model::cluster::seen::{Claim, ClaimPhase, Node, Pod, Volume};
+use tsunagu_model::cluster::seen::{Claim, ClaimOwner, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
     ClaimName, Class, Condition, Effect, HOSTNAME, Label, Modes, Operator, PodPhase, PodSpec, Quantity,
     Requirement, Term, VolumePhase, ZONE,
@@ -47,6 +47,11 @@ fn modes(short: Option<&str>) -> Modes {
     Modes::of(&short.unwrap_or("RWO").split(',').map(one).collect::<Vec<_>>())
 }
 
+/// A reclaim or retention policy. One that the input does not show is assumed to be destructive.
+pub(super) fn policy(policy: Option<&str>) -> Reclaim {
+    if policy == Some("Retain") { Reclaim::Retain } else { Reclaim::Delete }
+}
+
 pub(super) fn volume(volume: &situation::Volume, driver: Name) -> Option<Volume> {
     let name = name(&volume.meta.name)?;
     let (namespace, claim) = text(&volume.claim).and_then(|claim| claim.split_once('/')).unzip();
@@ -66,7 +71,7 @@ pub(super) fn volume(volume: &situation::Volume, driver: Name) -> Option<Volume>
     let spec = &mut found.spec;
     (spec.claim_ref, spec.modes) = (claim_ref, modes(text(&volume.modes)));
     spec.block = text(&volume.volume_mode) == Some("Block");
-    spec.reclaim = if text(&volume.reclaim) == Some("Retain") { Reclaim::Retain } else { Reclaim::Delete };
+    spec.reclaim = policy(text(&volume.reclaim));
     if let Some(handle) = text(&volume.handle) {
         spec.handle = handle.into();
     }
@@ -120,6 +125,11 @@ pub(super) fn claim(claim: &situation::Claim, volume: Option<Name>) -> Option<Cl
     found.deleted = claim.meta.deleted.as_ref().map(|deleted| at(deleted.value));
     found.spec.modes = modes(text(&claim.modes));
     found.spec.class = text(&claim.class).and_then(name);
+    found.owner = match text(&claim.owner).and_then(|owner| owner.split_once('/')) {
+        Some(("pod", pod)) => name(pod).map(ClaimOwner::Pod),
+        Some(("statefulset" | "deployment", workload)) => name(workload).map(ClaimOwner::Workload),
+        _ => None,
+    };
     found.spec.classless = claim.classless;
     found.spec.block = text(&claim.volume_mode) == Some("Block");
     if found.spec.volume.is_none() {
@@ -142,7 +152,7 @@ pub(super) fn class(class: &situation::Class) -> Option<Class> {
         name: name(&class.meta.name)?,
         driver: driver_name(text(&class.provisioner)?)?,
         binding: if late { Binding::WaitForFirstConsumer } else { Binding::Immediate },
-        reclaim: Reclaim::Delete,
+        reclaim: policy(text(&class.reclaim)),
         expand: class.grows == Some(true),
         default: class.default == Some(true),
         allowed: places.flat_map(|(key, values)| values.iter().map(|value| Label::new(key, value))).collect(),

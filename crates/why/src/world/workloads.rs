@@ -134,7 +134,10 @@ fn workload<'s>(
         }
     };
     let revision = revisions.len().saturating_sub(1) as u32;
-    (replicas <= MOST).then(|| Workload { revision, ..new(kind, replicas, template, claims) })
+    let mut found = Workload { revision, ..new(kind, replicas, template, claims) };
+    found.spec.when_scaled = objects::policy(manifest.and_then(|one| situation::text(&one.when_scaled)));
+    found.spec.when_deleted = objects::policy(manifest.and_then(|one| situation::text(&one.when_deleted)));
+    (replicas <= MOST).then_some(found)
 }
 
 fn new(kind: WorkloadKind, replicas: u32, template: PodSpec, claims: Vec<ClaimSpec>) -> Workload {

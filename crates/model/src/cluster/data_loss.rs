@@ -1,0 +1,138 @@
+//! Data loss, found by comparing the volumes of a cluster at two moments.
+
+use super::contents::Damage;
+use super::id::VolumeId;
+use super::object::{Claim, Session, Volume};
+use super::world::World;
+use crate::volume::Reclaim;
+use alloc::vec::Vec;
+
+/// Harm to the data on one PersistentVolume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct DataLoss {
+    /// The PV. It exists in the earlier of the two worlds.
+    pub volume: VolumeId,
+    /// What happens to it.
+    pub kind: LossKind,
+}
+
+/// What happens to the data on a PersistentVolume.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum LossKind {
+    /// Its PVC is gone and its reclaim policy is `Delete`: it has been deleted, or will be once detached.
+    Deleted,
+    /// It will be deleted as soon as no pod holds its PVC. See [`World::is_doomed`].
+    Doomed,
+    /// Its PVC was recreated and bound to another volume, so pods start without their data.
+    Replaced,
+    /// Two processes write to it at once, although its access mode or their StatefulSet allows only one.
+    ConcurrentWriters,
+}
+
+impl LossKind {
+    /// Whether the PV and its backing storage are deleted, now or later.
+    #[must_use]
+    pub const fn deletes(self) -> bool {
+        matches!(self, LossKind::Deleted | LossKind::Doomed)
+    }
+}
+
+impl World {
+    /// The data lost since `before`, an earlier state of the same simulation, sorted by volume and kind.
+    ///
+    /// A volume can appear with several kinds. One that was already doomed appears only once it is deleted.
+    /// Concurrent writers require a world in which an unreachable node is still powered on.
+    #[must_use]
+    pub fn data_loss_since(&self, before: &World) -> Vec<DataLoss> {
+        let kinds = [LossKind::Deleted, LossKind::Doomed, LossKind::Replaced, LossKind::ConcurrentWriters];
+        let volumes = before.volumes().filter(|(_, volume)| volume.exists());
+        let candidates = volumes.flat_map(|(volume, _)| kinds.map(|kind| DataLoss { volume, kind }));
+        candidates.filter(|loss| self.shows(*loss, before) && !before.shows(*loss, before)).collect()
+    }
+
+    /// Whether a PV has the reclaim policy `Delete` and its PVC is Terminating, or is owned by a pod that is.
+    /// Such a deletion cannot be cancelled; only changing the policy saves the data.
+    #[must_use]
+    pub fn is_doomed(&self, id: VolumeId) -> bool {
+        let garbage = |claim: &Claim| claim.goes_with.is_some_and(|pod| !self.pods[pod.index()].active());
+        let volume = self.volume(id).filter(|volume| volume.spec.reclaim == Reclaim::Delete);
+        let claim = volume.and_then(|volume| self.claim(volume.claim?));
+        claim.is_some_and(|claim| !claim.gone && (claim.deleted.is_some() || garbage(claim)))
+    }
+
+    fn shows(&self, loss: DataLoss, before: &World) -> bool {
+        let Some(volume) = self.volume(loss.volume) else { return false };
+        match loss.kind {
+            LossKind::Deleted => {
+                volume.disk_goes() || !volume.exists() && volume.spec.reclaim == Reclaim::Delete
+            }
+            LossKind::Doomed => self.is_doomed(loss.volume),
+            LossKind::Replaced => self.replacement(loss.volume, before).is_some(),
+            LossKind::ConcurrentWriters => {
+                volume.damage() == Some(Damage::TwoWriters) || self.has_duplicate_writer(volume)
+            }
+        }
+    }
+
+    /// The other volume that now backs the PVC name to which `id` was bound.
+    fn replacement(&self, id: VolumeId, before: &World) -> Option<VolumeId> {
+        let old = before.claim(before.volume(id)?.claim?).filter(|claim| !claim.gone)?;
+        let new = self.claim(self.claim_named(&old.spec.namespace, &old.spec.name)?)?;
+        new.volume.filter(|volume| *volume != id)
+    }
+
+    /// Whether two instances of one StatefulSet pod wrote at once, which ReadWriteMany does not make safe.
+    fn has_duplicate_writer(&self, volume: &Volume) -> bool {
+        let identity = |session: &Session| {
+            let owner = self.pods[session.pod.index()].owner?;
+            let stateful =
+                self.workloads[owner.workload.index()].spec.kind == super::WorkloadKind::StatefulSet;
+            stateful.then_some((owner.workload, owner.ordinal))
+        };
+        volume.writes.iter().filter(|one| identity(one).is_some()).any(|one| {
+            let mut others = volume.writes.iter().filter(|other| other.pod != one.pod);
+            others.any(|other| identity(one) == identity(other) && one.meets(other))
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::LossKind::{self, ConcurrentWriters, Deleted, Doomed, Replaced};
+    use crate::Model;
+    use crate::cluster::{ClaimId, Command, Effect, PodId, VolumeId, World, small};
+    use crate::time::Millis;
+    use crate::volume::Reclaim;
+    use alloc::vec::Vec;
+
+    fn running() -> World {
+        small::world(small::Workload::StatefulSet, Default::default())
+    }
+
+    fn losses(commands: &[Command]) -> Vec<LossKind> {
+        let mut world = running();
+        for command in commands {
+            world.apply(command).expect("the command is valid");
+            world.apply(&Command::Advance(Millis::minutes(20))).expect("time passes");
+        }
+        world.data_loss_since(&running()).iter().map(|loss| loss.kind).collect()
+    }
+
+    #[test]
+    fn a_deleted_pvc_loses_its_volume_when_the_pod_restarts() {
+        let (delete, restart) = (Command::DeleteClaim(ClaimId::nth(0)), Command::DeletePod(PodId::nth(0)));
+        let commands = [Command::SetReclaim(VolumeId::nth(0), Reclaim::Retain), delete, restart];
+        assert_eq!(losses(&commands[2..]), []);
+        assert_eq!(losses(&commands[1..2]), [Doomed]);
+        assert_eq!(losses(&commands[1..]), [Deleted, Replaced]);
+        assert_eq!(losses(&commands), [Replaced]);
+    }
+
+    #[test]
+    fn out_of_service_causes_two_writers_only_on_a_partitioned_node() {
+        let node = running().pods().find_map(|(_, pod)| pod.on()).expect("the pod runs");
+        let taint = Command::TaintOutOfService(node, Effect::NoExecute);
+        assert_eq!(losses(&[Command::PowerOff(node), taint.clone()]), []);
+        assert_eq!(losses(&[Command::Disconnect(node), taint]), [ConcurrentWriters]);
+    }
+}
