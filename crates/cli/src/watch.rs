@@ -7,7 +7,8 @@ use crate::output::Output;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fs;
 use std::future::pending;
-use std::io::Write;
+use std::io::{self, Write};
+use std::path::Path;
 use std::time::Duration;
 use tsunagu_live::{Connection, Recording, Session, Step, Transition};
 use tsunagu_watch::{Server, clock};
@@ -84,11 +85,19 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
 
 fn save(args: &Watch, recording: &Recording) -> Result<(), Unread> {
     let Some(file) = &args.save else { return Ok(()) };
-    // Whenever the program is ended, a whole recording is there.
+    write_private(file, &recording.save()).map_err(|error| Unread::new(file.display().to_string(), error))
+}
+
+/// Replaces `file` atomically with one that only its owner can read (mode 0600 on Unix).
+fn write_private(file: &Path, text: &str) -> io::Result<()> {
     let partial = file.with_added_extension("partial");
-    fs::write(&partial, recording.save())
-        .and_then(|()| fs::rename(partial, file))
-        .map_err(|error| Unread::new(file.display().to_string(), error))
+    // A leftover would keep its mode, or could be a symlink. If it cannot be removed, `create_new` fails.
+    let _ = fs::remove_file(&partial);
+    let mut options = fs::File::options();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
+    options.write(true).create_new(true).open(&partial)?.write_all(text.as_bytes())?;
+    fs::rename(partial, file)
 }
 
 /// Ctrl-C, or the signal of `kill` and `timeout`.
@@ -127,4 +136,22 @@ fn line(one: &Transition, lang: Lang) -> String {
         clock(one.at),
         one.object
     )
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+    use std::os::unix::fs::PermissionsExt;
+
+    #[test]
+    fn a_recording_is_private_despite_a_readable_leftover() -> io::Result<()> {
+        let file = std::env::temp_dir().join(format!("tsunagu-recording-{}", std::process::id()));
+        let leftover = file.with_added_extension("partial");
+        fs::write(&leftover, "old")?;
+        fs::set_permissions(&leftover, fs::Permissions::from_mode(0o644))?;
+        write_private(&file, "new")?;
+        assert_eq!(fs::metadata(&file)?.permissions().mode() & 0o777, 0o600);
+        assert_eq!(fs::read_to_string(&file)?, "new");
+        fs::remove_file(file)
+    }
 }

@@ -62,6 +62,7 @@ impl Object {
     /// `None` if no answer can rest on it.
     pub(crate) fn new(mut value: Value) -> Option<Object> {
         keep(&mut value, &FIELDS);
+        redact(&mut value);
         let text = |pointer| value.pointer(pointer).and_then(Value::as_str);
         let namespace = text("/metadata/namespace").unwrap_or_default();
         let key = (Kind::named(text("/kind")?), namespace.into(), text("/metadata/name")?.into());
@@ -92,6 +93,16 @@ fn keep(value: &mut Value, fields: &Value) {
         (Value::Object(map), Value::Object(fields)) => {
             map.retain(|name, value| fields.get(name).map(|fields| keep(value, fields)).is_some());
         }
+        _ => {}
+    }
+}
+
+/// Redacts every string: error messages and volume handles can contain credentials.
+fn redact(value: &mut Value) {
+    match value {
+        Value::String(text) => *text = tsunagu_why::redact(text),
+        Value::Array(items) => items.iter_mut().for_each(redact),
+        Value::Object(map) => map.values_mut().for_each(redact),
         _ => {}
     }
 }

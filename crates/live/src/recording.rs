@@ -275,6 +275,20 @@ mod tests {
     }
 
     #[test]
+    fn credentials_in_messages_and_volume_handles_are_not_saved() {
+        let error = "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2";
+        let objects = [
+            json!({"kind": "Event", "metadata": {"name": "e"}, "message": error}),
+            json!({"kind": "VolumeAttachment", "metadata": {"name": "a"}, "status": {"attachError": {"message": error}}}),
+            json!({"kind": "PersistentVolume", "metadata": {"name": "v"}, "spec": {"csi": {"volumeHandle": "smb://bob:hunter2@files"}}}),
+        ];
+        let text =
+            Recording::new(Source::default(), 0, objects.into_iter().filter_map(Object::new).collect())
+                .save();
+        assert!(!text.contains("hunter2") && text.matches("[REDACTED]").count() == 3, "{text}");
+    }
+
+    #[test]
     fn the_oldest_changes_become_the_beginning() {
         let mut recording = Recording::new(Source::default(), 0, Vec::new());
         recording.update(1, Update::Applied(pod("old", 0)));

@@ -177,9 +177,10 @@ impl Etcd {
     }
 
     fn endpoint(&mut self, address: &str, up: bool, line: u32) {
+        let address = crate::redact(address);
         self.endpoints.retain(|other| other.address != address);
         self.endpoints.push(Endpoint {
-            address: address.into(),
+            address,
             up,
             writes: false,
             leads: false,

@@ -20,6 +20,7 @@ mod phrases;
 mod picture;
 mod question;
 mod reader;
+mod redact;
 mod reduced;
 mod remedy;
 mod resource;
@@ -40,6 +41,7 @@ pub use picture::{
     Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures, quorum_link,
 };
 pub use reader::read;
+pub use redact::redact;
 pub use reduced::{Names, reduced};
 pub use resource::Resource;
 pub use situation::Situation;

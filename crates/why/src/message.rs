@@ -214,12 +214,13 @@ pub struct Message {
 }
 
 impl Message {
-    /// Reads one.
+    /// Parses a message. All free text in an answer or a share link comes through here, so credentials
+    /// are redacted first.
     pub(crate) fn read(text: &str) -> Message {
         // Logs write quotation marks inside a text with a backslash.
         let plain =
             if text.contains('\\') { text.replace("\\\"", "\"").replace("\\n", " ") } else { text.into() };
-        let text = plain.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
+        let text = crate::redact(&plain.split_ascii_whitespace().collect::<Vec<_>>().join(" "));
         let (messages, errors) = (KNOWN.of(&text), ERRORS.of(&text));
         if messages.is_empty() && errors.is_empty() {
             return Message { text, ..Message::default() };

@@ -66,7 +66,8 @@ pub fn respond(question: &str, text: &str) -> Option<String> {
 fn quotes(text: &str, answer: &LocalizedAnswer) -> Vec<Vec<String>> {
     let lines: Vec<&str> = text.lines().collect();
     let quote = |number: u32| {
-        Some(lines.get((number as usize).checked_sub(1)?)?.trim().chars().take(QUOTED.1).collect())
+        let line = lines.get((number as usize).checked_sub(1)?)?;
+        Some(tsunagu_why::redact(line.trim()).chars().take(QUOTED.1).collect())
     };
     let causes = answer.because.iter().map(|because| {
         let mut numbers: Vec<u32> =

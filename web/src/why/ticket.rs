@@ -31,3 +31,19 @@ pub(super) fn markdown(answer: &LocalizedAnswer, ask: &[LocalizedAsk], lang: Lan
     }
     text
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::why::judge::{Judged, respond};
+
+    #[test]
+    fn tickets_and_quoted_lines_contain_no_credentials() {
+        let paste = "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2 failed\n";
+        let reply = respond(r#"{"Answer":{"lang":"en","shown":0}}"#, paste).expect("a reply");
+        let Judged { answers, quotes, .. } = serde_json::from_str(&reply).expect("JSON");
+        for text in [markdown(&answers.answers[0], &answers.ask, Lang::En), quotes.concat().concat()] {
+            assert!(text.contains("password=[REDACTED]") && !text.contains("hunter2"), "{text}");
+        }
+    }
+}

@@ -1,0 +1,24 @@
+//! Credentials in the input reach neither an answer nor a share link.
+
+use tsunagu_why::{Names, answer, read, reduced};
+use tsunagu_words::Lang;
+
+#[test]
+fn answers_and_share_links_contain_no_credentials() {
+    for input in [
+        "Warning  FailedMount  5s (x9 over 20m)  kubelet  MountVolume.SetUp failed for volume \"v\" : mount failed\n\
+             Mounting arguments: -t cifs -o username=bob,password=hunter2 //files/share\n",
+        // A share link keeps this path.
+        "MountVolume.SetUp failed for volume \"v\" : path \"smb://bob:hunter2@files/a\" does not exist\n",
+        "failed to provision volume with StorageClass \"s\": Post https://san/api?token=hunter2 was denied\n",
+        "https://root:hunter2@etcd-1:2379 is unhealthy: failed to commit proposal: context deadline exceeded\n",
+    ] {
+        let seen = read(input);
+        for lang in Lang::ALL {
+            let answers = answer(&seen, lang);
+            let link = reduced(&seen, &answers.answers[0], Names::Kept).expect(input);
+            let output = format!("{answers:?} {link}");
+            assert!(!output.contains("hunter2") && output.contains("REDACTED"), "{output}");
+        }
+    }
+}
