@@ -14,6 +14,7 @@ cargo xtask embed            build what goes into other pages into dist/embed/
 cargo xtask test [CHECK…]    run all checks, or those that are named
 cargo xtask cluster          run a real Kubernetes control plane here, with played nodes and disks
 cargo xtask cluster record   play all stories on it, or those named after, and write docs/on-cluster.md
+cargo xtask cluster diff     test `why` and `what-if` against it on generated clusters (--help for options)
 cargo xtask bench            what a command, a press, a long paste and a large cluster cost
 All of them first set up what is missing.";
 
@@ -67,6 +68,9 @@ fn embed() -> Result<()> {
 }
 
 fn cluster(words: &[&str]) -> Result<()> {
+    if words.first() == Some(&"diff") && !words.iter().any(|word| word.starts_with("--binary")) {
+        run("cargo build --package tsunagu")?;
+    }
     run(format!("cargo run --package tsunagu-lab -- {}", words.join(" ")).trim_end())?;
     if words.first() == Some(&"record") {
         run("env TSUNAGU_BLESS=1 cargo test --package tsunagu-lab --test recorded")?;

@@ -1,9 +1,9 @@
 //! Writing to the API server. Objects are JSON here, so that what is written reads as a manifest.
 
-use k8s_openapi::api::scheduling::v1::PriorityClass;
 use k8s_openapi::api::{apps::v1 as apps, coordination::v1::Lease, core::v1 as core, storage::v1 as storage};
+use k8s_openapi::api::{batch::v1::Job, policy::v1::PodDisruptionBudget, scheduling::v1::PriorityClass};
 use k8s_openapi::jiff::Timestamp;
-use kube::api::{ApiResource, DeleteParams, DynamicObject, Patch, PatchParams, PostParams};
+use kube::api::{ApiResource, DeleteParams, DynamicObject, ListParams, Patch, PatchParams, PostParams};
 use kube::{Client, ResourceExt};
 use serde_json::{Value, json};
 
@@ -21,6 +21,13 @@ pub(crate) enum Kind {
     Class,
     Deployment,
     StatefulSet,
+    ReplicaSet,
+    DaemonSet,
+    ControllerRevision,
+    Job,
+    DisruptionBudget,
+    Quota,
+    LimitRange,
     PriorityClass,
     Event,
 }
@@ -40,6 +47,13 @@ impl Kind {
             Kind::Class => ApiResource::erase::<storage::StorageClass>,
             Kind::Deployment => ApiResource::erase::<apps::Deployment>,
             Kind::StatefulSet => ApiResource::erase::<apps::StatefulSet>,
+            Kind::ReplicaSet => ApiResource::erase::<apps::ReplicaSet>,
+            Kind::DaemonSet => ApiResource::erase::<apps::DaemonSet>,
+            Kind::ControllerRevision => ApiResource::erase::<apps::ControllerRevision>,
+            Kind::Job => ApiResource::erase::<Job>,
+            Kind::DisruptionBudget => ApiResource::erase::<PodDisruptionBudget>,
+            Kind::Quota => ApiResource::erase::<core::ResourceQuota>,
+            Kind::LimitRange => ApiResource::erase::<core::LimitRange>,
             Kind::PriorityClass => ApiResource::erase::<PriorityClass>,
             Kind::Event => ApiResource::erase::<core::Event>,
         };
@@ -115,6 +129,24 @@ impl Api {
 
     pub(crate) async fn delete(&self, key: &Key, how: &DeleteParams) -> kube::Result<()> {
         self.of(key).delete(&key.name, how).await.map(drop)
+    }
+
+    /// Deletes every object of a kind in `namespace` (empty if cluster-scoped), without a grace period.
+    pub(crate) async fn delete_all(&self, kind: Kind, namespace: &str) -> kube::Result<()> {
+        let how = DeleteParams::background().grace_period(0);
+        self.of(&kind.within(namespace, "")).delete_collection(&how, &ListParams::default()).await.map(drop)
+    }
+
+    /// Lists a kind in `namespace` (empty for all), as the items of `kubectl get -o json`.
+    pub(crate) async fn list(&self, kind: Kind, namespace: &str) -> kube::Result<Vec<Value>> {
+        let objects = self.of(&kind.within(namespace, "")).list(&ListParams::default()).await?;
+        let item = |mut object: DynamicObject| {
+            let ApiResource { api_version, kind, .. } = kind.resource();
+            object.types = Some(kube::api::TypeMeta { api_version, kind });
+            object.metadata.managed_fields = None;
+            json!(object)
+        };
+        Ok(objects.into_iter().map(item).collect())
     }
 
     pub(crate) async fn add_finalizer(&self, key: &Key, finalizer: &str) -> kube::Result<()> {

@@ -1,6 +1,7 @@
 //! Reading from the API server: one watch for each kind, shared by all who are played.
 
 use crate::api::{Api, Json, Key, Kind};
+use crate::control_plane::Speed;
 use futures::StreamExt;
 use kube::api::{DynamicObject, ObjectMeta};
 use kube::runtime::watcher::{self, Event};
@@ -11,7 +12,7 @@ use std::time::{Duration, Instant};
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
-const WATCHED: [Kind; 10] = [
+const WATCHED: [Kind; 12] = [
     Kind::Namespace,
     Kind::Node,
     Kind::Pod,
@@ -21,6 +22,8 @@ const WATCHED: [Kind; 10] = [
     Kind::Class,
     Kind::Deployment,
     Kind::StatefulSet,
+    Kind::DaemonSet,
+    Kind::Job,
     Kind::Event,
 ];
 
@@ -66,6 +69,16 @@ impl Object {
         self.condition(condition)["status"] == "True"
     }
 
+    /// Whether a pod is in a terminal phase.
+    pub(crate) fn finished(&self) -> bool {
+        matches!(self.status["phase"].text(), "Succeeded" | "Failed")
+    }
+
+    /// Whether an owner reference is of this kind.
+    pub(crate) fn owned_by(&self, kind: &str) -> bool {
+        self.metadata.owner_references.iter().flatten().any(|owner| owner.kind == kind)
+    }
+
     /// Of a volume: what `volumesInUse` and `volumesAttached` call it.
     pub(crate) fn unique_name(&self) -> String {
         let csi = &self.spec["csi"];
@@ -77,16 +90,16 @@ type Objects = BTreeMap<Key, Arc<Object>>;
 
 /// Unlike a reflector's store it keeps its objects in order, and all kinds together.
 #[derive(Clone)]
-pub(crate) struct Cache(watch::Receiver<Objects>);
+pub(crate) struct Cache(watch::Receiver<Objects>, Speed);
 
 impl Cache {
     /// Watches for as long as the present runtime lives.
-    pub(crate) fn start(api: &Api) -> Cache {
+    pub(crate) fn start(api: &Api, speed: Speed) -> Cache {
         let (objects, cache) = watch::channel(Objects::new());
         for kind in WATCHED {
             tokio::spawn(follow(api.clone(), kind, objects.clone()));
         }
-        Cache(cache)
+        Cache(cache, speed)
     }
 
     pub(crate) fn get(&self, key: &Key) -> Option<Arc<Object>> {
@@ -105,8 +118,8 @@ impl Cache {
 
     /// Until it is worth looking again: a second, or less when something has changed; whether it has.
     pub(crate) async fn tick(&mut self) -> bool {
-        sleep(Duration::from_millis(250)).await;
-        timeout(Duration::from_millis(750), self.0.changed()).await.is_ok()
+        sleep(self.1.limit(Duration::from_millis(250), 100)).await;
+        timeout(self.1.limit(Duration::from_millis(750), 200), self.0.changed()).await.is_ok()
     }
 }
 

@@ -10,6 +10,7 @@ use std::net::TcpListener;
 use std::os::unix::{fs::DirBuilderExt, process::CommandExt};
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
+use std::time::Duration;
 
 pub(crate) const ETCD: &str = "etcd";
 pub(crate) const API_SERVER: &str = "kube-apiserver";
@@ -29,7 +30,54 @@ pub(crate) struct Flags {
     /// They hold leases, and end when they lose them. It costs an idle cluster most of its writes.
     pub(crate) leader_elect: bool,
     pub(crate) disable_force_detach: bool,
+    pub(crate) speed: Speed,
 }
+
+/// Whether the control plane and the fakes use their default timers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Speed {
+    #[default]
+    RealTime,
+    /// Short timers, high rate limits, and only the controllers that affect pods and volumes.
+    Accelerated,
+}
+
+impl Speed {
+    /// Returns `default`, capped at `millis` when accelerated.
+    pub(crate) fn limit(self, default: Duration, millis: u64) -> Duration {
+        match self {
+            Speed::RealTime => default,
+            Speed::Accelerated => default.min(Duration::from_millis(millis)),
+        }
+    }
+
+    fn arguments(self, program: &str) -> &'static str {
+        match (self, program) {
+            (Speed::RealTime, _) => "",
+            (_, ETCD) => "--heartbeat-interval=500 --election-timeout=2500",
+            (_, API_SERVER) => {
+                "--default-unreachable-toleration-seconds=1 --default-not-ready-toleration-seconds=1
+                --enable-priority-and-fairness=false"
+            }
+            (_, CONTROLLER_MANAGER) => {
+                "--kube-api-qps=500 --kube-api-burst=500 --pvclaimbinder-sync-period=1s
+                --node-monitor-period=500ms --node-monitor-grace-period=10s --node-eviction-rate=100
+                --controllers=deployment,replicaset,statefulset,daemonset,job,disruption,resourcequota
+                --controllers=garbagecollector,podgc,nodelifecycle,taint-eviction-controller,attachdetach
+                --controllers=persistentvolume-binder,pv-protection,pvc-protection"
+            }
+            _ => "--config=scheduler.yaml",
+        }
+    }
+}
+
+/// The scheduler's backoff has no command-line flag.
+const ACCELERATED_SCHEDULER: &str = "
+apiVersion: kubescheduler.config.k8s.io/v1
+kind: KubeSchedulerConfiguration
+clientConnection: {kubeconfig: admin.kubeconfig}
+podMaxBackoffSeconds: 1
+";
 
 pub(crate) struct ControlPlane {
     pub(crate) folder: PathBuf,
@@ -61,6 +109,7 @@ impl ControlPlane {
         let keys = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()])?;
         fs::write(plane.folder.join("tls.crt"), keys.cert.pem())?;
         fs::write(plane.folder.join("tls.key"), keys.signing_key.serialize_pem())?;
+        fs::write(plane.folder.join("scheduler.yaml"), ACCELERATED_SCHEDULER)?;
         let token = random::<16>()?;
         fs::write(plane.folder.join("tokens.csv"), format!("{token},admin,admin,system:masters\n"))?;
         plane.write_kubeconfig("admin", &token, "default")?;
@@ -86,7 +135,7 @@ impl ControlPlane {
 
     /// Files and sockets are named from the folder, in which each program runs.
     fn arguments(&self, program: &str) -> String {
-        let Flags { leader_elect, disable_force_detach } = self.flags;
+        let Flags { leader_elect, disable_force_detach, .. } = self.flags;
         let client = format!("--kubeconfig=admin.kubeconfig --secure-port=0 --leader-elect={leader_elect}");
         match program {
             ETCD => "--data-dir=etcd --unsafe-no-fsync --log-level=warn
@@ -117,6 +166,7 @@ impl ControlPlane {
         let log = File::options().create(true).append(true).open(self.log(program))?;
         let child = Command::new(self.programs.path(program))
             .args(self.arguments(program).split_whitespace())
+            .args(self.flags.speed.arguments(program).split_whitespace())
             .current_dir(&self.folder)
             .env_clear()
             .process_group(0)

@@ -1,7 +1,7 @@
 //! The control plane and the player together.
 
 use crate::api::{Api, Json, Kind};
-use crate::control_plane::{API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER};
+use crate::control_plane::{API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER, Speed};
 use crate::player::{Call, Player, Power, locked};
 use crate::programs::Programs;
 use anyhow::{Context, Result, anyhow, ensure};
@@ -33,6 +33,7 @@ pub struct Lab {
     plane: Mutex<ControlPlane>,
     kubeconfig: PathBuf,
     kubectl: PathBuf,
+    speed: Speed,
 }
 
 impl Lab {
@@ -65,8 +66,15 @@ impl Lab {
         let runtime = runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
         let api = runtime.block_on(connect(&kubeconfig))?;
         let kubectl = programs.path("kubectl");
-        let lab =
-            Lab { runtime, api, player: OnceLock::new(), plane: Mutex::new(plane), kubeconfig, kubectl };
+        let lab = Lab {
+            runtime,
+            api,
+            player: OnceLock::new(),
+            plane: Mutex::new(plane),
+            kubeconfig,
+            kubectl,
+            speed: flags.speed,
+        };
         lab.until(|| Ok(lab.block_on(lab.api.patch(&Kind::Namespace.named("default"), json!({})))?))?;
         lab.wait_for("get --raw /readyz", "ok")?;
         Ok(lab)
@@ -190,7 +198,7 @@ impl Lab {
 
     pub(crate) fn player(&self) -> &Arc<Player> {
         let _within = self.runtime.enter();
-        self.player.get_or_init(|| Player::start(self.api.clone()))
+        self.player.get_or_init(|| Player::start(self.api.clone(), self.speed))
     }
 
     pub(crate) fn plane(&self) -> MutexGuard<'_, ControlPlane> {
@@ -201,7 +209,7 @@ impl Lab {
         self.runtime.block_on(future)
     }
 
-    fn until<T>(&self, attempt: impl Fn() -> Result<T>) -> Result<T> {
+    pub(crate) fn until<T>(&self, attempt: impl Fn() -> Result<T>) -> Result<T> {
         let start = Instant::now();
         loop {
             self.check()?;
@@ -240,7 +248,7 @@ fn printed(line: &str, output: Output) -> Result<String> {
 }
 
 /// Those behind `classes.yaml`, and how many volumes of each a node takes.
-fn drivers() -> Result<[(Driver, Option<u32>); 3]> {
+pub(crate) fn drivers() -> Result<[(Driver, Option<u32>); 3]> {
     Ok([
         (Driver::disk(named("disk.csi.example")?), Some(25)),
         (Driver::disk(named("few.csi.example")?), Some(2)),

@@ -23,6 +23,7 @@
 mod api;
 mod cache;
 mod control_plane;
+pub mod differential;
 mod lab;
 mod player;
 mod programs;

@@ -1,10 +1,11 @@
 //! `cargo xtask cluster`. A program of its own, so that xtask need not compile a Kubernetes client.
 
 use anyhow::{Context, Result, bail, ensure};
+use clap::Parser;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::{env, fs, path::Path, thread, time::Duration};
 use tsunagu_lab::stories::{self, LONGEST, Recording, Script};
-use tsunagu_lab::{Lab, Programs, VERSIONS};
+use tsunagu_lab::{Lab, Programs, VERSIONS, differential};
 use tsunagu_story::Story;
 
 const STORIES: &str = "tests/stories";
@@ -22,6 +23,7 @@ fn main() -> Result<()> {
         [] => serve(),
         ["record"] => record(&[STORIES]),
         ["record", ref files @ ..] => record(files),
+        ["diff", ..] => diff(&differential::Options::parse_from(&words)),
         // For `cargo xtask test`: prints the reason to skip, if there is one.
         ["missing"] => {
             Programs::find().err().inspect(|missing| println!("{missing}"));
@@ -29,6 +31,13 @@ fn main() -> Result<()> {
         }
         _ => bail!("`cluster {}` is not a command; see `cargo xtask help`", words.join(" ")),
     }
+}
+
+fn diff(options: &differential::Options) -> Result<()> {
+    let report = differential::run(&Programs::find()?, options)?;
+    println!("\n{report}");
+    ensure!(report.passes(), "a threshold was missed; see {}", options.artifacts.display());
+    Ok(())
 }
 
 fn serve() -> Result<()> {

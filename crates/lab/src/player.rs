@@ -17,6 +17,7 @@ pub use switches::{Call, Power};
 
 use crate::api::{Api, Json, Kind, now};
 use crate::cache::{Cache, Object};
+use crate::control_plane::Speed;
 use anyhow::{Context, Result};
 use futures::future::BoxFuture;
 use serde_json::{Value, json};
@@ -32,6 +33,7 @@ const CALL: Duration = Duration::from_secs(2);
 pub(crate) struct Player {
     pub(crate) api: Api,
     pub(crate) cache: Cache,
+    speed: Speed,
     truth: Mutex<Truth>,
 }
 
@@ -76,8 +78,9 @@ type Job = (String, BoxFuture<'static, Result<()>>);
 
 impl Player {
     /// Plays for as long as the present runtime lives.
-    pub(crate) fn start(api: Api) -> Arc<Player> {
-        let player = Arc::new(Player { cache: Cache::start(&api), api, truth: Mutex::default() });
+    pub(crate) fn start(api: Api, speed: Speed) -> Arc<Player> {
+        let player =
+            Arc::new(Player { cache: Cache::start(&api, speed), api, speed, truth: Mutex::default() });
         tokio::spawn(player.clone().sidecars());
         player
     }
@@ -105,6 +108,23 @@ impl Player {
     /// Takes a disk off a machine, as the driver does, or a person at the provider's console.
     pub(crate) fn unplug(&self, volume: &str, node: &str) {
         self.truth().disks.retain(|(disk, machine)| disk != volume || machine.name() != node);
+    }
+
+    /// The power state of a node, or `None` if there is no such machine.
+    pub(crate) fn power(&self, node: &str) -> Option<Power> {
+        self.machine(node).map(|machine| locked(&machine.power).0)
+    }
+
+    /// Stops every kubelet and forgets its disks. The API objects remain.
+    pub(crate) fn remove_machines(&self) {
+        let mut truth = self.truth();
+        truth.machines.clear();
+        truth.disks.clear();
+    }
+
+    /// Sleeps for the duration of a call to a driver's controller.
+    async fn call_latency(&self) {
+        tokio::time::sleep(self.speed.limit(CALL, 50)).await;
     }
 
     fn truth(&self) -> MutexGuard<'_, Truth> {
@@ -138,7 +158,8 @@ impl Player {
 
     /// Unless it runs or has just failed: the sidecars wait 1 s, 2 s, 4 s, up to 5 minutes.
     fn begin(self: &Arc<Self>, (name, job): Job) {
-        let fresh = || Backoff::up_to(Duration::from_secs(300));
+        let longest = self.speed.limit(Duration::from_secs(300), 1000);
+        let fresh = move || Backoff::up_to(longest);
         let due =
             self.truth().jobs.entry(name.clone()).or_insert(Some(fresh())).take_if(|backoff| backoff.due());
         let (Some(backoff), player) = (due, self.clone()) else { return };

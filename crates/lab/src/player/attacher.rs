@@ -1,13 +1,12 @@
 //! The external-attacher (`pkg/controller/csi_handler.go`), and the driver's answers to it.
 
-use super::{CALL, Call, Job, Player, Power, has_mode, locked, rpc};
+use super::{Call, Job, Player, Power, has_mode, locked, rpc};
 use crate::api::{Json, Kind, now};
 use crate::cache::Object;
 use anyhow::{Context, Result, ensure};
 use futures::FutureExt;
 use serde_json::json;
 use std::sync::Arc;
-use tokio::time::sleep;
 use tsunagu_model::cluster::Driver;
 
 pub(crate) fn finalizer(driver: &str) -> String {
@@ -70,7 +69,7 @@ async fn attach(player: &Player, driver: &Driver, attachment: &Object) -> Result
     ensure!(machine.runs(driver.name.as_str()), "CSINode {node} does not contain driver {}", driver.name);
     player.api.add_finalizer(&attachment.key, &ours).await?;
 
-    sleep(CALL).await;
+    player.call_latency().await;
     player.fault(Call::Attach, &volume, node)?;
     {
         let disks = &mut player.truth().disks;
@@ -97,7 +96,7 @@ async fn attach(player: &Player, driver: &Driver, attachment: &Object) -> Result
 
 async fn detach(player: &Player, driver: &Driver, attachment: &Object) -> Result<()> {
     let (volume, node) = (volume_of(player, attachment)?, attachment.spec["nodeName"].text());
-    sleep(CALL).await;
+    player.call_latency().await;
     player.fault(Call::Detach, &volume, node)?;
     if let Some(machine) = player.holders(volume.name()).iter().find(|machine| machine.name() == node) {
         let scrapped =

@@ -4,6 +4,7 @@ use super::pod_worker::PodWorker;
 use super::switches::POWER;
 use super::{Machine, Player, Power, locked};
 use crate::api::{Json, Kind, now, unless};
+use crate::control_plane::Speed;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -105,7 +106,7 @@ impl Kubelet {
         let (power, outages) = *locked(&self.machine.power);
         if power == Power::Off || outages != self.outages {
             self.workers.clear();
-            (self.outages, self.boots) = (outages, Some(Instant::now() + BOOT));
+            (self.outages, self.boots) = (outages, Some(Instant::now() + self.player.speed.limit(BOOT, 500)));
         }
         if power != Power::On || self.boots.is_some_and(|up| Instant::now() < up) {
             return Ok(());
@@ -118,7 +119,9 @@ impl Kubelet {
         if self.beats <= Instant::now() {
             self.heartbeat().await?;
             // A round may come up to a second late.
-            self.beats = Instant::now() + HEARTBEAT - Duration::from_secs(1);
+            self.beats = Instant::now() + self.player.speed.limit(HEARTBEAT - Duration::from_secs(1), 3000);
+        } else if self.player.speed == Speed::Accelerated {
+            self.report_status().await?;
         }
         Ok(())
     }
@@ -158,6 +161,11 @@ impl Kubelet {
         let (api, name) = (&self.player.api, self.machine.name());
         let lease = json!({"spec": {"holderIdentity": name, "leaseDurationSeconds": 40, "renewTime": now()}});
         api.upsert(&Kind::Lease.within("kube-node-lease", name), lease).await?;
+        self.report_status().await
+    }
+
+    async fn report_status(&mut self) -> kube::Result<()> {
+        let (api, name) = (&self.player.api, self.machine.name());
         let Some(node) = self.player.cache.get(&Kind::Node.named(name)) else { return Ok(()) };
         let in_use: BTreeSet<String> = self.workers.iter().flat_map(PodWorker::in_use).collect();
         let same = node.is("Ready") && node.status["volumesInUse"].items().eq(&in_use);

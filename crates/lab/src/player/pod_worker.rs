@@ -46,7 +46,7 @@ pub(super) struct PodWorker {
 impl PodWorker {
     pub(super) fn new(player: Arc<Player>, machine: Arc<Machine>, pod: Arc<Object>) -> PodWorker {
         PodWorker {
-            stage: if finished(&pod) { Stage::Unmounted } else { Stage::Waiting },
+            stage: if pod.finished() { Stage::Unmounted } else { Stage::Waiting },
             player,
             machine,
             pod,
@@ -114,7 +114,7 @@ impl PodWorker {
         Ok(match self.stage {
             Stage::Waiting | Stage::Starting if ends => Some(Stage::Stopped),
             Stage::Waiting => self.mount(published).await?.then_some(Stage::Starting),
-            Stage::Starting if self.since.elapsed() >= RUNTIME => {
+            Stage::Starting if self.since.elapsed() >= self.player.speed.limit(RUNTIME, 100) => {
                 self.tell("Pulled", |one| {
                     format!("Container image {} already present on machine", one["image"])
                 })
@@ -124,7 +124,8 @@ impl PodWorker {
                 Some(Stage::Running)
             }
             Stage::Running if ends => {
-                self.exit_code = 0;
+                // A server shuts down cleanly on SIGTERM, but an interrupted Job has not succeeded.
+                self.exit_code = if self.pod.owned_by("Job") { 143 } else { 0 };
                 self.tell("Killing", |one| format!("Stopping container {}", one["name"].text())).await;
                 Some(Stage::Stopping)
             }
@@ -136,7 +137,9 @@ impl PodWorker {
                 self.grow_file_systems().await?;
                 Some(Stage::Running)
             }
-            Stage::Stopping if self.since.elapsed() >= RUNTIME => Some(Stage::Stopped),
+            Stage::Stopping if self.since.elapsed() >= self.player.speed.limit(RUNTIME, 100) => {
+                Some(Stage::Stopped)
+            }
             Stage::Stopped => self.unmount().then_some(Stage::Unmounted),
             _ => None,
         })
@@ -280,7 +283,7 @@ impl PodWorker {
             Stage::Stopped | Stage::Unmounted => (if code == 0 { "Succeeded" } else { "Failed" }, false),
         };
         let started = pod.status["startTime"].as_str();
-        if finished(pod) || started.is_some() && pod.status["phase"] == phase && pod.is("Ready") == ready {
+        if pod.finished() || started.is_some() && pod.status["phase"] == phase && pod.is("Ready") == ready {
             return Ok(());
         }
         let ended = |reason| json!({"terminated": {"exitCode": code, "reason": reason, "finishedAt": now()}});
@@ -307,10 +310,6 @@ impl PodWorker {
         // With the uid, a successor of the same name is not written to.
         self.player.api.patch_status(&pod.key, json!({"metadata": {"uid": pod.uid}, "status": status})).await
     }
-}
-
-fn finished(pod: &Object) -> bool {
-    matches!(pod.status["phase"].text(), "Succeeded" | "Failed")
 }
 
 /// Whether a node's labels meet a volume's node affinity.

@@ -2,7 +2,7 @@
 //!
 //! Left out: snapshots as sources; the finalizer on the source of a clone.
 
-use super::{CALL, Call, Job, Player, has_mode, rpc, size};
+use super::{Call, Job, Player, has_mode, rpc, size};
 use crate::api::{Json, Kind, unless};
 use crate::cache::Object;
 use anyhow::{Context, Result, bail, ensure};
@@ -11,7 +11,6 @@ use kube::api::DeleteParams;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use tokio::time::sleep;
 use tsunagu_model::cluster::{Driver, HOSTNAME, ManyNodes};
 
 pub(crate) const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
@@ -87,7 +86,7 @@ impl Request {
         let whose = format!("{}/{}", claim.key.namespace, claim.name());
         let told = format!("External provisioner is provisioning volume for claim {whose:?}");
         player.event(claim, &source, "Provisioning", &told).await;
-        sleep(CALL).await;
+        player.call_latency().await;
         let error = match self.volume() {
             Ok(volume) => {
                 player.api.ensure(&Kind::Volume.named(&name), volume).await?;

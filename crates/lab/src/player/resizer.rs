@@ -1,13 +1,12 @@
 //! The external-resizer (`pkg/controller`), and the driver's answers to it.
 
-use super::{CALL, Call, Job, Player, rpc, size};
+use super::{Call, Job, Player, rpc, size};
 use crate::api::{Json, Kind, now};
 use crate::cache::Object;
 use anyhow::{Result, ensure};
 use futures::FutureExt;
 use serde_json::{Value, json};
 use std::sync::Arc;
-use tokio::time::sleep;
 use tsunagu_model::cluster::{Driver, Expand};
 
 pub(super) const ON_NODE: &str = "FileSystemResizePending";
@@ -73,7 +72,7 @@ async fn expand(player: &Player, driver: &Driver, volume: &Object, wanted: &Valu
         );
         let free = driver.expand == Expand::Online || player.holders(volume.name()).is_empty();
         ensure!(free, rpc("FailedPrecondition", "volume is in use"));
-        sleep(CALL).await;
+        player.call_latency().await;
     }
     Ok(())
 }

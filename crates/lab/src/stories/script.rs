@@ -76,6 +76,7 @@ impl Script {
         let flags = Flags {
             leader_elect: commands().any(|command| *command == Command::LoseWrites),
             disable_force_detach: start.attach_detach().never_forces(),
+            ..Flags::default()
         };
         let mut world = start.clone();
         let all = commands().any(|command| {

@@ -1,0 +1,113 @@
+//! A seeded differential test of a `tsunagu` binary against a real control plane (`docs/lab.md`).
+//!
+//! Each seed generates a cluster, injects faults, asks `why` or `what-if` about a dump, runs the fix or
+//! the action with kubectl, and compares the result with the answer. The simulator takes no part in
+//! deciding what happened.
+
+mod cluster;
+mod dump;
+mod faults;
+mod generate;
+mod report;
+mod state;
+mod trial;
+mod what_if;
+mod why;
+
+pub use report::{Finding, Report};
+
+use crate::player::locked;
+use crate::{Lab, Programs};
+use anyhow::{Context, Result, ensure};
+use std::ops::Range;
+use std::path::PathBuf;
+use std::sync::Mutex;
+use std::time::Instant;
+use std::{env, fs, thread};
+use trial::{Outcome, Trial};
+
+/// Tests `tsunagu why` and `tsunagu what-if` against a real control plane.
+#[derive(Clone, Debug, clap::Parser)]
+pub struct Options {
+    /// Seeds to run: numbers, or half-open ranges such as 0..200
+    #[arg(default_value = "0..200", value_parser = parse_seeds)]
+    pub seeds: Vec<Range<u32>>,
+    /// The binary to test; by default `tsunagu` in the directory of this one
+    #[arg(long)]
+    pub binary: Option<PathBuf>,
+    /// How many control planes run in parallel; each needs about 500 MB
+    #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u8).range(1..))]
+    pub jobs: u8,
+    /// Where the files of each mismatch are saved, in a directory per seed
+    #[arg(long, default_value = "target/differential")]
+    pub artifacts: PathBuf,
+    /// Save the files of every seed
+    #[arg(long)]
+    pub keep: bool,
+}
+
+fn parse_seeds(text: &str) -> Result<Range<u32>> {
+    let range = match text.split_once("..") {
+        Some((start, end)) => start.parse()?..end.parse()?,
+        None => text.parse()?..text.parse::<u32>()?.saturating_add(1),
+    };
+    ensure!(!range.is_empty(), "the range is empty");
+    Ok(range)
+}
+
+/// Runs the seeds, and prints one line for each to stderr.
+///
+/// # Errors
+/// If the binary does not exist. An error within a seed is counted as [`Finding::SetupError`].
+pub fn run(programs: &Programs, options: &Options) -> Result<Report> {
+    let binary = options.binary.clone().unwrap_or(env::current_exe()?.with_file_name("tsunagu"));
+    let binary = fs::canonicalize(&binary).with_context(|| binary.display().to_string())?;
+    let seeds: std::collections::BTreeSet<u32> = options.seeds.iter().cloned().flatten().collect();
+    let (seeds, report) = (Mutex::new(seeds), Mutex::new(Report::default()));
+    let next_seed = || locked(&seeds).pop_first();
+    let work = || {
+        let mut worker = Worker { programs, options, binary: binary.clone(), lab: None };
+        while let Some(seed) = next_seed() {
+            let start = Instant::now();
+            let outcome = worker.run(seed);
+            eprintln!("seed {seed} ({} s): {outcome}", start.elapsed().as_secs());
+            locked(&report).add(seed, &outcome.findings);
+        }
+    };
+    thread::scope(|scope| (0..options.jobs).for_each(|_| drop(scope.spawn(work))));
+    Ok(report.into_inner()?)
+}
+
+/// Runs one seed at a time on its own control plane: nodes, StorageClasses and the scheduler's messages
+/// are cluster-wide, so seeds that shared one would affect each other.
+struct Worker<'a> {
+    programs: &'a Programs,
+    options: &'a Options,
+    binary: PathBuf,
+    lab: Option<Lab>,
+}
+
+impl Worker<'_> {
+    /// Retries a setup error once, on a new control plane. A mismatch is never retried.
+    fn run(&mut self, seed: u32) -> Outcome {
+        let first = self.attempt(seed).inspect_err(|error| eprintln!("seed {seed}: retrying: {error:#}"));
+        let last = first.or_else(|_| self.attempt(seed));
+        last.unwrap_or_else(|error| Outcome::new(Finding::SetupError, format!("{error:#}")))
+    }
+
+    fn attempt(&mut self, seed: u32) -> Result<Outcome> {
+        let lab = self.lab.take().map_or_else(|| cluster::start(self.programs), Ok)?;
+        let directory = self.options.artifacts.join(format!("seed-{seed}"));
+        let mut trial = Trial::new(&lab, seed, &self.binary, &directory)?;
+        let outcome = trial.run();
+        if self.options.keep || outcome.as_ref().map_or(true, Outcome::needs_review) {
+            trial.save(&outcome)?;
+        } else {
+            fs::remove_dir_all(&directory)?;
+        }
+        if outcome.is_ok() && trial.cluster.reset().is_ok() {
+            self.lab = Some(lab);
+        }
+        outcome
+    }
+}

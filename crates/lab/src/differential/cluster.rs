@@ -1,0 +1,333 @@
+//! The control plane of one seed: changes it, waits for it to settle, and empties it for the next seed.
+
+use super::generate::{self, DEDICATED, GPU, HIGH_PRIORITY, Manifest, RACK};
+use super::state::{State, claim_names};
+use crate::api::{Api, Json, Key, Kind, unless};
+use crate::cache::Object;
+use crate::control_plane::{Flags, Speed};
+use crate::lab::named;
+use crate::{Call, Lab, Power, Programs};
+use anyhow::{Context, Result, ensure};
+use kube::api::DeleteParams;
+use serde_json::{Value, json};
+use std::fs::{self, File};
+use std::os::unix::process::CommandExt;
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
+use std::{env, thread};
+use tsunagu_model::cluster::{Driver, HOSTNAME, Label, Limit, NodeSpec};
+use tsunagu_model::place::Zone;
+
+const POLL: Duration = Duration::from_millis(100);
+/// The cluster has settled after this long without a change, if all pods are Ready.
+const QUIET_HEALTHY: Duration = Duration::from_millis(800);
+/// The same if a pod is stuck: longer than the retry periods of the scheduler, binder and sidecars.
+const QUIET_STUCK: Duration = Duration::from_secs(3);
+/// The same while a command runs. `kubectl drain` retries an eviction every 5 seconds.
+pub(super) const QUIET_COMMAND: Duration = Duration::from_secs(10);
+/// The same before a mismatch is reported, and while a slow controller is known to have work left.
+pub(super) const QUIET_CONFIRMED: Duration = Duration::from_secs(25);
+const TIMEOUT: Duration = Duration::from_secs(240);
+
+/// Kinds that a seed creates in its namespace, owners first.
+pub(super) const NAMESPACED: [Kind; 11] = [
+    Kind::Deployment,
+    Kind::StatefulSet,
+    Kind::DaemonSet,
+    Kind::Job,
+    Kind::ReplicaSet,
+    Kind::ControllerRevision,
+    Kind::DisruptionBudget,
+    Kind::Quota,
+    Kind::LimitRange,
+    Kind::Pod,
+    Kind::Claim,
+];
+
+/// Starts an accelerated control plane with CSI drivers and no nodes.
+pub(super) fn start(programs: &Programs) -> Result<Lab> {
+    let lab = Lab::empty(programs, Flags { speed: Speed::Accelerated, ..Flags::default() })?;
+    for (driver, _) in drivers()? {
+        lab.block_on(lab.player().add_driver(&driver))?;
+    }
+    lab.block_on(lab.player().api.create(&Kind::PriorityClass.named(HIGH_PRIORITY), json!({"value": 1000})))?;
+    Ok(lab)
+}
+
+fn drivers() -> Result<Vec<(Driver, Option<u32>)>> {
+    let local = Driver {
+        attach: false,
+        topology: Some(HOSTNAME.into()),
+        ..Driver::disk(named("local.csi.example")?)
+    };
+    Ok(crate::lab::drivers()?.into_iter().chain([(local, None)]).collect())
+}
+
+fn has_taint(node: &Object, key: &str) -> bool {
+    node.spec["taints"].items().any(|taint| taint["key"] == key && taint["effect"] == "NoExecute")
+}
+
+pub(super) struct Cluster<'a> {
+    lab: &'a Lab,
+    api: &'a Api,
+    pub(super) namespace: String,
+    /// Every object that was created.
+    pub(super) manifests: Vec<Value>,
+    /// Every other change and command, with its output.
+    pub(super) transcript: String,
+    /// The driver calls that currently fail.
+    pub(super) failing: Vec<Call>,
+    /// The nodes that were ever powered off or disconnected.
+    pub(super) stopped_nodes: Vec<String>,
+    start: Instant,
+}
+
+impl<'a> Cluster<'a> {
+    pub(super) fn new(lab: &'a Lab, namespace: String) -> Cluster<'a> {
+        Cluster {
+            lab,
+            api: &lab.player().api,
+            namespace,
+            manifests: Vec::new(),
+            transcript: String::new(),
+            failing: Vec::new(),
+            stopped_nodes: Vec::new(),
+            start: Instant::now(),
+        }
+    }
+
+    pub(super) fn log(&mut self, line: impl std::fmt::Display) {
+        self.transcript += &format!("[{:5.1}] {line}\n", self.start.elapsed().as_secs_f32());
+    }
+
+    pub(super) fn state(&self) -> State {
+        State::read(&self.lab.player().cache)
+    }
+
+    pub(super) fn list(&self, kind: Kind, namespace: &str) -> Result<Vec<Value>> {
+        Ok(self.lab.block_on(self.api.list(kind, namespace))?)
+    }
+
+    pub(super) fn add_nodes(&mut self, nodes: &[generate::Node]) -> Result<()> {
+        for node in nodes {
+            self.log(format!("{node:?}"));
+            let limit = |(driver, told): (Driver, _)| {
+                (Limit { driver: driver.name.clone(), told, real: None }, driver)
+            };
+            let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
+            let labels = node.rack.iter().map(|rack| Label::new(RACK, rack)).collect();
+            let spec = NodeSpec {
+                name: named(&node.name)?,
+                zone: Zone::new(node.zone).ok(),
+                labels,
+                room: node.size,
+                limits,
+            };
+            self.lab.block_on(self.lab.player().add_node(spec, drivers))?;
+        }
+        for node in nodes {
+            self.lab.until_untainted(&node.name)?;
+            let (key, gpus) = (Kind::Node.named(&node.name), json!({GPU: node.gpus.to_string()}));
+            if node.gpus > 0 {
+                self.lab.block_on(
+                    self.api.patch_status(&key, json!({"status": {"capacity": gpus, "allocatable": gpus}})),
+                )?;
+            }
+            if node.dedicated {
+                self.patch(&key, json!({"spec": {"taints": [{"key": DEDICATED, "effect": "NoSchedule"}]}}))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Creates an object, unless an earlier fault has created it or added a quota that forbids it.
+    pub(super) fn create(&mut self, (kind, name, mut body): Manifest) -> Result<()> {
+        let key = kind.within(if NAMESPACED.contains(&kind) { &self.namespace } else { "" }, &name);
+        let created = self.lab.block_on(self.api.ensure(&key, body.clone()));
+        unless(403, created).with_context(|| format!("cannot create {key:?}"))?;
+        let resource = kind.resource();
+        (body["apiVersion"], body["kind"]) = (resource.api_version.into(), resource.kind.into());
+        (body["metadata"]["namespace"], body["metadata"]["name"]) = (key.namespace.into(), name.into());
+        self.manifests.push(body);
+        Ok(())
+    }
+
+    pub(super) fn patch(&mut self, key: &Key, patch: Value) -> Result<()> {
+        self.log(format!("patch {:?} {} {patch}", key.kind, key.name));
+        Ok(self.lab.block_on(self.api.patch(key, patch))?)
+    }
+
+    pub(super) fn delete(&mut self, key: &Key) -> Result<()> {
+        self.log(format!("delete {:?} {}", key.kind, key.name));
+        Ok(unless(404, self.lab.block_on(self.api.delete(key, &DeleteParams::default())))?)
+    }
+
+    pub(super) fn switch(&mut self, node: &str, to: Power) -> Result<()> {
+        self.log(format!("power {node} {to:?}"));
+        if to != Power::On {
+            self.stopped_nodes.push(node.to_owned());
+        }
+        self.lab.switch(node, to)
+    }
+
+    /// Makes a driver call fail. The switch is on the Namespace, which is not part of the dump.
+    pub(super) fn fail(&mut self, call: Call) -> Result<()> {
+        self.failing.push(call);
+        self.set_driver_error(call, Some("Internal: the storage backend rejected the request"))
+    }
+
+    pub(super) fn repair_driver(&mut self) -> Result<()> {
+        std::mem::take(&mut self.failing).into_iter().try_for_each(|call| self.set_driver_error(call, None))
+    }
+
+    fn set_driver_error(&mut self, call: Call, error: Option<&str>) -> Result<()> {
+        let patch = json!({"metadata": {"annotations": {call.annotation(): error}}});
+        self.patch(&Kind::Namespace.named(&self.namespace), patch)
+    }
+
+    /// Waits until nothing changes any more.
+    pub(super) fn settle(&self) -> Result<State> {
+        self.wait(Duration::ZERO, |_| false)
+    }
+
+    /// Waits until `done`, or until the cluster has settled and not changed for at least `min_quiet`.
+    /// Quiet time is counted in polls, so that it stretches when the machine stalls.
+    pub(super) fn wait(&self, min_quiet: Duration, mut done: impl FnMut(&State) -> bool) -> Result<State> {
+        let (start, mut state, mut quiet) = (Instant::now(), self.state(), Duration::ZERO);
+        while !done(&state) && (quiet < min_quiet.max(QUIET_HEALTHY) || quiet < self.required_quiet(&state)) {
+            ensure!(start.elapsed() < TIMEOUT, "the cluster did not settle");
+            self.lab.check()?;
+            thread::sleep(POLL);
+            let previous = std::mem::replace(&mut state, self.state());
+            quiet = if state.same_as(&previous) { quiet + POLL } else { Duration::ZERO };
+            for node in state.all(Kind::Node).filter(|node| !node.is("Ready")) {
+                ensure!(
+                    self.stopped_nodes.contains(&node.key.name),
+                    "{} missed its heartbeats: the machine is overloaded",
+                    node.name()
+                );
+                self.skip_unmount_wait(&state, node)?;
+            }
+        }
+        Ok(state)
+    }
+
+    fn required_quiet(&self, state: &State) -> Duration {
+        let terminating = || state.all(Kind::Pod).chain(state.all(Kind::Claim)).any(Object::terminating);
+        if self.node_change_pending(state) || self.controller_pending(state) {
+            QUIET_CONFIRMED
+        } else if state.is_healthy() && !terminating() {
+            QUIET_HEALTHY
+        } else {
+            QUIET_STUCK
+        }
+    }
+
+    /// Whether the node lifecycle controller has yet to notice that a node went down or came back.
+    fn node_change_pending(&self, state: &State) -> bool {
+        state.all(Kind::Node).any(|node| {
+            let on = self.lab.player().power(node.name()) == Some(Power::On);
+            on != node.is("Ready") || on == has_taint(node, "node.kubernetes.io/unreachable")
+        })
+    }
+
+    /// Whether a controller waits for a timer that cannot be configured: pod GC (20 s), a
+    /// Job's backoff (from 10 s), or the backoff of the attach/detach controller.
+    fn controller_pending(&self, state: &State) -> bool {
+        let backs_off = |job: &Object| {
+            !job.is("Failed") && job.status["active"].is_null() && !job.status["failed"].is_null()
+        };
+        let awaits_gc = |pod: &Object| {
+            pod.terminating()
+                && state.node_of(pod).is_some_and(|node| has_taint(node, "node.kubernetes.io/out-of-service"))
+        };
+        let unreported = |attachment: &Object| {
+            let volume = state.get(Kind::Volume, attachment.spec["source"]["persistentVolumeName"].text());
+            volume.zip(state.node_of(attachment)).is_some_and(|(volume, node)| {
+                !node.status["volumesAttached"].items().any(|one| one["name"] == volume.unique_name())
+            })
+        };
+        state.all(Kind::Job).any(backs_off)
+            || state.all(Kind::Pod).any(awaits_gc)
+            || self.failing.is_empty() && state.all(Kind::Attachment).any(unreported)
+    }
+
+    /// The attach/detach controller force-detaches a volume that no pod needs from an unhealthy node after
+    /// 6 minutes (`ReconcilerMaxWaitForUnmountDuration`, which has no flag). Removing the volume from
+    /// `volumesInUse` has the same effect immediately.
+    fn skip_unmount_wait(&self, state: &State, node: &Object) -> Result<()> {
+        let pods = state.all(Kind::Pod).filter(|pod| pod.spec["nodeName"] == node.name() && !pod.finished());
+        let volumes = pods.flat_map(claim_names).filter_map(|claim| state.volume_of(claim));
+        let needed: Vec<Value> = volumes.map(|volume| volume.unique_name().into()).collect();
+        let (kept, released): (Vec<_>, Vec<_>) =
+            node.status["volumesInUse"].items().partition(|name| needed.contains(name));
+        if released.is_empty() { Ok(()) } else { self.set_volumes_in_use(node, &kept) }
+    }
+
+    fn set_volumes_in_use(&self, node: &Object, volumes: &[&Value]) -> Result<()> {
+        let patch = json!({"status": {"volumesInUse": volumes}});
+        Ok(unless(404, self.lab.block_on(self.api.patch_status(&node.key, patch)))?)
+    }
+
+    /// Runs a command through `sh -c` in `directory`, and returns whether it succeeded. It is killed if it
+    /// still runs after the cluster has not changed for `patience`.
+    pub(super) fn shell(&mut self, command: &str, directory: &Path, patience: Duration) -> Result<bool> {
+        self.log(format!("$ {command}"));
+        let output = self.lab.kubeconfig().with_file_name("command.log");
+        let (file, inherited) = (File::create(&output)?, env::var_os("PATH").unwrap_or_default());
+        let path = self
+            .lab
+            .kubectl_path()
+            .parent()
+            .map(Path::to_owned)
+            .into_iter()
+            .chain(env::split_paths(&inherited));
+        let mut child = Command::new("sh")
+            .args(["-c", command])
+            .current_dir(directory)
+            .env("PATH", env::join_paths(path)?)
+            .env("KUBECONFIG", self.lab.kubeconfig())
+            .env("KUBECACHEDIR", self.lab.kubeconfig().with_file_name("cache"))
+            .process_group(0)
+            .stdin(Stdio::null())
+            .stdout(file.try_clone()?)
+            .stderr(file)
+            .spawn()?;
+        let waited = self.wait(patience, |_| !matches!(child.try_wait(), Ok(None)));
+        if child.try_wait()?.is_none() {
+            Command::new("sh").args(["-c", &format!("kill -9 -{}", child.id())]).status()?;
+        }
+        let status = child.wait()?;
+        self.log(format!("{}({status})", fs::read_to_string(output)?));
+        waited.map(|_| status.success())
+    }
+
+    /// Deletes everything but the Namespace and its Events, which no later seed reads.
+    pub(super) fn reset(&mut self) -> Result<()> {
+        self.repair_driver()?;
+        self.lab.player().remove_machines();
+        let delete_all = |kind, namespace| self.lab.block_on(self.api.delete_all(kind, namespace));
+        NAMESPACED.into_iter().try_for_each(|kind| delete_all(kind, &self.namespace))?;
+        self.lab.until(|| self.delete_leftovers())?;
+        [Kind::Node, Kind::CsiNode, Kind::Class].into_iter().try_for_each(|kind| delete_all(kind, ""))?;
+        delete_all(Kind::Event, "default")?;
+        self.lab.until(|| self.state().all(Kind::Node).next().is_none().then_some(()).context("nodes remain"))
+    }
+
+    /// Fails until no pod or volume is left.
+    fn delete_leftovers(&self) -> Result<()> {
+        let state = self.state();
+        for node in state.all(Kind::Node).filter(|node| node.status["volumesInUse"].items().len() > 0) {
+            self.set_volumes_in_use(node, &[])?;
+        }
+        let kinds = [Kind::Pod, Kind::Claim, Kind::Attachment, Kind::Volume];
+        let leftovers: Vec<&Object> = kinds.into_iter().flat_map(|kind| state.all(kind)).collect();
+        for Object { key, .. } in &leftovers {
+            unless(404, self.lab.block_on(self.api.delete(key, &DeleteParams::default().grace_period(0))))?;
+            unless(404, self.lab.block_on(self.api.patch(key, json!({"metadata": {"finalizers": null}}))))?;
+        }
+        ensure!(leftovers.is_empty(), "{} objects remain", leftovers.len());
+        Ok(())
+    }
+}

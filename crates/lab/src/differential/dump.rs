@@ -1,0 +1,76 @@
+//! The input of the binary under test: the cluster as `kubectl get -A -o json` prints it.
+
+use super::cluster::{Cluster, NAMESPACED};
+use super::state::State;
+use crate::api::{Json, Kind};
+use anyhow::Result;
+use k8s_openapi::jiff::{SignedDuration, Timestamp};
+use serde_json::{Value, json};
+
+/// How much older [`age`] makes a dump.
+const AGE: SignedDuration = SignedDuration::from_mins(15);
+/// How often a failed operation is retried in that time, at the longest backoff of 5 minutes.
+const RETRIES: u64 = 3;
+
+pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
+    use Kind::{Attachment, Class, CsiDriver, CsiNode, Event, Node, PriorityClass, Volume};
+    let global = [Node, Volume, Attachment, Class, CsiNode, CsiDriver, PriorityClass].map(|kind| (kind, ""));
+    let namespaced = NAMESPACED.into_iter().chain([Event]).map(|kind| (kind, cluster.namespace.as_str()));
+    let mut items = Vec::new();
+    for (kind, namespace) in namespaced.chain(global).chain([(Event, "default")]) {
+        items.extend(cluster.list(kind, namespace)?);
+    }
+    Ok(items)
+}
+
+pub(super) fn to_json(items: &[Value]) -> String {
+    format!("{:#}\n", json!({"apiVersion": "v1", "kind": "List", "items": items}))
+}
+
+/// Turns the dump of a settled cluster into the one it would give 15 minutes later: every timestamp is
+/// older, except for the heartbeats of Ready nodes and the warnings that keep recurring.
+pub(super) fn age(items: &mut [Value], state: &State) {
+    let now = format!("{:.0}", Timestamp::now());
+    for item in items {
+        backdate(item);
+        if recurs(item, state) {
+            item["lastTimestamp"] = now.as_str().into();
+            item["count"] = (item["count"].as_u64().unwrap_or(1) + RETRIES).into();
+        } else if item["kind"] == "Node" {
+            let conditions = item["status"]["conditions"].as_array_mut().into_iter().flatten();
+            for condition in conditions.filter(|condition| condition["status"] != "Unknown") {
+                condition["lastHeartbeatTime"] = now.as_str().into();
+            }
+        }
+    }
+}
+
+/// Whether this is a warning that has been repeated, about an object that is still stuck.
+fn recurs(event: &Value, state: &State) -> bool {
+    let about = &event["involvedObject"];
+    let find = |kind| state.all(kind).find(|object| about["uid"] == object.uid);
+    event["type"] == "Warning"
+        && event["count"].as_u64() > Some(1)
+        && match about["kind"].text() {
+            "Pod" => find(Kind::Pod).is_some_and(|pod| !pod.is("Ready") && !pod.terminating()),
+            "PersistentVolumeClaim" => {
+                find(Kind::Claim).is_some_and(|claim| claim.status["phase"] == "Pending")
+            }
+            _ => state.apps().iter().any(|app| {
+                about["name"].text().starts_with(app) && state.pods(app).count() < state.desired(app)
+            }),
+        }
+}
+
+fn backdate(value: &mut Value) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(backdate),
+        Value::Object(fields) => fields.values_mut().for_each(backdate),
+        Value::String(text) => {
+            if let Ok(time) = text.parse::<Timestamp>().and_then(|time| time.checked_sub(AGE)) {
+                *text = time.to_string();
+            }
+        }
+        _ => {}
+    }
+}

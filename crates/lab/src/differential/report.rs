@@ -1,0 +1,162 @@
+//! Counts findings and checks them against the thresholds.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+const MAX_CANNOT_TELL_PERCENT: f64 = 10.0;
+const MIN_WORKING_FIXES_PERCENT: f64 = 95.0;
+const MAX_SETUP_ERROR_PERCENT: f64 = 2.0;
+
+/// What a seed showed. One seed can have several findings.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Finding {
+    /// `what-if` said safe, and it was.
+    Safe,
+    /// `what-if` said unsafe, and it was.
+    Unsafe,
+    /// `what-if` said safe, but it was not.
+    FalseSafe,
+    /// `what-if` said unsafe, but it was safe.
+    FalseAlarm,
+    /// `what-if` said that it depends on the scheduler's choice, and it was safe this time.
+    Perhaps,
+    /// `what-if` gave no verdict.
+    CannotTell,
+    /// The first-ranked fix recovered the pod.
+    FirstFixWorked,
+    /// The first-ranked fix did not recover the pod, or one of its commands failed.
+    FirstFixFailed,
+    /// A pod was stuck and `why` offered no fix.
+    NoFix,
+    /// The first-ranked fix needs human work that the lab cannot do.
+    FirstFixManual,
+    /// A lower-ranked fix recovered the pod.
+    OtherFixWorked,
+    /// A lower-ranked fix did not.
+    OtherFixFailed,
+    /// Data was lost, as the answer said.
+    AnnouncedLoss,
+    /// Data was lost, and the answer did not say so.
+    UnannouncedLoss,
+    /// The binary crashed or rejected the dump.
+    NoAnswer,
+    /// The lab could not run the seed.
+    SetupError,
+}
+
+use Finding::*;
+
+const LABELS: [(Finding, &str); 16] = [
+    (Safe, "safe, as predicted"),
+    (Unsafe, "unsafe, as predicted"),
+    (FalseSafe, "false safe"),
+    (FalseAlarm, "false alarm"),
+    (Perhaps, "\"perhaps\", and was safe"),
+    (CannotTell, "cannot tell"),
+    (FirstFixWorked, "first-ranked fix worked"),
+    (FirstFixFailed, "first-ranked fix failed"),
+    (NoFix, "no fix offered"),
+    (FirstFixManual, "first-ranked fix manual, not run"),
+    (OtherFixWorked, "lower-ranked fix worked"),
+    (OtherFixFailed, "lower-ranked fix failed"),
+    (AnnouncedLoss, "announced data loss"),
+    (UnannouncedLoss, "unannounced data loss"),
+    (NoAnswer, "crash or input error"),
+    (SetupError, "setup error"),
+];
+
+impl Finding {
+    /// Whether the cluster confirmed the answer.
+    pub(super) fn is_confirmation(self) -> bool {
+        matches!(self, Safe | Unsafe | FirstFixWorked | OtherFixWorked | AnnouncedLoss)
+    }
+
+    /// Whether the cluster contradicted the answer.
+    pub(super) fn is_mismatch(self) -> bool {
+        matches!(self, FalseSafe | FalseAlarm | FirstFixFailed | NoFix | OtherFixFailed | UnannouncedLoss)
+    }
+}
+
+/// The findings of a run, by seed. Displays as a table.
+#[derive(Debug, Default)]
+pub struct Report(BTreeMap<u32, Vec<Finding>>);
+
+impl Report {
+    pub(super) fn add(&mut self, seed: u32, findings: &[Finding]) {
+        self.0.insert(seed, findings.to_vec());
+    }
+
+    /// The seeds that have any of these findings, in ascending order.
+    #[must_use]
+    pub fn seeds(&self, wanted: &[Finding]) -> Vec<u32> {
+        let matching = self.0.iter().filter(|(_, findings)| findings.iter().any(|one| wanted.contains(one)));
+        matching.map(|(seed, _)| *seed).collect()
+    }
+
+    /// Whether there was no unannounced data loss, false "safe" or crash, at most 10% of verdicts were
+    /// "cannot tell", at least 95% of first-ranked fixes worked, and at most 2% of seeds could not run.
+    #[must_use]
+    pub fn passes(&self) -> bool {
+        self.seeds(&[UnannouncedLoss, FalseSafe, NoAnswer]).is_empty()
+            && self.cannot_tell().is_none_or(|percent| percent <= MAX_CANNOT_TELL_PERCENT)
+            && self.working_fixes().is_none_or(|percent| percent >= MIN_WORKING_FIXES_PERCENT)
+            && self
+                .percent(SetupError, self.0.len())
+                .is_some_and(|percent| percent <= MAX_SETUP_ERROR_PERCENT)
+    }
+
+    fn cannot_tell(&self) -> Option<f64> {
+        self.percent(
+            CannotTell,
+            self.seeds(&[Safe, Unsafe, FalseSafe, FalseAlarm, Perhaps, CannotTell]).len(),
+        )
+    }
+
+    fn working_fixes(&self) -> Option<f64> {
+        self.percent(FirstFixWorked, self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix]).len())
+    }
+
+    fn percent(&self, finding: Finding, total: usize) -> Option<f64> {
+        (total > 0).then(|| 100.0 * self.seeds(&[finding]).len() as f64 / total as f64)
+    }
+}
+
+impl fmt::Display for Report {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "{:34}{:4}", "seeds", self.0.len())?;
+        for (finding, label) in LABELS {
+            let seeds = self.seeds(&[finding]);
+            write!(f, "{label:34}{:4}", seeds.len())?;
+            if !finding.is_confirmation() && !seeds.is_empty() {
+                write!(f, "  {seeds:?}")?;
+            }
+            writeln!(f)?;
+        }
+        let [cannot_tell, working] = [self.cannot_tell(), self.working_fixes()]
+            .map(|percent| percent.map_or("n/a".to_owned(), |percent| format!("{percent:.1}%")));
+        writeln!(f, "\ncannot tell: {cannot_tell} (at most {MAX_CANNOT_TELL_PERCENT}%)")?;
+        write!(f, "first-ranked fixes that work: {working} (at least {MIN_WORKING_FIXES_PERCENT}%)")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn passes(counts: &[(Finding, usize)]) -> bool {
+        let findings = counts.iter().flat_map(|&(finding, count)| vec![vec![finding]; count]);
+        Report((0..).zip(findings).collect()).passes()
+    }
+
+    #[test]
+    fn each_threshold_has_its_own_denominator() {
+        assert!(passes(&[(Safe, 9), (CannotTell, 1), (FirstFixWorked, 19), (FirstFixFailed, 1)]));
+        assert!(!passes(&[(Safe, 8), (CannotTell, 1), (FirstFixWorked, 100)]));
+        assert!(!passes(&[(FirstFixWorked, 18), (NoFix, 1), (OtherFixWorked, 100)]));
+        assert!(!passes(&[(Safe, 10), (SetupError, 1)]));
+        assert!(!passes(&[]));
+        for fatal in [FalseSafe, UnannouncedLoss, NoAnswer] {
+            assert!(!passes(&[(Safe, 1000), (fatal, 1)]), "{fatal:?}");
+        }
+    }
+}

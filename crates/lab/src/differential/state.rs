@@ -1,0 +1,229 @@
+//! A snapshot of the real cluster, and what got worse between two snapshots.
+
+use crate::api::{Json, Kind};
+use crate::cache::{Cache, Object};
+use serde_json::json;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+const WORKLOADS: [Kind; 4] = [Kind::Deployment, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
+
+pub(super) struct State(Vec<Arc<Object>>);
+
+/// The name of a pod's workload, or of the pod itself if it has no controller.
+pub(super) fn app(pod: &Object) -> &str {
+    pod.label("app").unwrap_or(pod.name())
+}
+
+pub(super) fn is_ready(pod: &Object) -> bool {
+    pod.is("Ready") && !pod.terminating()
+}
+
+fn is_active(pod: &Object) -> bool {
+    !pod.terminating() && !pod.finished()
+}
+
+pub(super) fn claim_names(pod: &Object) -> impl Iterator<Item = &str> {
+    pod.spec["volumes"].items().filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str())
+}
+
+impl State {
+    pub(super) fn read(cache: &Cache) -> State {
+        let kinds = [Kind::Node, Kind::Pod, Kind::Claim, Kind::Volume, Kind::Attachment];
+        State(kinds.into_iter().chain(WORKLOADS).flat_map(|kind| cache.all(kind)).collect())
+    }
+
+    pub(super) fn all(&self, kind: Kind) -> impl Iterator<Item = &Object> {
+        self.0.iter().map(Arc::as_ref).filter(move |object| object.key.kind == kind)
+    }
+
+    pub(super) fn get(&self, kind: Kind, name: &str) -> Option<&Object> {
+        self.all(kind).find(|object| object.name() == name)
+    }
+
+    /// This snapshot's version of an object, by UID.
+    pub(super) fn find(&self, object: &Object) -> Option<&Object> {
+        self.all(object.key.kind).find(|other| other.uid == object.uid)
+    }
+
+    pub(super) fn workload(&self, name: &str) -> Option<&Object> {
+        WORKLOADS.into_iter().find_map(|kind| self.get(kind, name))
+    }
+
+    pub(super) fn node_of(&self, pod: &Object) -> Option<&Object> {
+        self.get(Kind::Node, pod.spec["nodeName"].text())
+    }
+
+    pub(super) fn volume_of(&self, claim: &str) -> Option<&Object> {
+        let claim = self.get(Kind::Claim, claim).filter(|claim| claim.status["phase"] == "Bound")?;
+        self.get(Kind::Volume, claim.spec["volumeName"].text())
+    }
+
+    /// The names of all workloads and bare pods.
+    pub(super) fn apps(&self) -> BTreeSet<&str> {
+        let workloads = WORKLOADS.into_iter().flat_map(|kind| self.all(kind)).map(Object::name);
+        workloads.chain(self.all(Kind::Pod).map(app)).collect()
+    }
+
+    /// Leaves out DaemonSet pods on nodes that are down: nothing replaces them.
+    pub(super) fn pods(&self, name: &str) -> impl Iterator<Item = &Object> {
+        let node_is_down = |pod| self.node_of(pod).is_some_and(|node| !node.is("Ready"));
+        self.all(Kind::Pod)
+            .filter(move |pod| app(pod) == name && !(pod.owned_by("DaemonSet") && node_is_down(pod)))
+    }
+
+    pub(super) fn desired(&self, name: &str) -> usize {
+        let count = self.workload(name).and_then(|workload| match workload.key.kind {
+            Kind::DaemonSet => workload.status["desiredNumberScheduled"].as_u64(),
+            Kind::Job => workload.spec["parallelism"].as_u64(),
+            _ => workload.spec["replicas"].as_u64(),
+        });
+        count.unwrap_or(1) as usize
+    }
+
+    fn ready(&self, name: &str) -> usize {
+        self.pods(name).filter(|pod| is_ready(pod)).count()
+    }
+
+    /// How many pods of a workload are missing or not Ready, including the surge pods of a rollout.
+    pub(super) fn unavailable(&self, name: &str) -> usize {
+        let active = self.pods(name).filter(|pod| is_active(pod)).count();
+        active.max(self.desired(name)) - self.ready(name)
+    }
+
+    pub(super) fn is_healthy(&self) -> bool {
+        self.apps().iter().all(|name| self.unavailable(name) == 0)
+    }
+
+    /// Whether a workload lost a Ready pod, or a pod that was stopped or added is not Ready. Pods that
+    /// were scaled away, or were stuck before and are untouched, do not count.
+    pub(super) fn degraded_since(&self, before: &State, name: &str) -> bool {
+        let is_stuck = |pod: &&Object| is_active(pod) && !is_ready(pod);
+        let stopped = before.pods(name).filter(is_stuck).filter(|pod| !self.find(pod).is_some_and(is_active));
+        let expected =
+            (before.ready(name) + stopped.count() + self.desired(name)).saturating_sub(before.desired(name));
+        self.ready(name) < expected.min(self.desired(name))
+            || self.pods(name).filter(is_stuck).any(|pod| before.find(pod).is_none_or(is_ready))
+    }
+
+    /// Whether a PV will be deleted as soon as no pod uses it.
+    fn deletion_pending(&self, volume: &Object) -> bool {
+        let claim = self.all(Kind::Claim).find(|claim| volume.spec["claimRef"]["uid"] == claim.uid);
+        volume.spec["persistentVolumeReclaimPolicy"] == "Delete"
+            && (volume.status["phase"] == "Released" || claim.is_some_and(Object::terminating))
+    }
+
+    /// The PVs (`pv/NAME`) whose UID is gone, or whose deletion has been set in motion.
+    pub(super) fn deleted_since(&self, before: &State) -> Vec<String> {
+        let deleted = before.all(Kind::Volume).filter(|old| {
+            self.find(old).is_none_or(|new| self.deletion_pending(new) && !before.deletion_pending(old))
+        });
+        deleted.map(|volume| format!("pv/{}", volume.name())).collect()
+    }
+
+    /// The PVs (`pv/NAME`) whose PVC name is now bound to another volume.
+    pub(super) fn replaced_since(&self, before: &State) -> Vec<String> {
+        let replaced = before.all(Kind::Claim).filter_map(|claim| {
+            let (old, new) = (before.volume_of(claim.name())?, self.volume_of(claim.name())?);
+            (old.uid != new.uid).then(|| format!("pv/{}", old.name()))
+        });
+        replaced.collect()
+    }
+
+    /// Whether nothing changed, apart from the error that each failed attach or detach retry writes.
+    pub(super) fn same_as(&self, other: &State) -> bool {
+        let progress = |object: &Object| (object.terminating(), object.status["attached"] == true);
+        let same = |(a, b): (&Arc<Object>, &Arc<Object>)| match a.key.kind {
+            Kind::Attachment => a.uid == b.uid && progress(a) == progress(b),
+            _ => a.metadata.resource_version == b.metadata.resource_version,
+        };
+        self.0.len() == other.0.len() && self.0.iter().zip(&other.0).all(same)
+    }
+
+    /// One line for each node, pod, PVC and PV.
+    pub(super) fn summary(&self) -> String {
+        let line = |object: &Arc<Object>| {
+            let (spec, phase) = (&object.spec, &object.status["phase"]);
+            let ready = if object.is("Ready") { "Ready" } else { "NotReady" };
+            let details = match object.key.kind {
+                Kind::Node => json!([
+                    ready,
+                    object.label(tsunagu_model::cluster::ZONE),
+                    spec["taints"].items().map(|taint| &taint["key"]).collect::<Vec<_>>()
+                ]),
+                Kind::Pod => {
+                    json!([phase, ready, spec["nodeName"], object.condition("PodScheduled")["message"]])
+                }
+                Kind::Claim => {
+                    json!([phase, spec["storageClassName"], spec["accessModes"], spec["volumeName"]])
+                }
+                Kind::Volume => json!([phase, spec["persistentVolumeReclaimPolicy"]]),
+                _ => return None,
+            };
+            let terminating = if object.terminating() { " Terminating" } else { "" };
+            Some(format!("\n  {:?} {}{terminating} {details}", object.key.kind, object.name()))
+        };
+        self.0.iter().filter_map(line).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use serde_json::Value;
+
+    fn object(kind: Kind, name: &str, spec: Value, status: Value) -> Arc<Object> {
+        let metadata = serde_json::from_value(json!({"labels": {"app": "web"}})).expect("metadata");
+        let (key, first_seen) = (kind.named(name), std::time::Instant::now());
+        Arc::new(Object { key, uid: name.into(), metadata, spec, status, rest: Value::Null, first_seen })
+    }
+
+    /// A Deployment with one pod per letter; upper case is Ready.
+    fn deployment(replicas: u32, pods: &str) -> State {
+        let pod = |name: char| {
+            let ready =
+                json!({"type": "Ready", "status": if name.is_uppercase() { "True" } else { "False" }});
+            object(Kind::Pod, &name.to_lowercase().to_string(), json!({}), json!({"conditions": [ready]}))
+        };
+        let workload = object(Kind::Deployment, "web", json!({"replicas": replicas}), json!({}));
+        State(pods.chars().map(pod).chain([workload]).collect())
+    }
+
+    #[test]
+    fn only_pods_that_an_action_affects_count() {
+        for (before, replicas, after, degraded) in [
+            ("AB", 2, "AC", false),
+            ("AB", 2, "Ac", true),
+            ("AB", 2, "A", true),
+            ("AB", 1, "A", false),
+            ("AB", 3, "AB", true),
+            ("Ab", 2, "Cb", false),
+            ("Ab", 2, "Ac", true),
+            ("Ab", 2, "A", true),
+            ("aB", 1, "a", false),
+        ] {
+            let found = deployment(replicas, after).degraded_since(&deployment(2, before), "web");
+            assert_eq!(found, degraded, "{before} -> {after} of {replicas}");
+        }
+    }
+
+    #[test]
+    fn a_retained_volume_is_replaced_but_not_deleted() {
+        let state = |volumes: &[&str]| {
+            let claim =
+                object(Kind::Claim, "data", json!({"volumeName": volumes[0]}), json!({"phase": "Bound"}));
+            State(
+                volumes
+                    .iter()
+                    .map(|name| object(Kind::Volume, name, json!({}), json!({})))
+                    .chain([claim])
+                    .collect(),
+            )
+        };
+        let before = state(&["old"]);
+        assert_eq!(state(&["new"]).deleted_since(&before), ["pv/old"]);
+        assert_eq!(state(&["new", "old"]).replaced_since(&before), ["pv/old"]);
+        assert!(state(&["new", "old"]).deleted_since(&before).is_empty());
+        assert!(before.replaced_since(&before).is_empty());
+    }
+}

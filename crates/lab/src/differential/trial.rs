@@ -1,0 +1,162 @@
+//! One seed, from setup to its saved files.
+
+use super::cluster::{Cluster, QUIET_CONFIRMED};
+use super::faults::Fault;
+use super::generate::{self, Random};
+use super::state::State;
+use super::{Finding, dump, what_if, why};
+use crate::Lab;
+use crate::api::Kind;
+use anyhow::{Result, bail};
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use std::path::Path;
+use std::process::Command;
+use std::{fmt, fs};
+
+pub(super) const DUMP: &str = "dump.json";
+/// How often a question is repeated because the cluster changed while it was being answered.
+const MAX_ATTEMPTS: usize = 4;
+
+pub(super) struct Outcome {
+    pub(super) findings: Vec<Finding>,
+    pub(super) detail: String,
+}
+
+impl Outcome {
+    pub(super) fn new(finding: Finding, detail: String) -> Outcome {
+        Outcome { findings: vec![finding], detail }
+    }
+
+    /// Records whether all `lost` volumes were among the `announced` ones.
+    pub(super) fn with_losses(mut self, lost: &[String], announced: &[String]) -> Outcome {
+        if let Some(volume) = lost.iter().find(|volume| !announced.contains(volume)) {
+            self.findings.push(Finding::UnannouncedLoss);
+            self.detail += &format!("; lost {volume}");
+        } else if !lost.is_empty() {
+            self.findings.push(Finding::AnnouncedLoss);
+        }
+        self
+    }
+
+    pub(super) fn needs_review(&self) -> bool {
+        !self.findings.iter().all(|finding| finding.is_confirmation())
+    }
+}
+
+impl fmt::Display for Outcome {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:?} {}", self.findings, self.detail)
+    }
+}
+
+pub(super) struct Trial<'a> {
+    pub(super) cluster: Cluster<'a>,
+    pub(super) random: Random,
+    pub(super) directory: &'a Path,
+    seed: u32,
+    binary: &'a Path,
+}
+
+impl<'a> Trial<'a> {
+    pub(super) fn new(lab: &'a Lab, seed: u32, binary: &'a Path, directory: &'a Path) -> Result<Trial<'a>> {
+        if directory.exists() {
+            fs::remove_dir_all(directory)?;
+        }
+        fs::create_dir_all(directory)?;
+        let random = Random(fastrand::Rng::with_seed(seed.into()).fork());
+        Ok(Trial { cluster: Cluster::new(lab, format!("seed-{seed}")), random, directory, seed, binary })
+    }
+
+    pub(super) fn run(&mut self) -> Result<Outcome> {
+        let disruptive = self.random.percent(60);
+        self.populate()?;
+        self.inject_faults(disruptive)?;
+        for _ in 0..MAX_ATTEMPTS {
+            let before = self.cluster.state();
+            self.cluster.log(format!("before:{}", before.summary()));
+            let outcome = if disruptive && !before.is_healthy() {
+                why::check(self, &before)?
+            } else {
+                // No dump reveals that a future driver call will fail.
+                self.cluster.repair_driver()?;
+                what_if::check(self, &before)?
+            };
+            match outcome {
+                Some(outcome) => return Ok(outcome),
+                None => self.cluster.settle()?,
+            };
+        }
+        bail!("the cluster keeps changing")
+    }
+
+    fn populate(&mut self) -> Result<()> {
+        let Trial { cluster, random, .. } = self;
+        cluster.create((Kind::Namespace, cluster.namespace.clone(), json!({})))?;
+        generate::storage_classes().into_iter().try_for_each(|class| cluster.create(class))?;
+        cluster.add_nodes(&generate::nodes(random, self.seed))?;
+        generate::workloads(random).into_iter().try_for_each(|manifest| cluster.create(manifest))?;
+        cluster.settle().map(drop)
+    }
+
+    /// Injects one or two faults. With `disruptive`, a second one also follows a first that had no effect.
+    fn inject_faults(&mut self, disruptive: bool) -> Result<()> {
+        let Trial { cluster, random, .. } = self;
+        let two = random.percent(35);
+        for is_last in [!two, true] {
+            let trigger = disruptive && (is_last || random.percent(30));
+            let fault = match (trigger, disruptive && random.percent(40)) {
+                (true, _) => Fault::disruptive(random),
+                // Any fix that stops the pod then puts its data at risk.
+                (false, true) => Fault::DeleteClaim,
+                (false, false) => Fault::latent(random),
+            };
+            fault.inject(cluster, random, trigger)?;
+            let healthy = cluster.settle()?.is_healthy();
+            if is_last && !(disruptive && healthy) {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Runs the binary on a dump. Returns its exit code and JSON, or `None` if it printed no valid answer.
+    pub(super) fn ask<T: DeserializeOwned>(
+        &mut self,
+        arguments: &str,
+        items: &[Value],
+    ) -> Result<Option<(i32, T)>> {
+        fs::write(self.directory.join(DUMP), dump::to_json(items))?;
+        self.cluster.log(format!("$ tsunagu {arguments}"));
+        let output = Command::new(self.binary)
+            .args(arguments.split_whitespace())
+            .args(["--json", "--lang", "en"])
+            .current_dir(self.directory)
+            .output()?;
+        self.cluster.log(format!("{}({})", String::from_utf8_lossy(&output.stderr), output.status));
+        fs::write(self.directory.join("answer.json"), &output.stdout)?;
+        Ok(output.status.code().zip(serde_json::from_slice(&output.stdout).ok()))
+    }
+
+    /// Judges the settled cluster. A mismatch must outlast the controllers' retry backoff to count.
+    pub(super) fn judge(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
+        let agrees = |state: &State| !compare(state).findings.iter().any(|finding| finding.is_mismatch());
+        let mut state = self.cluster.settle()?;
+        if !agrees(&state) {
+            self.cluster.wait(QUIET_CONFIRMED, agrees)?;
+            state = self.cluster.settle()?;
+        }
+        Ok(compare(&state))
+    }
+
+    pub(super) fn save(&mut self, outcome: &Result<Outcome>) -> Result<()> {
+        self.cluster.log(format!("after:{}", self.cluster.state().summary()));
+        self.cluster.log(outcome.as_ref().map_or_else(|error| format!("{error:#}"), Outcome::to_string));
+        fs::write(self.directory.join("transcript.txt"), &self.cluster.transcript)?;
+        fs::write(self.directory.join("manifest.json"), dump::to_json(&self.cluster.manifests))?;
+        if outcome.is_ok() {
+            fs::write(self.directory.join("final.json"), dump::to_json(&dump::read(&self.cluster)?))?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,206 @@
+//! Asks `why`, applies one of its fixes, and compares.
+
+use super::cluster::QUIET_CONFIRMED;
+use super::state::{State, app, is_ready};
+use super::trial::{DUMP, Outcome, Trial};
+use super::{Finding, dump};
+use crate::Power;
+use crate::api::Kind;
+use crate::cache::Object;
+use anyhow::Result;
+use serde::Deserialize;
+
+/// The share of seeds that apply a lower-ranked fix, if there is one.
+const LOWER_RANKED_PERCENT: u32 = 30;
+
+// The parts of `why --json` that are checked.
+#[derive(Deserialize)]
+struct Answers {
+    answers: Vec<Answer>,
+}
+
+#[derive(Deserialize)]
+struct Answer {
+    object: String,
+    ends: String,
+    cause: String,
+    ways: Vec<Fix>,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Fix {
+    sentence: String,
+    commands: Vec<String>,
+    deletes: Vec<String>,
+    risk: Option<String>,
+    manual: bool,
+    manual_steps: Vec<ManualStep>,
+}
+
+#[derive(Deserialize, PartialEq)]
+#[serde(rename_all = "kebab-case")]
+enum ManualStep {
+    StartNode,
+    RepairDriver,
+    #[serde(other)]
+    Other,
+}
+
+impl Fix {
+    /// Whether the lab can do every step.
+    fn is_executable(&self) -> bool {
+        match self.manual_steps[..] {
+            [] => !self.manual && !self.commands.is_empty(),
+            _ => !self.manual_steps.contains(&ManualStep::Other),
+        }
+    }
+
+    /// The PVs that it says are deleted, and those in `replaced` that its warning names.
+    fn announced(&self, replaced: &[String]) -> Vec<String> {
+        let warns = |volume: &&String| {
+            self.risk.as_ref().is_some_and(|risk| risk.contains(volume.trim_start_matches("pv/")))
+        };
+        self.deletes.iter().chain(replaced.iter().filter(warns)).cloned().collect()
+    }
+}
+
+/// What a fix has to recover: a workload with unavailable pods and, if it exists, the diagnosed pod.
+struct Target<'a> {
+    app: &'a str,
+    pod: Option<&'a Object>,
+}
+
+impl<'a> Target<'a> {
+    /// Returns `None` if the answer is not about anything that is stuck.
+    fn of(answer: &Answer, state: &'a State) -> Option<Target<'a>> {
+        let (kind, name) = answer.object.split_once('/').filter(|_| answer.ends != "healthy")?;
+        let pod = state.get(Kind::Pod, name).filter(|_| kind == "pod");
+        // Pods, ReplicaSets and PVCs all have their workload's name in their own.
+        let app = pod
+            .map(app)
+            .or_else(|| state.apps().into_iter().find(|app| name.split('-').any(|part| part == *app)))?;
+        (state.unavailable(app) > 0 && !pod.is_some_and(is_ready)).then_some(Target { app, pod })
+    }
+
+    /// Other replicas may remain stuck for reasons of their own.
+    fn recovered(&self, before: &State, after: &State) -> bool {
+        let progressed = after.unavailable(self.app) < before.unavailable(self.app);
+        match self.pod.and_then(|pod| after.get(Kind::Pod, pod.name())) {
+            Some(pod) => is_ready(pod) || progressed && pod.terminating() && !pod.owned_by("StatefulSet"),
+            None => progressed,
+        }
+    }
+}
+
+/// Returns `None`, without acting, if the cluster is no longer in the state `before`.
+pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
+    let Some(answers) = ask(trial, before)? else {
+        return Ok(Some(Outcome::new(Finding::NoAnswer, "why".into())));
+    };
+    let diagnosis = first_diagnosis(&answers, before).filter(|(answer, _)| !answer.ways.is_empty());
+    if diagnosis.is_none() {
+        // No fix is needed if the cluster recovers by itself.
+        trial.cluster.wait(QUIET_CONFIRMED, |state| !state.same_as(before))?;
+    }
+    if !trial.cluster.state().same_as(before) {
+        return Ok(None);
+    }
+    match diagnosis {
+        Some((answer, target)) => check_answer(trial, before, answer, &target).map(Some),
+        None => Ok(Some(Outcome::new(Finding::NoFix, "why".into()))),
+    }
+}
+
+/// A fault is only seconds old here, so "wait" can be the right advice. Then asks again about a later time.
+fn ask(trial: &mut Trial<'_>, state: &State) -> Result<Option<Answers>> {
+    let (question, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
+    let Some((_, answers)) = trial.ask(&question, &items)? else { return Ok(None) };
+    if first_diagnosis(&answers, state).is_some_and(|(answer, _)| answer.ends == "never") {
+        return Ok(Some(answers));
+    }
+    trial.cluster.log("asking again with an aged dump");
+    dump::age(&mut items, state);
+    Ok(trial.ask(&question, &items)?.map(|(_, answers)| answers))
+}
+
+fn first_diagnosis<'a>(answers: &'a Answers, state: &'a State) -> Option<(&'a Answer, Target<'a>)> {
+    let diagnoses = answers.answers.iter().filter_map(|answer| Some((answer, Target::of(answer, state)?)));
+    diagnoses.min_by_key(|(answer, _)| answer.object.starts_with("pvc/"))
+}
+
+fn check_answer(
+    trial: &mut Trial<'_>,
+    before: &State,
+    answer: &Answer,
+    target: &Target<'_>,
+) -> Result<Outcome> {
+    let executable = || answer.ways.iter().enumerate().filter(|(_, fix)| fix.is_executable());
+    let lower =
+        trial.random.choose(executable().skip(1)).filter(|_| trial.random.percent(LOWER_RANKED_PERCENT));
+    let question = format!("why {} [{}]", answer.object, answer.cause);
+    let Some((rank, fix)) = lower.or(executable().next()) else {
+        return Ok(Outcome::new(Finding::FirstFixManual, format!("{question}: {}", answer.ways[0].sentence)));
+    };
+    let succeeded = apply(trial, fix)?;
+    let mut outcome = trial.judge(|after| {
+        let failure = if succeeded {
+            failure(fix, target, before, after)
+        } else {
+            Some("a command failed or hung".into())
+        };
+        let finding = match (rank, &failure) {
+            (0, None) => Finding::FirstFixWorked,
+            (0, Some(_)) => Finding::FirstFixFailed,
+            (_, None) => Finding::OtherFixWorked,
+            (_, Some(_)) => Finding::OtherFixFailed,
+        };
+        let result = failure.as_deref().unwrap_or("recovered");
+        let (deleted, mut replaced) = (after.deleted_since(before), after.replaced_since(before));
+        replaced.retain(|volume| !deleted.contains(volume));
+        let announced = fix.announced(&replaced);
+        Outcome::new(finding, format!("{question}: {result} after fix {}: {}", rank + 1, fix.sentence))
+            .with_losses(&[deleted, replaced].concat(), &announced)
+    })?;
+    if !answer.ways[0].is_executable() {
+        outcome.findings.push(Finding::FirstFixManual);
+    }
+    Ok(outcome)
+}
+
+fn failure(fix: &Fix, target: &Target<'_>, before: &State, after: &State) -> Option<String> {
+    if !target.recovered(before, after) {
+        return Some("still stuck".into());
+    }
+    let harmed = before.apps().into_iter().find(|app| after.unavailable(app) > before.unavailable(app));
+    harmed.filter(|_| fix.risk.is_none()).map(|app| format!("{app} lost a pod without a warning"))
+}
+
+/// Runs the commands in order, and returns whether all succeeded. Manual steps follow the commands that
+/// protect volumes.
+fn apply(trial: &mut Trial<'_>, fix: &Fix) -> Result<bool> {
+    let protective =
+        fix.commands.iter().take_while(|command| command.starts_with("kubectl patch pv ")).count();
+    let (first, rest) = fix.commands.split_at(protective);
+    if !run_all(trial, first)? {
+        return Ok(false);
+    }
+    if fix.manual_steps.contains(&ManualStep::RepairDriver) {
+        trial.cluster.repair_driver()?;
+    }
+    if fix.manual_steps.contains(&ManualStep::StartNode) {
+        for node in trial.cluster.stopped_nodes.clone().iter().filter(|node| fix.sentence.contains(*node)) {
+            trial.cluster.switch(node, Power::On)?;
+        }
+    }
+    run_all(trial, rest)
+}
+
+fn run_all(trial: &mut Trial<'_>, commands: &[String]) -> Result<bool> {
+    for command in commands {
+        if !trial.cluster.shell(command, trial.directory, QUIET_CONFIRMED)? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
