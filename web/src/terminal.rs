@@ -240,7 +240,12 @@ mod tests {
         assert_eq!(night("two-sites.hv-a"), Some(Cause::QuorumLost));
         assert_eq!(night("three-sites.site-a"), Some(Cause::NodeDead));
         for change in guide::Change::all() {
-            assert!(cause(&change.link()).is_some_and(|cause| cause != Cause::Unknown), "{change:?}");
+            // A table does not show why a pod is terminating.
+            let terminating = shown(&change.link()).expect("a link").expect("a text").contains("Terminating");
+            assert!(
+                cause(&change.link()).is_some_and(|cause| cause != Cause::Unknown || terminating),
+                "{change:?}"
+            );
         }
         let stuck = shown(&guide::Change::LeftOut(guide::Step::Unmount).link());
         assert!(stuck.expect("a link").expect("a text").contains("Terminating"));

@@ -38,9 +38,9 @@ pub(crate) fn why(args: &Why) -> Result<Output, Unread> {
         let mut err = live::forbidden(&recording, lang);
         let place = format!("the namespace {}\n{err}", namespace.unwrap_or_default());
         let mut answers = answered(&recording.latest(), &objects, place.trim_end(), lang)?;
-        // What a command could add to a certain answer has been read already.
+        // For a certain answer, only logs add anything to what was read from the API server.
         if err.is_empty() && answers.answers.iter().all(|one| one.ends != Ends::Unknown) {
-            answers.ask.clear();
+            answers.ask.retain(|ask| ask.command.starts_with("kubectl logs"));
         }
         if answers.answers.is_empty() && !args.json {
             err += &tsunagu_words::watch::empty(namespace, lang);

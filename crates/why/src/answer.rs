@@ -224,7 +224,7 @@ pub struct LocalizedAsk {
 impl Answers {
     pub(crate) fn new(answers: &[Answer], seen: &Situation, lang: Lang) -> Answers {
         let mut ask: Vec<LocalizedAsk> = Vec::new();
-        for one in answers.iter().flat_map(|answer| &answer.ask) {
+        for one in answers.iter().flat_map(|answer| crate::next_step::next_steps(answer, seen)) {
             let said = LocalizedAsk { command: one.command.clone(), settles: one.settles.get(lang).into() };
             if !ask.iter().any(|known| known.command == said.command) {
                 ask.push(said);

@@ -132,6 +132,7 @@ pub(crate) fn take(
     macro_rules! into {
         ($object:expr, $($field:ident: $value:expr),* $(,)?) => {{
             let object = $object;
+            object.meta.described |= has("Events") && has("Name");
             object.meta.deleted = deleted.or(object.meta.deleted.take());
             if let Some(finalizers) = top("Finalizers") {
                 let list = finalizers.value.trim_matches(['[', ']']).split_ascii_whitespace().map(Into::into).collect();
@@ -281,6 +282,7 @@ fn pod(
     if let Some(claims) = &mut pod.claims {
         claims.extend(ephemeral.filter_map(|pair| fact(format!("{name}-{}", pair[0].key), pair[0].line)));
     }
+    pod.meta.described |= top("Events").is_some() && top("Status").is_some();
     pod.meta.deleted = deleted.or(pod.meta.deleted.take());
     if let Some(grace) = top("Termination Grace Period").and_then(|entry| age(entry.value)?.try_into().ok()) {
         pod.constraints.grace = grace;
@@ -324,7 +326,11 @@ fn pod(
     });
     let plain = if word == "Succeeded" { "Completed" } else { word };
     // `kubectl get` has a more telling word for some pods that are Pending here.
-    let known = pod.status.take().filter(|known| plain == "Pending" && known.value == "SchedulingGated");
+    let gated = |known: &Fact<String>| plain == "Pending" && known.value == "SchedulingGated";
+    // Only its manifest shows that a terminated pod is being deleted.
+    let deleted =
+        |known: &Fact<String>| matches!(word, "Succeeded" | "Failed") && known.value == "Terminating";
+    let known = pod.status.take().filter(|known| gated(known) || deleted(known));
     pod.status = own.or(known).or_else(|| fact(plain, status.line));
 }
 

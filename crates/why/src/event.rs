@@ -47,9 +47,11 @@ pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
         rest = after(rest, first).unwrap_or_default();
     } else if age(first).is_some() || first == "<unknown>" {
         ages.extend(age(first));
+        event.count = Some(1);
         rest = after(rest, first).unwrap_or_default().trim_start();
         if let Some((seen, behind)) = rest.strip_prefix("(x").and_then(|rest| rest.split_once(')')) {
             ages.extend(seen.split_ascii_whitespace().last().and_then(age));
+            event.count = seen.split(' ').next().and_then(|count| count.parse().ok());
             rest = behind;
         }
         // Who says it stands in a column of its own.
@@ -91,7 +93,13 @@ pub(crate) fn logged(line: &str, number: u32) -> Option<Event> {
     };
     let said = quoted("kind=\"").or_else(|| quoted("Kind:\"")).map_or(kind, Kind::named);
     let mut event = about(said, namespace, name, (number, number));
-    event.reason = quoted("reason=\"").or_else(|| quoted("Reason:\"")).unwrap_or_default().into();
+    let recorded = || line.split_once("reason: '")?.1.split('\'').next();
+    event.reason =
+        quoted("reason=\"").or_else(|| quoted("Reason:\"")).or_else(recorded).unwrap_or_default().into();
+    // The backoff doubles on each failure, so the failures have lasted about as long as the next delay.
+    let backoff = line.split_once("(durationBeforeRetry ").and_then(|(_, rest)| rest.split(')').next());
+    event.first =
+        When::ago(backoff.and_then(|delay| if delay.ends_with("ms") { Some(0) } else { age(delay) }));
     let message = line
         .split_once("message=\"")
         .or_else(|| line.split_once("Note:\""))

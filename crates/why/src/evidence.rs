@@ -7,11 +7,12 @@ mod pod;
 
 pub(crate) use claim::{ClaimLife, Growth};
 pub(crate) use node::NodeLife;
-pub(crate) use pod::{Life, may_finish, owner};
+pub(crate) use pod::{Life, may_finish, owner, workload_of};
 
-use crate::message::What;
+use crate::message::{Message, What};
 use crate::situation::{
-    Attachment, Claim, Event, Kind, Meta, Object, Pod, Situation, Volume, filled, many_nodes, text,
+    Attachment, Claim, Event, Kind, Meta, Object, Pod, Situation, Volume, When, Workload, filled, many_nodes,
+    text,
 };
 use crate::unnamed;
 use crate::world::Index;
@@ -20,6 +21,10 @@ use std::collections::BTreeMap;
 
 /// How many events of one meaning are looked at for an object.
 const MOST_ALIKE: usize = 16;
+
+/// An ongoing error is reported again within this many seconds: backoff and event throttling take up to
+/// five minutes each.
+pub(crate) const REPEAT_INTERVAL: u64 = 900;
 
 /// What an answer is about.
 #[derive(Clone, Copy)]
@@ -64,11 +69,21 @@ pub(crate) struct Evidence<'s> {
     pub(crate) index: Index<'s>,
     /// By kind, name and namespace of their object.
     pub(crate) events: BTreeMap<(Kind, &'s str, &'s str), Vec<&'s Event>>,
+    /// Workloads whose replica counts were seen, by kind, namespace and name.
+    pub(crate) workloads: BTreeMap<(Kind, &'s str, &'s str), &'s Workload>,
 }
 
 impl<'s> Evidence<'s> {
     pub(crate) fn new(seen: &'s Situation) -> Evidence<'s> {
-        let mut evidence = Evidence { seen, index: Index::new(seen), events: BTreeMap::new() };
+        let manifests = [Kind::Deployment, Kind::StatefulSet]
+            .into_iter()
+            .flat_map(|kind| seen.workloads(kind).iter().map(move |one| (kind, one)));
+        let workloads = manifests
+            .chain(seen.workload_rows.iter().map(|(kind, one)| (*kind, one)))
+            .filter(|(_, one)| one.ready_replicas.is_some())
+            .map(|(kind, one)| ((kind, one.meta.namespace.as_str(), one.meta.name.as_str()), one))
+            .collect();
+        let mut evidence = Evidence { seen, workloads, index: Index::new(seen), events: BTreeMap::new() };
         for event in &seen.events {
             evidence.events.entry((event.kind, &event.name, &event.namespace)).or_default().push(event);
         }
@@ -105,32 +120,38 @@ impl<'s> Evidence<'s> {
         }
     }
 
-    /// For how many seconds it has waited, where its age tells: it was deleted, or is a pod that has yet to start.
-    pub(crate) fn waited(&self, subject: Subject<'_>) -> Option<u64> {
+    /// Since when it has been pending or terminating.
+    pub(crate) fn waited(&self, subject: Subject<'_>) -> Option<When> {
         match subject {
             Subject::Pod(pod) if matches!(self.life(pod), Life::Unplaced | Life::Placed) => {
-                self.last(pod, &[What::Scheduled]).map_or(pod.meta.made, |event| event.last).ago
+                let scheduled = self.last(pod, &[What::Scheduled]).map(|event| event.last);
+                scheduled.or_else(|| self.first_seen(pod))
             }
-            _ => subject.meta().deleted.as_ref()?.value.ago,
+            Subject::Claim(claim) if matches!(self.claim_life(claim), ClaimLife::Pending) => {
+                self.first_seen(claim)
+            }
+            _ => Some(subject.meta().deleted.as_ref()?.value),
         }
     }
 
-    /// The events of an object, without those of an earlier one of its name. kubectl rounds ages down.
+    fn first_seen(&self, object: &impl Object) -> Option<When> {
+        self.events_of(object)
+            .map(|event| event.first)
+            .chain([object.meta().made])
+            .max_by_key(|when| when.ago)
+    }
+
+    /// The events of an object.
     pub(crate) fn events_of<'a, T: Object>(&'a self, object: &'a T) -> impl Iterator<Item = &'s Event> {
-        let Meta { namespace, name, made, .. } = object.meta();
+        let Meta { namespace, name, .. } = object.meta();
         let name = if [unnamed::POD, unnamed::CLAIM].contains(&name.as_str()) { "" } else { name };
         // A namespace that was not said fits every other.
         let named = self.events.range((T::KIND, name, "")..).take_while(move |((kind, of, within), _)| {
             (*kind, *of) == (T::KIND, name) && (namespace.is_empty() || within.is_empty())
         });
         let own = self.events.get(&(T::KIND, name, namespace)).filter(|_| !namespace.is_empty());
-        let oldest = made.most().map_or(u64::MAX, |made| made.saturating_add(made / 8 + 5));
-        named
-            .map(|(_, events)| events)
-            .chain(own)
-            .flatten()
-            .copied()
-            .filter(move |event| event.last.ago <= Some(oldest))
+
+        named.map(|(_, events)| events).chain(own).flatten().copied()
     }
 
     /// The newest event of an object that is so.
@@ -141,6 +162,34 @@ impl<'s> Evidence<'s> {
     /// The newest event of an object that says one of these.
     pub(crate) fn last(&self, object: &impl Object, says: &[What]) -> Option<&'s Event> {
         self.newest(object, |event| says.contains(&event.message.what))
+    }
+
+    /// An event and its other occurrences on the same object. Messages that differ only in a request ID are
+    /// separate events, and one event may be in several outputs.
+    pub(crate) fn occurrences<'a>(&'a self, event: &'a Event) -> Vec<&'a Event> {
+        let Event { namespace, name, message, .. } = event;
+        let pod = self.seen.pods.get(namespace, name).filter(|_| event.kind == Kind::Pod);
+        let claim = self.seen.claims.get(namespace, name).filter(|_| event.kind == Kind::Pvc);
+        let all = pod
+            .into_iter()
+            .flat_map(|pod| self.events_of(pod))
+            .chain(claim.into_iter().flat_map(|claim| self.events_of(claim)));
+        let same = |other: &Message| {
+            (other.what, other.fault, other.get("volume"))
+                == (message.what, message.fault, message.get("volume"))
+        };
+        let mut found: Vec<&Event> = all.filter(|other| same(&other.message)).collect();
+        // After a longer pause, it was a separate incident.
+        found.sort_by_key(|one| one.last.ago);
+        let mut began = event.first.ago;
+        found.retain(|one| {
+            let continuous =
+                began.is_none_or(|began| one.last.ago <= Some(began.saturating_add(REPEAT_INTERVAL)));
+            began = began.max(one.first.ago.filter(|_| continuous));
+            continuous
+        });
+        found.push(event);
+        found
     }
 
     /// Whether a volume may need an attachment. A whole manifest without `csi` is of NFS, a local disk or the like.

@@ -8,11 +8,11 @@ mod scheduling;
 
 use crate::answer::{Answer, Because, Cause, Ends, Text, say, span};
 use crate::diagnosis::{Diagnosis, Outcome, agreed};
-use crate::evidence::{ClaimLife, Evidence, Life, NodeLife, Subject};
+use crate::evidence::{ClaimLife, Evidence, Life, Subject};
 use crate::kubectl::age;
 use crate::message::What;
 use crate::question::{Question, ask};
-use crate::situation::{Kind, lines};
+use crate::situation::{Kind, When, lines};
 use crate::{Lines, remedy, unnamed};
 use tsunagu_model::cluster::Link;
 use tsunagu_model::time::Millis;
@@ -88,25 +88,31 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
             (answer, questions)
         }
     };
-    if let Some(ask) = ask(&questions, evidence.seen, &subject.meta().namespace) {
+    if let Some(ask) = ask(&questions, &subject.meta().namespace) {
         answer.ask = vec![ask];
     }
     answer
 }
 
-/// What comes of each answer to a question. `waited`: seconds so far, where they are known.
-fn hangs_on(diagnosis: &Diagnosis, question: &Question, waited: Option<u64>) -> Text {
+/// What follows from each answer to a question.
+fn hangs_on(diagnosis: &Diagnosis, question: &Question, waited: Option<When>) -> Text {
     if let (Question::HeldUp(..), (_, Some([_, to]))) = (question, agreed(&diagnosis.outcomes)) {
         let [ja, en] = [Lang::Ja, Lang::En].map(|lang| span(0, to, lang));
-        return match waited.filter(|waited| *waited > 2 * to.max(30)).map(|waited| age(Millis::secs(waited)))
-        {
-            Some(age) => say!(
-                "ふつうは{ja}終わるのに、もう {age} たっています。理由は、ここには出ていません。",
-                "That usually ends {en}, and it has been {age}. This does not show why."
+        return match waited.and_then(|waited| waited.ago) {
+            Some(waited) if waited > to => {
+                let age = age(Millis::secs(waited));
+                say!(
+                    "すでに {age} 待っています。入力からは理由が分かりません。",
+                    "It has already been waiting for {age}. The input does not show why."
+                )
+            }
+            Some(_) if waited.and_then(When::most).is_some() => say!(
+                "通常は{ja}完了します。問題があるかどうかは、入力からは分かりません。",
+                "This usually completes {en}. The input does not show whether anything is wrong."
             ),
-            None => say!(
-                "ふつうは{ja}終わります。問題があるかどうかは、ここには出ていません。",
-                "That usually ends {en}. This does not show whether anything is wrong."
+            _ => say!(
+                "待っている時間も理由も、入力からは分かりません。",
+                "The input does not show how long it has been waiting, or why."
             ),
         };
     }
@@ -184,8 +190,7 @@ fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Ans
             &volume.status,
         ),
     };
-    let ending = matches!(subject, Subject::Pod(pod) if evidence.life(pod) == Life::Ending && evidence.home(pod).1 == NodeLife::Ready);
-    let cause = if ends == Ends::Itself || ending { Cause::SlowButNormal } else { Cause::Unknown };
+    let cause = if ends == Ends::Itself { Cause::SlowButNormal } else { Cause::Unknown };
     let answer = Answer::new(subject.kind().object(name), ends, cause, sentence);
     match status.as_ref().map(|status| (&status.value, status.line)) {
         Some((status, line)) => {

@@ -15,7 +15,7 @@ mod scheduling;
 mod surroundings;
 
 use crate::Lines;
-use crate::evidence::{Evidence, Subject};
+use crate::evidence::{Evidence, REPEAT_INTERVAL, Subject};
 use crate::message::{Fault, Message, What};
 use crate::question::Question;
 use crate::situation::{Event, Kind, Meta, Object, Situation};
@@ -27,10 +27,10 @@ const MOST_QUESTIONS: usize = 6;
 const MOST_NEIGHBOURS: usize = 8;
 /// How long the same error lasts until nobody calls it passing, in seconds.
 const LASTING: u64 = 600;
-/// Within so many seconds an error that goes on is told again: back-off and throttling take five minutes each.
-const RETOLD: u64 = 900;
-/// How long a driver may take to register on a new node, in seconds.
-const REGISTERING: u64 = 10;
+/// How long a CSI driver may take to start and register on a new node, in seconds.
+const REGISTERING: u64 = 120;
+/// Seconds from the start of a wait until the first attempt is over: the default timeout of the CSI sidecars.
+const FIRST_ATTEMPT: u64 = 15;
 /// How long a slow driver may take for a call before anybody doubts it, in seconds: the kubelet's own patience.
 const SLOW_CALL: u64 = 120;
 
@@ -172,27 +172,59 @@ impl Draft<'_> {
         }
     }
 
-    /// An event tells of an error. One of a kind that often passes may have, unless it has lasted.
-    fn error(&mut self, operation: Operation, event: &Event) {
-        let young = event.first.ago.map(|first| first.saturating_sub(event.last.ago.unwrap_or(0)) <= LASTING);
-        // What goes on failing is told again, and events stay for an hour.
-        let outdated = event.last.ago > Some(RETOLD);
-        let may_pass = match event.message.fault {
-            Fault::Silent | Fault::Passing | Fault::Busy | Fault::HeldElsewhere => young != Some(false),
-            Fault::DriverMissing if matches!(operation, Operation::Mount(_)) => {
-                event.first.most().is_some_and(|ago| ago < REGISTERING)
+    /// Whether the error in an event may have cleared, or may clear on a retry.
+    fn may_be_transient(&self, operation: Operation, event: &Event) -> bool {
+        let occurrences = self.evidence.occurrences(event);
+        let age = occurrences.iter().filter_map(|one| one.first.ago).max();
+        let duration = age.map(|age| age.saturating_sub(event.last.ago.unwrap_or(0)));
+        let brief = duration <= Some(LASTING);
+        let count = occurrences.iter().filter_map(|one| one.count).max();
+        let subject = Subject::named(self.seen, &event.namespace, &event.kind.object(&event.name));
+        // Without a count, the age of the object shows whether there was time for a retry.
+        let retried = count.map_or_else(
+            || {
+                subject.and_then(|subject| self.evidence.waited(subject)?.ago)
+                    > age.map(|age| age.saturating_add(FIRST_ATTEMPT))
+            },
+            |count| count > 1,
+        );
+        let first_attempt = !retried && duration <= Some(1) && age.is_some_and(|age| age < SLOW_CALL);
+        match event.message.fault {
+            _ if event.last.ago > Some(REPEAT_INTERVAL) => true,
+            Fault::Silent | Fault::Passing | Fault::Busy | Fault::HeldElsewhere => brief,
+            Fault::DriverMissing => {
+                first_attempt || age < Some(REGISTERING) && self.node_may_be_new(operation)
             }
-            _ if event.message.what == What::SandboxFailed => young != Some(false),
-            Fault::AttachmentDeleted => young == Some(true),
-            _ => event.message.cut_off(),
+            _ if event.message.what == What::SandboxFailed => brief,
+            Fault::AttachmentDeleted => brief && duration.is_some(),
+            Fault::Other => first_attempt || event.message.cut_off(),
+            // These name a state that no retry changes.
+            _ => false,
+        }
+    }
+
+    /// Whether the node of an attach or a mount may still be starting its DaemonSet pods.
+    fn node_may_be_new(&self, operation: Operation) -> bool {
+        let cluster = &self.so_far.cluster;
+        let node = match operation {
+            Operation::Attach(_, node) => Some(&cluster.nodes[node.index()]),
+            Operation::Mount(pod) => {
+                cluster.pods[pod.index()].on().and_then(|name| cluster.nodes.get("", name))
+            }
+            _ => return false,
         };
+        node.is_none_or(|node| node.meta.made.ago < Some(REGISTERING))
+    }
+
+    /// Records the error in an event. One that may be transient is tried both ways.
+    fn error(&mut self, operation: Operation, event: &Event) {
         let question = match operation {
             Operation::Attach(..) | Operation::Detach(_) => {
                 Question::KeepsFailing(Kind::VolumeAttachment, String::new())
             }
             _ => Question::KeepsFailing(event.kind, event.name.clone()),
         };
-        let lasts = !(may_pass || outdated) || self.probably(question);
+        let lasts = !self.may_be_transient(operation, event) || self.probably(question);
         self.failure(operation, event.into(), lasts);
     }
 

@@ -3,6 +3,7 @@
 mod etcd;
 mod healthy;
 mod refused;
+mod suspect;
 
 use crate::answer::{Answer, Cause, Ends, say};
 use crate::evidence::{Evidence, Life, Subject};
@@ -32,6 +33,7 @@ pub(crate) fn answers(seen: &Situation) -> Vec<Answer> {
         );
     }
     answers.extend(refused::creations(&evidence).take(MOST));
+    answers.extend(suspect::unexplained(&evidence, &answers));
     ranked(if answers.is_empty() { healthy::healthy(&evidence) } else { answers })
 }
 
@@ -51,13 +53,14 @@ pub(crate) fn storage_waits(seen: &Situation) -> Vec<Answer> {
 pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
     let (evidence, subject) = (Evidence::new(seen), Subject::named(seen, "", object)?);
     let answer = wait(&evidence, subject).unwrap_or_else(|| match subject {
-        Subject::Pod(pod) => healthy::running(&evidence, pod),
+        Subject::Pod(pod) => suspect::pod(&evidence, pod).unwrap_or_else(|| healthy::running(&evidence, pod)),
         Subject::Claim(claim) => {
             let volume =
                 evidence.index.volume_of(claim).and_then(|volume| wait(&evidence, Subject::Volume(volume)));
-            volume.unwrap_or_else(|| healthy::has_volume(claim))
+            volume.or_else(|| suspect::claim(&evidence, claim)).unwrap_or_else(|| healthy::has_volume(claim))
         }
-        Subject::Volume(volume) => healthy::at_rest(Kind::Pv, &volume.meta.name, &volume.status),
+        Subject::Volume(volume) => suspect::volume(volume)
+            .unwrap_or_else(|| healthy::at_rest(Kind::Pv, &volume.meta.name, &volume.status)),
     });
     Some(of(subject.meta(), answer))
 }

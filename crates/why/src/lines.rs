@@ -61,6 +61,12 @@ fn plain(line: &str) -> Cow<'_, str> {
     if bare.starts_with("```") || bare.starts_with("~~~") || (bare.starts_with('`') && bare.len() == 1) {
         return Cow::Borrowed("");
     }
+    // Markdown inline code.
+    if let Some(code) =
+        bare.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).filter(|code| !code.contains('`'))
+    {
+        return Cow::Owned(code.into());
+    }
     text
 }
 

@@ -16,7 +16,7 @@ pub(crate) fn take<'n>(node: &'n Node<'_>, seen: &mut Situation) -> &'n str {
 }
 
 fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
-    seen.saw_date(node.text_at(&["spec", "renewTime"]).and_then(date));
+    seen.saw_clock(node.text_at(&["spec", "renewTime"]).and_then(date));
     seen.saw_date(node.text_at(&["metadata", "creationTimestamp"]).and_then(date));
     let name = node.text_at(&["metadata", "name"]).unwrap_or_default();
     let namespace = node.text_at(&["metadata", "namespace"]).unwrap_or_default();
@@ -69,7 +69,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
             one.detach_error = said(node, &["status", "detachError", "message"]);
             for error in ["attachError", "detachError"] {
                 let when = node.text_at(&["status", error, "time"]).and_then(date);
-                seen.saw_date(when);
+                seen.saw_clock(when);
             }
         }
         Kind::CsiNode => {
@@ -97,7 +97,8 @@ fn said(node: &Node<'_>, keys: &[&str]) -> TextFact {
 fn meta(node: &Node<'_>, meta: &mut Meta) {
     let when = |key| node.at(&["metadata", key]).and_then(|at| Some((date(at.text()?)?, at.line)));
     if let Some((made, _)) = when("creationTimestamp") {
-        meta.made = When::at(Some(made));
+        meta.made.update(When::at(Some(made)));
+        meta.dumped = true;
     }
     meta.deleted = when("deletionTimestamp").map(|(at, line)| {
         // The date is when its time to end is up, not when somebody asked for it.
@@ -173,6 +174,11 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
         }
     });
     workload.replicas = replicas;
+    // The API server omits `readyReplicas` when it is zero.
+    workload.ready_replicas = node.at(&["status", "replicas"]).map(|current| Fact {
+        value: node.parsed_at(&["status", "readyReplicas"]).unwrap_or(0),
+        line: current.line,
+    });
     workload.parallel = node.text_at(&["spec", "podManagementPolicy"]) == Some("Parallel");
     workload.template.meta = workload.meta.clone();
     pod_spec(template, &mut workload.template);
@@ -261,7 +267,7 @@ fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
     let conditions = node.list_at(&["status", "conditions"]);
     for condition in conditions {
         let heard = condition.text_at(&["lastHeartbeatTime"]).and_then(date);
-        seen.saw_date(heard);
+        seen.saw_clock(heard);
     }
     let machine = seen.nodes.entry("", name, node.line);
     meta(node, &mut machine.meta);
@@ -361,12 +367,12 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
         value: ready.iter().all(|one| one.text_at(&["ready"]) == Some("true")),
         line: first.line,
     });
-    // As kubectl makes the word of the column STATUS.
+    // The STATUS column of kubectl, except that kubectl hides the deletion of a pod that has terminated.
     let phase = said(node, &["status", "phase"]);
     let over = matches!(phase.as_ref().map(|phase| phase.value.as_str()), Some("Succeeded" | "Failed"));
     pod.terminal = phase.as_ref().map(|_| over);
     pod.status = match (&pod.meta.deleted, waiting.next()) {
-        (Some(deleted), _) if !over || pod.meta.finalizers.is_some() => fact("Terminating", deleted.line),
+        (Some(deleted), _) => fact("Terminating", deleted.line),
         (_, Some((reason, message))) => {
             pod.message = message.or_else(|| pod.message.take());
             reason
@@ -402,11 +408,14 @@ fn event(node: &Node<'_>, seen: &mut Situation) {
         &["eventTime"],
         &["metadata", "creationTimestamp"],
     ]);
-    seen.saw_date(last);
+    seen.saw_clock(last);
     let line = message.map_or(node.line, |message| message.line);
     let mut event = about(Kind::named(part("kind")), part("namespace"), part("name"), (line, line));
     event.reason = node.text_at(&["reason"]).unwrap_or_default().into();
     event.message = Message::of_event(&event.reason, message.and_then(Node::text).unwrap_or_default());
     (event.last, event.first) = (When::at(last), When::at(first));
+    event.count = [&["series", "count"][..], &["count"], &["deprecatedCount"]]
+        .into_iter()
+        .find_map(|keys| node.parsed_at(keys));
     seen.events.push(event);
 }

@@ -2,7 +2,7 @@
 
 use crate::answer::{Ask, Text, say};
 use crate::shell::{in_namespace, is_safe};
-use crate::situation::{Kind, Situation};
+use crate::situation::Kind;
 use crate::unnamed;
 
 /// Something that is so or not, with the name of what it is about.
@@ -20,6 +20,9 @@ pub(crate) enum Question {
     DiskAtNode(String),
     ClaimPending(String),
     ClaimUsed(String),
+    ClaimExists(String),
+    DefaultClass,
+    UnmountFails(String),
     ClassProvisions(String),
     VolumeReleased(String),
     /// Whether an error that often passes goes on.
@@ -62,6 +65,17 @@ impl Question {
             Self::ClaimUsed(claim) => {
                 say!("PVC {claim} を使う Pod があるか", "whether a pod uses the claim {claim}")
             }
+            Self::ClaimExists(claim) => {
+                say!("PVC {claim} がまだ存在するか", "whether PVC {claim} still exists")
+            }
+            Self::DefaultClass => say!(
+                "デフォルトの StorageClass が PVC に設定されるか",
+                "whether a default StorageClass is assigned to the PVC"
+            ),
+            Self::UnmountFails(pod) => say!(
+                "{pod} のボリュームのアンマウントが失敗しているか",
+                "whether unmounting a volume of {pod} is failing"
+            ),
             Self::ClassProvisions(class) => say!(
                 "クラス {class} が自分でボリュームを作るか",
                 "whether the class {class} makes volumes by itself"
@@ -83,9 +97,11 @@ impl Question {
             Self::MakesRoom(_) => ("get", Kind::Pod, ""),
             Self::AttachedElsewhere => ("get", Kind::VolumeAttachment, ""),
             Self::ClaimPending(claim) => ("get", Kind::Pvc, claim),
+            Self::ClaimExists(_) => ("get", Kind::Pvc, ""),
+            Self::DefaultClass => ("get", Kind::StorageClass, ""),
             Self::VolumeReleased(volume) => ("get", Kind::Pv, volume),
             Self::OutOfService(node) => ("describe", Kind::Node, node),
-            Self::PodFinishes(pod) => ("describe", Kind::Pod, pod),
+            Self::PodFinishes(pod) | Self::UnmountFails(pod) => ("describe", Kind::Pod, pod),
             Self::DetachFails => ("describe", Kind::VolumeAttachment, ""),
             Self::DiskAtNode(_) => ("describe", Kind::Pv, ""),
             Self::ClaimUsed(claim) => ("describe", Kind::Pvc, claim),
@@ -96,19 +112,9 @@ impl Question {
 }
 
 /// The one command that settles the first question, and with it those of the others that it can.
-pub(crate) fn ask(questions: &[&Question], seen: &Situation, namespace: &str) -> Option<Ask> {
-    let (verb, kind, name) = questions.first()?.shown_by();
-    let described = match kind {
-        Kind::Pod => seen.pods.get(namespace, name).is_some_and(|pod| pod.considered.is_some()),
-        Kind::Pvc => seen.claims.get(namespace, name).is_some_and(|claim| claim.used_by.is_some()),
-        _ => false,
-    };
-    if described && !seen.cut && matches!(questions[0], Question::HeldUp(..)) {
-        // The object itself has said all that it knows.
-        let all =
-            format!("kubectl get pod,pvc,pv,node,volumeattachment,event{} -o yaml", in_namespace(namespace));
-        return Ask::new(&all, questions[0].whether());
-    }
+pub(crate) fn ask(questions: &[&Question], namespace: &str) -> Option<Ask> {
+    let (verb, _, name) = questions.first()?.shown_by();
+
     let mut settled = questions.to_vec();
     settled.retain(|one| {
         one.shown_by().0 == verb && (*one == questions[0] || !matches!(one, Question::HeldUp(..)))
@@ -131,7 +137,10 @@ pub(crate) fn ask(questions: &[&Question], seen: &Situation, namespace: &str) ->
     if alone {
         command = format!("{command} {name}");
     }
-    if has(Kind::Pod) || has(Kind::Pvc) {
+    // That question is about a PV, which has no namespace.
+    if matches!(questions[0], Question::ClaimExists(_)) {
+        command += " -A";
+    } else if has(Kind::Pod) || has(Kind::Pvc) {
         command += &in_namespace(namespace);
     }
     if verb == "get" && has(Kind::Pod) {

@@ -7,11 +7,24 @@ use crate::json::Json;
 use crate::lines::{Line, clean, ranges};
 use crate::manifest;
 use crate::message::{Fault, Message, What};
+use crate::phrases::Phrases;
 use crate::shell::{Get, PROMPTS, command};
-use crate::situation::{BLUR, Event, Kind, Situation};
+use crate::situation::{BLUR, Event, Fact, Kind, Situation};
 use crate::table::{self, Header, Row};
 use crate::yaml::{self, Yaml};
 use std::collections::{BTreeMap, HashSet};
+use std::sync::LazyLock;
+
+/// `strerror` of the errors with which a mounted volume fails: EROFS, ENOSPC, EDQUOT, EIO, ESTALE, ENOTCONN.
+const IO_ERRORS: [&str; 6] = [
+    "read-only file system",
+    "no space left on device",
+    "disk quota exceeded",
+    "input/output error",
+    "stale file handle",
+    "transport endpoint is not connected",
+];
+static IO_ERROR_PHRASES: LazyLock<Phrases> = LazyLock::new(|| Phrases::new(IO_ERRORS.into_iter()));
 
 /// Reads whatever was pasted. It cannot fail: what is not understood is in
 /// [`Situation::unread`](Situation).
@@ -94,7 +107,9 @@ impl<'t> Reader<'t> {
                 self.at += 1;
             } else if let Some(header) = Header::read(text) {
                 self.at += 1;
+                let from = self.seen.events.len();
                 self.table(&header);
+                infer_namespace(&mut self.seen.events[from..]);
             } else if describe::begins(text, line.number) {
                 self.description();
             } else {
@@ -123,7 +138,8 @@ impl<'t> Reader<'t> {
             self.seen.context = Some(get.context.trim_matches(['"', '\'']).into());
         }
         self.filtered = get.filtered;
-        self.asked = if get.filtered { Vec::new() } else { get.kinds };
+        self.seen.commands.push(command.into());
+        self.asked = if get.filtered || get.verb != "get" { Vec::new() } else { get.kinds };
     }
 
     fn table(&mut self, header: &Header) {
@@ -244,6 +260,7 @@ impl<'t> Reader<'t> {
         for mut event in events {
             if let Some((kind, namespace, name)) = &about {
                 (event.kind, event.namespace, event.name) = (*kind, namespace.clone(), name.clone());
+                event.described = true;
             }
             self.push(event);
         }
@@ -331,6 +348,14 @@ impl<'t> Reader<'t> {
     /// A message that stands alone.
     fn message(&mut self, text: &str, number: u32) {
         let message = Message::read(text);
+        if message.what == What::Other
+            && let Some(&at) = IO_ERROR_PHRASES.of(text).first()
+        {
+            let logs =
+                self.seen.commands.last().map(|command| Get::read(command)).filter(|get| get.verb == "logs");
+            let pod = logs.map_or("", |get| get.name);
+            self.seen.io_errors.entry(pod.into()).or_insert(Fact { value: IO_ERRORS[at], line: number });
+        }
         let alone = message.what == What::Other && message.fault == Fault::Other;
         if alone {
             self.unread.push(number);
@@ -386,6 +411,22 @@ fn named(events: &[Event], what: What, key: &str) -> Option<(String, String)> {
     let event = events.iter().find(|event| event.name.is_empty() && event.message.what == what)?;
     let (namespace, name) = event.message.get(key)?.split_once('/')?;
     Some((namespace.into(), name.into()))
+}
+
+/// A table of events without a NAMESPACE column is of one namespace, which the scheduler's messages name.
+fn infer_namespace(events: &mut [Event]) {
+    let scheduled = events.iter().filter(|event| event.message.what == What::Scheduled);
+    let mut named = scheduled.filter_map(|event| Some(event.message.get("pod")?.split_once('/')?.0));
+    let Some(namespace) = named.next().filter(|first| named.all(|other| other == *first)).map(String::from)
+    else {
+        return;
+    };
+    for event in events
+        .iter_mut()
+        .filter(|event| event.namespace.is_empty() && !matches!(event.kind, Kind::Pv | Kind::Node))
+    {
+        event.namespace.clone_from(&namespace);
+    }
 }
 
 /// Whether a line is the second of a description: the names inside one have others below them.

@@ -49,7 +49,10 @@ impl Resource {
             Kind::StatefulSet => Facts::StatefulSet(seen.stateful_sets.into_last()?.into()),
             Kind::ReplicaSet => Facts::ReplicaSet(seen.replica_sets.into_last()?.into()),
             Kind::Event => {
-                Facts::Event(seen.events.pop().filter(|one| one.message.what != What::Other)?.into())
+                let relevant = |one: &Event| {
+                    one.message.what != What::Other || one.reason.starts_with("VolumeCondition")
+                };
+                Facts::Event(seen.events.pop().filter(relevant)?.into())
             }
             _ => return None,
         }))
@@ -77,8 +80,13 @@ impl Situation {
         now: i64,
     ) -> Situation {
         let all_followed = listed.contains(&Kind::Event);
-        let mut seen =
-            Situation { listed: listed.into(), all_followed, now: Some(now), ..Situation::default() };
+        let mut seen = Situation {
+            listed: listed.into(),
+            all_followed,
+            now: Some(now),
+            has_clock: true,
+            ..Situation::default()
+        };
         let mut csi_nodes = Vec::new();
         for Resource(facts) in resources {
             match facts {

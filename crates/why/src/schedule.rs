@@ -47,6 +47,29 @@ impl Reason {
     }
 }
 
+/// Whether every reason in a scheduler message is known to be unrelated to storage. Extended resources,
+/// scheduler extenders and startup taints may all belong to a CSI driver.
+pub(crate) fn rules_out_storage(message: &str) -> bool {
+    const UNRELATED: [&str; 10] = [
+        "cpu",
+        "memory",
+        "hugepages",
+        "gpu",
+        "pods",
+        "affinity",
+        "selector",
+        "topology spread",
+        "ports",
+        "no nodes",
+    ];
+    reasons(message).into_iter().all(|(reason, _, words)| {
+        let has = |any: &[&str]| any.iter().any(|word| words.to_ascii_lowercase().contains(word));
+        !reason.decides()
+            && !has(&["csi", "disk", "storage", "volume"])
+            && (reason != Reason::Other || has(&UNRELATED))
+    })
+}
+
 /// Each reason with the number of nodes and its words.
 pub(crate) fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
     // What preemption could do, and what each plugin says at the end, are no reasons.

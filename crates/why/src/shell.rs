@@ -25,6 +25,14 @@ pub(crate) fn command(text: &str) -> Option<&str> {
 /// What a command asked for.
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct Get<'t> {
+    /// Such as `get`, `describe` or `logs`.
+    pub(crate) verb: &'t str,
+    /// The first object that it names, or empty.
+    pub(crate) name: &'t str,
+    /// The value of `-o`.
+    pub(crate) output: &'t str,
+    pub(crate) all_namespaces: bool,
+    pub(crate) watch: bool,
     pub(crate) namespace: &'t str,
     pub(crate) context: &'t str,
     pub(crate) kinds: Vec<Kind>,
@@ -52,21 +60,32 @@ impl Get<'_> {
                 "-n" | "--namespace" => get.namespace = value(),
                 "--context" => get.context = value(),
                 "-l" | "--selector" | "--field-selector" => get.filtered = true,
-                "-o" | "--output" | "--kubeconfig" | "--sort-by" | "-L" => _ = value(),
+                "-A" | "--all-namespaces" => get.all_namespaces = true,
+                "-w" | "--watch" => get.watch = true,
+                "-o" | "--output" => get.output = value(),
+                "-c" | "--container" | "--tail" | "--since" | "--kubeconfig" | "--sort-by" | "-L" => {
+                    _ = value()
+                }
                 _ if word.starts_with('-') => {}
                 _ => plain.push(word),
             }
         }
-        if let ["get", kinds, names @ ..] = &plain[..] {
-            get.kinds = kinds.split(',').map(Kind::named).filter(|kind| *kind != Kind::Other).collect();
-            get.filtered |= own != command || kinds.contains('/') || !names.is_empty();
-        }
+        let (verb, kinds, names) = match &plain[..] {
+            ["logs", names @ ..] => ("logs", "pod", names),
+            [verb @ ("get" | "describe"), kinds, names @ ..] => (*verb, *kinds, names),
+            _ => return get,
+        };
+        let (kinds, name) =
+            kinds.split_once('/').unwrap_or((kinds, names.first().copied().unwrap_or_default()));
+        (get.verb, get.name) = (verb, name.trim_start_matches("pod/"));
+        get.kinds = kinds.split(',').map(Kind::named).filter(|kind| *kind != Kind::Other).collect();
+        get.filtered |= verb == "get" && (own != command || !name.is_empty());
         get
     }
 }
 
 /// The options in the commands that answers offer.
-const OPTIONS: [&str; 13] = [
+const OPTIONS: &[&str] = &[
     "-n",
     "-o",
     "-w",
@@ -77,6 +96,7 @@ const OPTIONS: [&str; 13] = [
     "--replicas=1",
     "--ignore-daemonsets",
     "--previous",
+    "--all-containers",
     "--cluster",
     "--type=json",
     "-p",
@@ -118,8 +138,8 @@ mod tests {
             ["kubectl get -n shop pods -o wide", "k -nshop get po -owide", "kubectl get pod --namespace=shop"]
         {
             assert_eq!(
-                Get::read(line),
-                Get { namespace: "shop", kinds: vec![Kind::Pod], ..Get::default() },
+                Get { output: "", ..Get::read(line) },
+                Get { verb: "get", namespace: "shop", kinds: vec![Kind::Pod], ..Get::default() },
                 "{line}"
             );
         }

@@ -59,15 +59,15 @@ pub(crate) const BLUR: u64 = 40;
 pub struct When {
     /// Seconds ago, at least.
     pub ago: Option<u64>,
-    /// How many seconds more it may be.
-    blur: u64,
+    /// How many seconds more it may be; `None` if the input gives no upper bound.
+    blur: Option<u64>,
     /// Seconds since 1970, where the paste has a date and not an age.
     pub(crate) at: Option<i64>,
 }
 
 impl When {
     pub(crate) fn ago(seconds: Option<u64>) -> When {
-        When { ago: seconds, ..When::default() }
+        When { ago: seconds, blur: Some(0), at: None }
     }
 
     pub(crate) fn at(seconds: Option<i64>) -> When {
@@ -76,10 +76,15 @@ impl When {
 
     /// Seconds ago, at most.
     pub(crate) fn most(self) -> Option<u64> {
-        self.ago.map(|ago| ago.saturating_add(self.blur))
+        Some(self.ago?.saturating_add(self.blur?))
     }
 
-    fn settle(&mut self, now: Option<i64>, blur: u64) {
+    /// Adds what a later output says. An age from a table and a date from a manifest complement each other.
+    pub(crate) fn update(&mut self, later: When) {
+        *self = When { at: later.at.or(self.at), ..if later.ago.is_some() { later } else { *self } };
+    }
+
+    fn settle(&mut self, now: Option<i64>, blur: Option<u64>) {
         if let (None, Some(at), Some(now)) = (self.ago, self.at, now) {
             (self.ago, self.blur) = (Some(u64::try_from(now - at).unwrap_or(0)), blur);
         }
@@ -101,6 +106,10 @@ pub struct Meta {
     pub deleted: Option<Fact<When>>,
     /// Its finalizers.
     pub finalizers: Option<Fact<Vec<String>>>,
+    /// Whether the input has its `kubectl describe` output, down to the events.
+    pub(crate) described: bool,
+    /// Whether the input has its YAML or JSON as stored by the API server.
+    pub(crate) dumped: bool,
 }
 
 macro_rules! objects {
@@ -179,6 +188,8 @@ objects! {
     Workload: Other {
         /// How many pods it wants.
         replicas: u32,
+        /// `status.readyReplicas`, if its status was seen.
+        ready_replicas: Option<Fact<u32>>,
         /// How it renews them.
         strategy: Option<WorkloadKind>,
         /// `podManagementPolicy: Parallel`: no pod waits for another.
@@ -315,6 +326,11 @@ objects! {
 }
 
 impl Meta {
+    /// Whether it may be in `namespace`. An unknown (empty) namespace matches any.
+    pub(crate) fn may_be_in(&self, namespace: &str) -> bool {
+        self.namespace.is_empty() || namespace.is_empty() || self.namespace == namespace
+    }
+
     /// Its finalizers, but for those that Kubernetes itself takes away when nothing uses the object.
     pub(crate) fn foreign_finalizers(&self) -> Option<String> {
         let all = self.finalizers.as_ref()?.value.iter().map(String::as_str);
@@ -525,6 +541,11 @@ pub struct Event {
     pub last: When,
     /// When it was first seen.
     pub first: When,
+    /// How often it occurred. `None` if the output omits repeats, as `kubectl get events` does; then
+    /// `first` is only a lower bound.
+    pub count: Option<u32>,
+    /// Whether it is from the `kubectl describe` output of its object.
+    pub(crate) described: bool,
     /// Where it stands.
     pub lines: Lines,
 }
@@ -596,10 +617,7 @@ impl<T: Object> Table<T> {
 
     fn find(&self, namespace: &str, name: &str) -> Option<usize> {
         let named = self.by_name.get(name)?;
-        let fits = |at: &&usize| {
-            let other = &self.all[**at].meta().namespace;
-            other.is_empty() || namespace.is_empty() || other == namespace
-        };
+        let fits = |at: &&usize| self.all[**at].meta().may_be_in(namespace);
         let same = |at: &&usize| self.all[**at].meta().namespace == namespace;
         named.iter().find(same).or_else(|| named.iter().find(fits)).copied()
     }
@@ -646,7 +664,7 @@ impl<T: Object> Table<T> {
         object
     }
 
-    fn settle(&mut self, now: Option<i64>, blur: u64) {
+    fn settle(&mut self, now: Option<i64>, blur: Option<u64>) {
         for object in &mut self.all {
             let meta = object.meta_mut();
             meta.made.settle(now, blur);
@@ -678,6 +696,12 @@ pub struct Situation {
     pub deployments: Table<Workload>,
     /// StatefulSets.
     pub stateful_sets: Table<Workload>,
+    /// Table rows of Deployments and StatefulSets, which show only replica counts.
+    pub(crate) workload_rows: Vec<(Kind, Workload)>,
+    /// The first file system error in container logs, by pod name (empty if the input does not name the pod).
+    pub(crate) io_errors: HashMap<String, Fact<&'static str>>,
+    /// The commands whose output is in the input.
+    pub(crate) commands: Vec<String>,
     /// ReplicaSets.
     pub replica_sets: Table<Workload>,
     /// When the last pod with a volume left a node, by both names. No object says that: only who
@@ -709,6 +733,8 @@ pub struct Situation {
     pub unread: Vec<Lines>,
     /// The latest date in the paste, in seconds since 1970.
     pub(crate) now: Option<i64>,
+    /// Whether `now` is close to the present. Heartbeats and events show that; a creation date does not.
+    pub(crate) has_clock: bool,
 }
 
 impl Situation {
@@ -779,10 +805,24 @@ impl Situation {
         self.now = self.now.max(at);
     }
 
+    /// Records a timestamp that a running cluster keeps renewing.
+    pub(crate) fn saw_clock(&mut self, at: Option<i64>) {
+        self.saw_date(at);
+        self.has_clock |= at.is_some();
+    }
+
+    /// The present according to objects for which the input has both an age and a creation date.
+    fn now_by_ages(&self) -> Option<i64> {
+        let pods = self.pods.iter().map(|pod| pod.meta.made);
+        let created = pods.chain(self.claims.iter().map(|claim| claim.meta.made));
+        created.filter_map(|when| when.at?.checked_add(u32::try_from(when.ago?).ok()?.into())).min()
+    }
+
     /// Turns dates into ages and takes from events what only they tell, when all was read.
     /// `blur`: how many seconds later than `now` it may be.
     pub(crate) fn settle(&mut self, blur: u64) {
-        let now = self.now;
+        self.saw_clock(self.now_by_ages());
+        let (now, blur) = (self.now, self.has_clock.then_some(blur));
         self.pods.settle(now, blur);
         self.pods
             .all
@@ -801,10 +841,22 @@ impl Situation {
         }
         self.etcd.settle();
         self.adopt();
+        self.objects_of_events();
+        crate::stale::remove_stale_events(self);
         for at in 0..self.events.len() {
             self.learn(at);
         }
         self.claims_of_volumes();
+        self.volumes_of_attachments();
+    }
+
+    /// Adds the PVs that only a failed detach names, so that the failure is diagnosed.
+    fn volumes_of_attachments(&mut self) {
+        for attachment in self.attachments.iter().filter(|one| one.detach_error.is_some()) {
+            if let Some(name) = filled(&attachment.volume).filter(|name| !self.would_list(Kind::Pv, name)) {
+                self.volumes.entry("", name, attachment.meta.line);
+            }
+        }
     }
 
     /// A bound volume tells of its claim, where a pod mounts that and it was not seen itself.
@@ -838,10 +890,13 @@ impl Situation {
             })
         };
         let pod = only(self.pods.iter().filter(|pod| waits(&pod.status)).map(|pod| &pod.meta).collect());
+        let unscheduled = |pod: &&Pod| text(&pod.status) == Some("Pending") && pod.on().is_none();
+        let unscheduled = only(self.pods.iter().filter(unscheduled).map(|pod| &pod.meta).collect());
         let claim =
             only(self.claims.iter().filter(|claim| waits(&claim.status)).map(|claim| &claim.meta).collect());
         for event in self.events.iter_mut().filter(|event| event.name.is_empty()) {
             let one = match event.kind {
+                Kind::Pod if pod.is_none() && event.message.what == What::Unschedulable => &unscheduled,
                 Kind::Pod => &pod,
                 Kind::Pvc => &claim,
                 _ => continue,
@@ -852,18 +907,22 @@ impl Situation {
         }
     }
 
-    /// Objects that only an event names, and what it says of them beside its message.
+    /// Adds the pods and PVCs that only an event names.
+    fn objects_of_events(&mut self) {
+        for event in &self.events {
+            match event.kind {
+                _ if !event.name.is_empty() && self.would_list(event.kind, &event.name) => {}
+                Kind::Pod => _ = self.pods.entry(&event.namespace, &event.name, event.lines.0),
+                Kind::Pvc => _ = self.claims.entry(&event.namespace, &event.name, event.lines.0),
+                _ => {}
+            }
+        }
+    }
+
+    /// Takes the node or the owner of a pod from an event.
     fn learn(&mut self, at: usize) {
         let event = &self.events[at];
         let line = event.lines.0;
-        if matches!(event.kind, Kind::Pod | Kind::Pvc)
-            && (event.name.is_empty() || !self.would_list(event.kind, &event.name))
-        {
-            match event.kind {
-                Kind::Pod => drop(self.pods.entry(&event.namespace, &event.name, line)),
-                _ => drop(self.claims.entry(&event.namespace, &event.name, line)),
-            }
-        }
         match event.message.what {
             What::Scheduled => {
                 let (Some(pod), Some(node)) =

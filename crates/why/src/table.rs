@@ -3,7 +3,7 @@
 use crate::event;
 use crate::manifest::short_modes;
 use crate::message::Message;
-use crate::situation::{Event, Fact, Kind, Situation, When, fact};
+use crate::situation::{Event, Fact, Kind, Situation, When, Workload, fact};
 use crate::time::age;
 
 /// The names of the columns, and where each begins.
@@ -72,6 +72,13 @@ impl Header {
             Kind::Pod
         } else if has("STATUS") && (has("ROLES") || has("VERSION")) {
             Kind::Node
+        } else if has("READY") && has("UPTODATE") && !has("DESIRED") {
+            Kind::Deployment
+        } else if has("READY")
+            && has("AGE")
+            && (has("CONTAINERS") && !has("DESIRED") || columns.len() == 3 + usize::from(has("NAMESPACE")))
+        {
+            Kind::StatefulSet
         } else {
             Kind::Other
         };
@@ -191,7 +198,7 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
     macro_rules! into {
         ($object:expr, $($field:ident: $value:expr),* $(,)?) => {{
             let object = $object;
-            object.meta.made = made;
+            object.meta.made.update(made);
             $(if let Some(value) = $value { object.$field = Some(value); })*
         }};
     }
@@ -246,6 +253,20 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
         Kind::CsiDriver => {
             into!(seen.drivers.entry("", name, number), attaches: get("ATTACHREQUIRED").map(|cell| cell != "false"))
         }
+        Kind::Deployment | Kind::StatefulSet => {
+            let counts = get("READY").and_then(|cell| cell.split_once('/'));
+            if let Some((Ok(ready), Ok(replicas))) = counts.map(|(ready, all)| (ready.parse(), all.parse())) {
+                let mut row = Workload {
+                    replicas,
+                    ready_replicas: Some(Fact { value: ready, line: number }),
+                    ..Workload::default()
+                };
+                (row.meta.namespace, row.meta.name) = (namespace.into(), name.into());
+                seen.workload_rows.push((kind, row));
+            }
+            // A row has no pod template, so it does not count as a listing of its kind.
+            return Row::Object(Kind::Other, name.into());
+        }
         _ => {}
     }
     Row::Object(kind, name.into())
@@ -288,7 +309,7 @@ pub(crate) fn headless(line: &str) -> Option<Header> {
             "NAME STATUS VOLUME CAPACITY ACCESSMODES STORAGECLASS AGE"
         }
         [name, "Pending", class, time] if named(name) && named(class) && age(time).is_some() => {
-            "NAME STATUS STORAGECLASS AGE"
+            "NAME STATUS VOLUME STORAGECLASS AGE"
         }
         _ => return None,
     };

@@ -94,7 +94,6 @@ fn doing_what_an_open_answer_asks_settles_it() {
         }
     }
     println!("right at once, after asking once, twice: {rounds:?}; not: {unsettled:?}");
-    // There only more time shows it, and the record is of one moment.
-    assert_eq!(unsettled, ["73-unmount-fails-healthy-node/yaml"]);
+    assert!(unsettled.is_empty());
     assert!(rounds[1] > 10 * rounds[2]);
 }

@@ -6,14 +6,13 @@ use common::{Verdict, cases, cases_in};
 
 #[test]
 fn no_answer_is_wrong_and_nearly_every_whole_paste_is_answered() {
-    let (mut right, mut all) = (0, 0);
+    let mut open = Vec::new();
     let mut bad = Vec::new();
     for case in cases() {
         for (form, text, whole) in case.forms() {
             let verdict = case.judge(&text, whole);
-            if whole {
-                all += 1;
-                right += usize::from(verdict == Verdict::Right);
+            if whole && verdict != Verdict::Right {
+                open.push(format!("{}/{form}", case.name.split('-').next().unwrap_or_default()));
             }
             if verdict == Verdict::Wrong || !whole && verdict == Verdict::Vague {
                 bad.push(format!("{}/{form}", case.name));
@@ -21,7 +20,12 @@ fn no_answer_is_wrong_and_nearly_every_whole_paste_is_answered() {
         }
     }
     assert!(bad.is_empty(), "wrong: {bad:?}");
-    assert!(right * 100 >= all * 95, "{right} of {all} whole inputs are answered");
+    // Up to 34, the output lacks a name, a taint or the nodes. The others were recorded within a minute,
+    // when a failing unmount or a missing driver still looks like a slow one.
+    assert_eq!(
+        open.join(" "),
+        "13b/all 13c/all 14/all 31/all 34/all 73/all 73/yaml 75/all 75/yaml 97/all 97/yaml"
+    );
 }
 
 #[test]

@@ -87,14 +87,15 @@ impl Evidence<'_> {
         Some(Growth { disk_grown: grown.is_some(), failed, refused, since, line })
     }
 
-    /// Whether every pod was seen with its claims.
-    pub(crate) fn all_users_seen(&self) -> bool {
-        self.seen.lists(Kind::Pod) && self.seen.pods.iter().all(|pod| pod.claims.is_some())
+    /// Whether every pod of a namespace was seen with its PVCs.
+    pub(crate) fn all_users_seen(&self, namespace: &str) -> bool {
+        self.seen.lists(Kind::Pod)
+            && self.seen.pods.iter().all(|pod| pod.claims.is_some() || !pod.meta.may_be_in(namespace))
     }
 
     /// Of a claim of which no user was seen: whether one would have been.
     pub(crate) fn unused(&self, claim: &Claim) -> bool {
-        claim.used_by.is_some() || self.all_users_seen()
+        claim.used_by.is_some() || self.all_users_seen(&claim.meta.namespace)
     }
 
     /// The same for users that run: a node says which volumes it uses.

@@ -42,9 +42,11 @@ impl Evidence<'_> {
                 && self.last(pod, &[What::NodeNotReady]).is_some();
             return (name.into(), if life == NodeLife::Unknown && cut_off { NodeLife::Silent } else { life });
         }
-        let attachments = &self.seen.attachments;
         let may_hold = |node: &str| {
-            attachments.is_empty() || attachments.iter().any(|one| text(&one.node) == Some(node))
+            let mut volumes = self.seen.events.iter().filter_map(|event| event.message.get("volume"));
+            let shown = self.seen.lists(Kind::VolumeAttachment) && !self.seen.attachments.is_empty()
+                || volumes.any(|volume| !self.index.attachments(volume).is_empty());
+            !shown || self.seen.attachments.iter().any(|one| text(&one.node) == Some(node))
         };
         if text(&pod.status) == Some("Terminating")
             && let [node] = self.seen.nodes.iter().filter(|node| node.silent()).collect::<Vec<_>>()[..]

@@ -3,7 +3,8 @@
 use super::{Evidence, NodeLife};
 use crate::Lines;
 use crate::message::{Message, What};
-use crate::situation::{Claim, Event, Kind, Pod, text};
+use crate::schedule::{Reason, reasons};
+use crate::situation::{Claim, Event, Fact, Kind, Pod, Situation, filled, text};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
@@ -173,6 +174,11 @@ impl<'s> Evidence<'s> {
         troubles
     }
 
+    /// A file system error in the logs of a pod. Logs without a command line may be of any pod.
+    pub(crate) fn io_error(&self, pod: &Pod) -> Option<&'s Fact<&'static str>> {
+        self.seen.io_errors.get(&pod.meta.name).or(self.seen.io_errors.get(""))
+    }
+
     /// Another pod with this claim on another node.
     pub(crate) fn user_elsewhere(&self, pod: &Pod, claim: &str) -> Option<&'s Pod> {
         let users = self.index.users(&pod.meta.namespace, claim);
@@ -193,21 +199,41 @@ impl<'s> Evidence<'s> {
                 .filter_map(|name| self.seen.claims.get(&pod.meta.namespace, name))
                 .collect();
         }
-        let all = || {
-            self.seen.claims.iter().filter(|claim| {
-                claim.meta.namespace.is_empty()
-                    || pod.meta.namespace.is_empty()
-                    || claim.meta.namespace == pod.meta.namespace
-            })
-        };
+        let all = || self.seen.claims.iter().filter(|claim| claim.meta.may_be_in(&pod.meta.namespace));
         let uses = |claim: &&Claim| {
             claim.used_by.as_ref().is_some_and(|users| users.value.contains(&pod.meta.name))
                 || self.newest(*claim, |event| event.message.get("pod") == Some(&pod.meta.name)).is_some()
         };
         let using: Vec<&Claim> = all().filter(uses).collect();
-        let alone =
-            self.seen.pods.iter().take(2).count() == 1 && self.seen.pods.get("", &pod.meta.name).is_some();
-        if using.is_empty() && alone { all().take(2).collect() } else { using }
+        if !using.is_empty() || self.seen.pods.get("", &pod.meta.name).is_none() {
+            return using;
+        }
+        let mut others = self
+            .seen
+            .pods
+            .iter()
+            .filter(|other| other.meta.name != pod.meta.name && other.meta.may_be_in(&pod.meta.namespace))
+            .peekable();
+        if others.peek().is_none() {
+            let attaching = self.newest(pod, |event| {
+                event.message.what.is_multi_attach() || event.message.what == What::AttachFailed
+            });
+            let volume = attaching.and_then(|event| event.message.get("volume"));
+            let fits =
+                |claim: &&Claim| volume.zip(filled(&claim.volume)).is_none_or(|(wanted, has)| wanted == has);
+            return all().filter(fits).take(2).collect();
+        }
+        // A pod that has started does not use a pending PVC.
+        let unbound = self.scheduler_message(pod).is_some_and(|(message, _)| {
+            reasons(&message.text).iter().any(|(reason, ..)| *reason == Reason::Unbound)
+        });
+        if unbound
+            && self.life(pod) == Life::Unplaced
+            && others.all(|other| self.life(other) != Life::Unplaced)
+        {
+            return all().filter(|claim| claim.used_by.is_none() && self.pending(claim)).take(2).collect();
+        }
+        Vec::new()
     }
 }
 
@@ -234,6 +260,27 @@ pub(crate) fn owner(pod: &str) -> Option<String> {
         return Some(format!("statefulset/{rest}"));
     }
     let (_, hash) = rest.rsplit_once('-')?;
-    (end.len() == 5 && generated(end) && (8..=10).contains(&hash.len()) && generated(hash))
+    // The pods of a CronJob have minutes since 1970 where those of a Deployment have a hash.
+    let minutes = hash.len() == 8 && hash.parse::<u32>().is_ok();
+    (!minutes && end.len() == 5 && generated(end) && (8..=10).contains(&hash.len()) && generated(hash))
         .then(|| format!("replicaset/{rest}"))
+}
+
+/// The Deployment or StatefulSet behind an object such as `pod/web-0` or `replicaset/web-5d7`. For a pod
+/// whose owner is not in the input, this is inferred from its name.
+pub(crate) fn workload_of(seen: &Situation, namespace: &str, object: &str) -> Option<(Kind, String)> {
+    let controller = match object.strip_prefix("pod/") {
+        Some(name) => seen
+            .pods
+            .get(namespace, name)
+            .and_then(|pod| text(&pod.owner))
+            .map(String::from)
+            .or_else(|| owner(name))?,
+        None => object.into(),
+    };
+    match controller.split_once('/')? {
+        ("replicaset", name) => Some((Kind::Deployment, name.rsplit_once('-')?.0.into())),
+        ("statefulset", name) => Some((Kind::StatefulSet, name.into())),
+        _ => None,
+    }
 }

@@ -217,6 +217,16 @@ impl Teller<'_> {
                 );
             }
         }
+        let other_class = seen.volumes.iter().find(|volume| {
+            text(&volume.status) == Some("Available")
+                && filled(&volume.claim).is_none()
+                && text(&volume.class).is_some_and(|other| other != class)
+        });
+        if let Some(volume) = other_class {
+            let (pv, other) = (&volume.meta.name, text(&volume.class).unwrap_or_default());
+            self.because(say!("PV {pv} は Available ですが、storageClassName が「{class}」ではなく「{other}」なのでバインドできません。",
+"PV {pv} is Available but cannot bind: its storageClassName is \"{other}\", not \"{class}\"."), &[(Kind::Pv, pv)], &[lines(&volume.class)]);
+        }
         if !seen.lists(Kind::Pv) {
             self.see_also(
                 format!("kubectl get pvc,pv,storageclass{}", self.space),
@@ -343,8 +353,8 @@ impl Teller<'_> {
         let pod = user.map_or("", Pod::name);
         let sentence = if pod.is_empty() {
             say!(
-                "PVC {name} は、それを使う Pod を待っています。問題はありません。",
-                "The claim {name} waits for a pod that uses it. Nothing is wrong."
+                "PVC {name} は、それを使う Pod を待っています。",
+                "PVC {name} is waiting for a pod that uses it."
             )
         } else {
             say!(
@@ -369,6 +379,8 @@ impl Teller<'_> {
             // Nobody is kept waiting by it.
             if self.answer.ends == Ends::Never && self.evidence.unused(claim) {
                 self.answer.ends = Ends::Healthy;
+                self.answer.sentence =
+                    self.answer.sentence.clone().and(&say!("問題はありません。", "Nothing is wrong."));
             }
         }
     }

@@ -5,8 +5,8 @@ use crate::answer::{Cause, Text, say};
 use crate::diagnosis::Objects;
 use crate::hypothesis::Sign;
 use crate::message::{Fault, Message, What};
-use crate::schedule::{Reason, reasons};
-use crate::situation::{Kind, Meta, Pod, lines, text};
+use crate::schedule::{Reason, reasons, rules_out_storage};
+use crate::situation::{Fact, Kind, Meta, Pod, lines, text};
 use crate::{Lines, unnamed};
 use tsunagu_model::cluster::{Link, Operation};
 
@@ -28,35 +28,81 @@ impl Teller<'_> {
             (_, Operation::FinalizePod(_)) => self.finalizer(&of.pod.meta),
             (_, Operation::FinalizeClaim(_)) => self.finalizer(&of.claim.meta),
             (_, Operation::FinalizeVolume(_)) => self.finalizer(&of.volume.meta),
-            (_, Operation::Start(_)) => {
-                let (name, status, space) =
-                    (of.pod.name(), text(&of.pod.status).unwrap_or("BackOff"), &self.space);
-                // Only a container that has run has a log.
-                let ran = status == "CrashLoopBackOff";
-                self.see_also(
-                    if ran {
-                        format!("kubectl logs {name}{space} --previous")
-                    } else {
-                        format!("kubectl describe pod {name}{space}")
-                    },
-                    say!("コンテナが動かない理由", "why the container does not run"),
-                );
-                self.waits(
-                    Cause::NotStorage,
-                    say!(
-                        "{name} のコンテナが動きません({status})。ストレージの問題ではありません。",
-                        "The containers of {name} do not run ({status}). Storage is not the problem."
-                    ),
-                );
-                self.because(
-                    say!("状態は {status} です。", "Its status is {status}."),
-                    &[],
-                    &[of.pod.lines()],
-                );
+            (_, Operation::Start(_)) => self.containers_fail(&of.pod),
+            (_, Operation::Unmount(_)) if self.kind == Kind::Pod && of.pod.name() == self.name => {
+                self.unmount_stuck(of)
             }
             _ => self.not_let_go(of),
         }
         true
+    }
+
+    /// A full, read-only or unwritable volume crashes a container too, so only some statuses rule out storage.
+    fn containers_fail(&mut self, pod: &Pod) {
+        let (name, status, space) = (pod.name(), text(&pod.status).unwrap_or("BackOff"), &self.space);
+        // Only a container that has run has a log.
+        let command = match status {
+            "CrashLoopBackOff" => format!("kubectl logs {name}{space} --previous"),
+            "Init:CrashLoopBackOff" | "Init:Error" | "Error" => {
+                format!("kubectl logs {name}{space} --all-containers")
+            }
+            _ => format!("kubectl describe pod {name}{space}"),
+        };
+        self.see_also(command, say!("コンテナが失敗する理由", "why the container fails"));
+        self.because(say!("状態は {status} です。", "Its status is {status}."), &[], &[pod.lines()]);
+        let (cause, verdict) = if status.contains("Image") || status.ends_with("OOMKilled") {
+            (Cause::NotStorage, say!("ストレージの問題ではありません。", "Storage is not the problem."))
+        } else if let Some(&Fact { value: error, line }) = self.evidence.io_error(pod) {
+            self.because(
+                say!("ログに I/O エラーがあります: {error}", "The logs show an I/O error: {error}"),
+                &[],
+                &[(line, line)],
+            );
+            (Cause::Unknown, say!("ボリュームが原因の可能性があります。", "A volume may be the cause."))
+        } else {
+            (
+                Cause::Unknown,
+                say!(
+                    "ストレージが関係しているかは、この状態だけでは分かりません。",
+                    "The status alone does not show whether storage is involved."
+                ),
+            )
+        };
+        self.waits(
+            cause,
+            say!(
+                "{name} のコンテナが失敗しています({status})。",
+                "A container of {name} is failing ({status})."
+            )
+            .and(&verdict),
+        );
+    }
+
+    fn unmount_stuck(&mut self, of: &Objects) {
+        let (name, node) = (self.name, of.node.meta.name.as_str());
+        self.waits(
+            Cause::DetachFailed,
+            say!(
+                "{name} の削除が完了しません。{node} がボリュームをアンマウントできていないようです。",
+                "{name} is stuck terminating, likely because {node} cannot unmount its volume."
+            ),
+        );
+        self.because(say!("コンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
+"Its containers have exited. The kubelet removes a pod only after unmounting its volumes, and reports errors only in its own log."), &[(Kind::Node, node)], &[of.pod.lines()]);
+    }
+
+    /// A scale-up says nothing about the cause; the scheduler's reasons do.
+    fn scale_up_cause(&mut self, pod: &Pod) -> Cause {
+        let seen = self.evidence.seen.pods.get(&pod.meta.namespace, unnamed::as_seen(pod.name()));
+        let Some(event) = seen.and_then(|pod| self.evidence.last(pod, &[What::Unschedulable])) else {
+            return Cause::Unknown;
+        };
+        let message = &event.message.text;
+        if reasons(message).iter().any(|(reason, ..)| *reason == Reason::VolumePlace) {
+            self.because(say!("PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに必要です。", "The scheduler reports a volume node affinity conflict. A new node helps only in the zone of the PV."), &[], &[event.lines]);
+            return Cause::ZoneConflict;
+        }
+        if rules_out_storage(message) { Cause::NotStorage } else { Cause::Unknown }
     }
 
     fn error(&mut self, operation: Operation, message: &Message, at: Lines, of: &Objects) {
@@ -68,8 +114,11 @@ impl Teller<'_> {
             say!("ドライバーの返事: {error}", "The driver says: {error}"),
             say!("ノードの返事: {error}", "The node says: {error}"),
         );
+        // A Secret that a CSI driver needs is part of the storage configuration.
+        let from_driver =
+            ["kubernetes.io/csi", "rpc error", "MountDevice"].iter().any(|sign| message.text.contains(sign));
         let (cause, sentence, because) = match (operation, message.what, message.fault) {
-            _ if let Some((kind, what)) = message.missing_object() => (
+            _ if let Some((kind, what)) = message.missing_object().filter(|_| !from_driver) => (
                 Cause::NotStorage,
                 say!(
                     "{name} は {kind} {what} を待っています。ストレージの問題ではありません。",
@@ -113,7 +162,7 @@ impl Teller<'_> {
                 )
             }
             (_, What::ScaleUp, _) => (
-                Cause::NotStorage,
+                self.scale_up_cause(&of.pod),
                 say!(
                     "{name} は、新しいノードが増えるのを待っています。",
                     "{name} waits for a new node that the autoscaler has asked for."
@@ -152,8 +201,8 @@ impl Teller<'_> {
                         "{name} waits for the CSI driver {driver} to appear on {node}."
                     ),
                     say!(
-                        "{node} の kubelet は {driver} を知りません。",
-                        "The kubelet of {node} does not know {driver}."
+                        "{driver} は {node} に登録されていません。起動直後のノードでは、1〜2 分は正常です。",
+                        "{driver} is not registered on {node}. On a new node, this is normal for a minute or two."
                     ),
                 )
             }
@@ -241,6 +290,12 @@ impl Teller<'_> {
                 node_says,
             ),
         };
+        if matches!(operation, Operation::FinalizeVolume(_)) {
+            self.see_also(
+                "kubectl get volumeattachment".into(),
+                say!("ボリュームがまだアタッチされているか", "whether the volume is still attached"),
+            );
+        }
         self.waits(cause, sentence);
         self.unless(say!(
             "何度も試されますが、原因が直るまで終わりません。",

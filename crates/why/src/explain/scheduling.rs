@@ -165,6 +165,12 @@ impl<'a> Teller<'a> {
         let elsewhere = matches!(link.rule, Rule::VolumeAffinity | Rule::VolumeZone);
         if elsewhere || closed.is_some() {
             self.disks(pod);
+        } else if outcome
+            .hypothesis
+            .message(Kind::Pod, name)
+            .is_some_and(|(message, _)| !crate::schedule::rules_out_storage(&message.text))
+        {
+            self.waits(Cause::Unknown, say!("{name} をスケジュールできるノードがありません。ストレージが関係している可能性があります。", "{name} cannot be scheduled on any node. Storage may be involved."));
         } else {
             self.waits(
                 Cause::NotStorage,

@@ -199,8 +199,17 @@ impl Draft<'_> {
             Some(pod.meta.made).filter(|made| !wanted_then || made.ago <= Some(limit)),
         ];
         let since = signs.into_iter().flatten().find(|since| since.ago.is_some()).unwrap_or_default();
-        let unmounting = holder.and_then(|(holder, _)| holder.ended?.ago)
-            > Some(self.so_far.timings.unmount.latest.as_secs());
+        let unmounting = ending.and_then(|(holder, _)| super::pod::unmounting_since(holder)?.ago);
+        let overdue = since
+            .ago
+            .unwrap_or(0)
+            .saturating_sub(limit)
+            .max(unmounting.unwrap_or(0).saturating_sub(self.letting_go()));
+        // An unmount times out after two minutes, whereas some cloud disks take several to detach.
+        let (patience, question) = match ending {
+            Some((holder, _)) => (super::SLOW_CALL, Question::UnmountFails(holder.name().into())),
+            None => (super::LASTING, Question::DetachFails),
+        };
         let operation = ending.map_or(Operation::Detach(volume), |(_, id)| Operation::Unmount(id));
         if let Some((_, id)) = ending {
             self.pod(id).ended.get_or_insert_default();
@@ -211,8 +220,10 @@ impl Draft<'_> {
         if let Some(event) = ending.and_then(|(holder, _)| self.evidence.last(holder, &[What::UnmountFailed]))
         {
             self.fails(operation, event.into());
-        } else if seen && (unmounting || since.ago > Some(limit)) {
-            self.fails(operation, Sign::State);
+        } else if seen && overdue > 0 {
+            if overdue > patience || tried.is_some() || self.probably(question) {
+                self.fails(operation, Sign::State);
+            }
         } else if !seen || since.most().is_none_or(|most| most > limit) {
             self.may_fail(operation, Question::DetachFails);
         }
@@ -244,7 +255,11 @@ impl Draft<'_> {
             }
         } else {
             let owner = text(&volume.claim).and_then(|claim| claim.split_once('/'));
-            let gone = owner.is_some_and(|(namespace, claim)| self.seen.lacks_claim(namespace, claim));
+            let gone = owner.is_some_and(|(namespace, claim)| {
+                self.seen.claims.get(namespace, claim).is_none()
+                    && (self.seen.lacks_claim(namespace, claim)
+                        || !self.probably(Question::ClaimExists(claim.into())))
+            });
             if gone {
                 assume(&mut self.volume(id).status, "Released");
             }

@@ -3,7 +3,7 @@
 use super::objects::{assume, assumed};
 use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL, Sign};
 use crate::constraints::OUT_OF_SERVICE;
-use crate::evidence::{Life, NodeLife};
+use crate::evidence::{Life, NodeLife, REPEAT_INTERVAL};
 use crate::message::{Fault, Message, What};
 use crate::question::Question;
 use crate::situation::{Event, Kind, Pod, When, fact, filled, lines, many_nodes, text};
@@ -102,6 +102,14 @@ impl Draft<'_> {
         let limit = self.grace_period(pod) + self.letting_go();
         if let Some(event) = self.evidence.last(pod, &[What::UnmountFailed]) {
             self.fails(Operation::Unmount(id), event.into());
+        } else if let Some(since) = unmounting_since(pod)
+            .filter(|since| since.ago > Some(self.so_far.timings.unmount.latest.as_secs()))
+        {
+            if since.ago > Some(self.letting_go() + SLOW_CALL)
+                || self.probably(Question::UnmountFails(pod.name().into()))
+            {
+                self.fails(Operation::Unmount(id), Sign::State);
+            }
         } else if deleted.is_none_or(|ago| ago > limit) {
             self.may_fail(Operation::Unmount(id), Question::HeldUp(Kind::Pod, pod.name().into()));
         }
@@ -125,7 +133,9 @@ impl Draft<'_> {
 
     fn containers_fail(&mut self, pod: &Pod, id: PodId) {
         let image = || self.evidence.newest(pod, |event| event.message.get("image").is_some());
-        let event = self.evidence.last(pod, &[What::ConfigMissing]).or_else(image);
+        // A container that crashes has its image and its configuration, whatever older events say.
+        let ran = text(&pod.status).is_some_and(|status| status.ends_with("CrashLoopBackOff"));
+        let event = self.evidence.last(pod, &[What::ConfigMissing]).or_else(image).filter(|_| !ran);
         self.has_its_volumes(id);
         self.fails(Operation::Start(id), event.map_or(Sign::State, Sign::from));
     }
@@ -253,7 +263,14 @@ impl Draft<'_> {
         }
         if let Some(event) = evidence.last(pod, &[What::ChangingOwner]).filter(|_| mounted.is_none()) {
             self.has_its_volumes(id);
-            return self.failure(Operation::Mount(id), event.into(), false);
+            // The kubelet reports its progress every minute while it is at work.
+            let stalled = event.last.ago > Some(REPEAT_INTERVAL)
+                && self.possibly(Question::HeldUp(Kind::Pod, pod.name().into()));
+            return self.failure(
+                Operation::Mount(id),
+                if stalled { Sign::Unseen } else { event.into() },
+                stalled,
+            );
         }
         let mut attachments =
             claims.iter().filter_map(|claim| evidence.attachment(text(&claim.volume)?, &here));
@@ -299,4 +316,11 @@ impl Draft<'_> {
             self.may_fail(Operation::Start(id), Question::HeldUp(Kind::Pod, pod.name().into()));
         }
     }
+}
+
+/// Since when a deleted pod with a PVC has had no running container. From then on, the kubelet waits only
+/// for its volumes to unmount (`SyncTerminatedPod` in pkg/kubelet/kubelet.go).
+pub(super) fn unmounting_since(pod: &Pod) -> Option<When> {
+    pod.claim_names().next()?;
+    [pod.ended?, pod.meta.deleted.as_ref()?.value].into_iter().min_by_key(|when| when.ago)
 }

@@ -5,6 +5,7 @@ use super::objects::{assume, assumed, seen_or_blank};
 use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL};
 use crate::message::{Fault, What};
 use crate::question::Question;
+use crate::shell::Get;
 use crate::situation::{Claim, Class, Event, Kind, Volume, When, fact, filled, lines, text};
 use crate::unnamed::{self, NOWHERE};
 use crate::world::{NO_PROVISIONER, affinity};
@@ -82,14 +83,23 @@ impl Draft<'_> {
     fn add_class(&mut self, id: ClaimId, complaint: Option<&Event>, binding: Option<Binding>) {
         let (seen, claim) = (self.seen, self.claim(id).clone());
         let in_event = self.evidence.events_of(&claim).find_map(|event| event.message.get("class"));
-        let only =
-            seen.classes.iter().next().filter(|_| claim.class.is_none() && seen.classes.iter().len() == 1);
+        // A class that was fetched by name need not be the only one, nor that of this PVC.
+        let fits = |class: &&Class| {
+            !seen.commands.iter().any(|command| Get::read(command).name == class.meta.name)
+                && binding.zip(text(&class.binding)).is_none_or(|(wanted, has)| wanted.as_str() == has)
+        };
+        let mut classes = seen.classes.iter().filter(|_| claim.class.is_none()).filter(fits);
+        let only = classes.next().filter(|_| classes.next().is_none());
         // A default class is written into a claim when that is made, and a volume that fits is taken soon after.
         let settled = lines(&claim.status).0 > 0
             && (claim.meta.made.ago >= Some(PROMPT) || seen.lists(Kind::Pv) && claim.request.is_some());
         let name = filled(&claim.class).or(in_event);
         if name.is_none() && (complaint.is_some() || claim.class.is_some() && settled) {
             return assume(&mut self.claim(id).class, "");
+        }
+        // Whether a selector is an error depends on the class, and that would be a guess.
+        if name.is_none() && claim.selector.as_ref().is_some_and(|selector| !selector.value.is_empty()) {
+            self.so_far.untried = Some(Question::DefaultClass);
         }
         let name = name.or(only.map(|class| class.meta.name.as_str())).unwrap_or(unnamed::CLASS);
         assume(&mut self.claim(id).class, name);
@@ -172,10 +182,16 @@ impl Draft<'_> {
                 && volume.provisioned != Some(true)
                 && !volume.meta.name.starts_with("pvc-")
         };
-        let mut volumes: Vec<&Volume> = self.seen.volumes.iter().filter(by_hand).collect();
-        volumes.sort_by_key(|volume| {
-            (text(&volume.class) != text(&claim.class), filled(&volume.claim).is_some())
-        });
+        // A PV of another class may be meant for someone else, unless it is reserved for this PVC.
+        let related = |volume: &&Volume| {
+            text(&volume.class)
+                .zip(text(&claim.class))
+                .is_none_or(|(has, wants)| has == wants || unnamed::is(wants))
+                || text(&volume.claim)
+                    .is_some_and(|owner| owner == format!("{}/{}", self.namespace, claim.name()))
+        };
+        let mut volumes: Vec<&Volume> = self.seen.volumes.iter().filter(by_hand).filter(related).collect();
+        volumes.sort_by_key(|volume| filled(&volume.claim).is_some());
         if volumes.len() > MOST_NEIGHBOURS && claim.meta.made.ago < Some(PROMPT) && !self.binds_late(id) {
             self.so_far.untried = Some(Question::ClaimPending(claim.name().into()));
         }
@@ -257,8 +273,8 @@ impl Draft<'_> {
             _ if begun.is_some() => {
                 (all_events && since.is_some_and(|since| since <= SLOW_CALL)).then_some(true)
             }
-            // A row that names its object has had an age in front.
-            None if claim.status.is_none() && !asked.name.is_empty() => None,
+            // Every dynamically provisioned PVC gets this event, so it proves nothing without an age.
+            None => None,
             // The provisioner's own event may have been cut off.
             Some(_) if !all_events && !repeated => None,
             Some(since) if since < PROMPT => {

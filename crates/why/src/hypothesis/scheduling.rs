@@ -51,6 +51,10 @@ impl Draft<'_> {
         if pod.nominated.is_some() {
             let leaving = Millis::secs(self.grace_period(pod) + self.letting_go());
             self.so_far.timings.start.latest += leaving;
+            if pod.meta.made.most().is_none_or(|age| age > super::LASTING) {
+                // The preempted pods may be stuck terminating.
+                self.may_fail(schedule, Question::HeldUp(Kind::Pod, pod.name().into()));
+            }
             self.failure(schedule, Sign::State, false);
         } else if message.what == What::ScaleUp {
             // The autoscaler asks for a node that will do.
@@ -188,6 +192,7 @@ impl Draft<'_> {
         assume(&mut self.volume(volume).modes, "RWOP");
         let may_hold = |other: &Pod| {
             other.name() != pod.name()
+                && other.meta.may_be_in(&pod.meta.namespace)
                 && !matches!(evidence.life(other), Life::Over | Life::Stopped | Life::Unplaced)
         };
         let mut holders = self.users(&name);
@@ -199,7 +204,7 @@ impl Draft<'_> {
         }
         let holder = match &holders[..] {
             [holder] => holder.clone(),
-            [] if evidence.all_users_seen() => return false,
+            [] if evidence.all_users_seen(self.namespace) => return false,
             _ => seen_or_blank(&seen.pods, self.namespace, unnamed::OTHER_POD),
         };
         let ending = evidence.life(&holder) == Life::Ending;

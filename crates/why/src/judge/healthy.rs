@@ -20,9 +20,12 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
             claim.meta.line > 0 && claim.capacity.is_none() && volume.status == claim.status
         })
     };
-    if let Some(pod) = evidence.seen.pods.iter().find(|pod| evidence.life(pod) == Life::Running) {
-        answers.push(of(&pod.meta, running(evidence, pod)));
-    }
+    // One pod stands for all, unless another is in doubt after a move.
+    let pods = evidence.seen.pods.iter().filter(|pod| evidence.life(pod) == Life::Running);
+    answers.extend(
+        pods.map(|pod| of(&pod.meta, running(evidence, pod)))
+            .min_by_key(|answer| answer.cause != Cause::SlowButNormal),
+    );
     if let Some(bound) =
         evidence.seen.claims.iter().find(|claim| text(&claim.status) == Some("Bound") && !inferred(claim))
         && answers.is_empty()
@@ -117,7 +120,8 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     let moved = old.filter(|event| {
         event.message.what == What::AttachedElsewhere && event.last.ago.is_some_and(|ago| ago < MAKING_SURE)
     });
-    if let Some(event) = moved.filter(|_| evidence.seen.attachments.is_empty()) {
+    let shown = |volume: &str| !evidence.index.attachments(volume).is_empty();
+    if let Some(event) = moved.filter(|event| !event.message.get("volume").is_some_and(shown)) {
         let sentence = say!("{name} は動いています。", "{name} runs.");
         return Answer::new(of, Ends::Unknown, Cause::SlowButNormal, sentence)
             .outlook(say!(

@@ -1,9 +1,14 @@
 //! What the API server has refused. No object came of it, so there is none for the model to continue.
 
 use crate::answer::{Answer, Cause, Ends, say};
-use crate::evidence::{Evidence, newest};
+use crate::evidence::{Evidence, newest, workload_of};
 use crate::message::What;
+use crate::shell::in_namespace;
 use crate::situation::{Claim, Event, Kind, filled};
+
+/// The longest delay between retries of a workload controller, in seconds (client-go
+/// `DefaultTypedControllerRateLimiter`).
+const MAX_BACKOFF: u64 = 1000;
 
 /// A claim that was to get another size.
 pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Answer> {
@@ -33,14 +38,41 @@ pub(super) fn creations(evidence: &Evidence<'_>) -> impl Iterator<Item = Answer>
     let controllers = [Kind::StatefulSet, Kind::ReplicaSet, Kind::Job, Kind::DaemonSet, Kind::Pod];
     let creates = |event: &&Event| matches!(event.message.what, What::CreateFailed | What::PodCreated);
     let objects = evidence.events.iter().filter(move |((kind, ..), _)| controllers.contains(kind));
-    objects.filter_map(move |(_, events)| not_created(newest(events.iter().copied().filter(creates))?))
+    objects
+        .filter_map(move |(_, events)| newest(events.iter().copied().filter(creates)))
+        .filter(|event| event.message.what == What::CreateFailed && !resolved(evidence, event))
+        .map(not_created)
 }
 
-fn not_created(last: &Event) -> Option<Answer> {
-    let (kind, name) = (last.kind, last.name.as_str());
-    if last.message.what != What::CreateFailed {
-        return None;
+/// Whether the objects show that a FailedCreate event no longer applies.
+fn resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
+    let (seen, namespace) = (evidence.seen, event.namespace.as_str());
+    let pod = event.message.get("pod").and_then(|name| seen.pods.get(namespace, name));
+    if pod.is_some_and(|pod| pod.status.is_some()) {
+        return true;
     }
+    let Some((kind, name)) = workload_of(seen, namespace, &event.kind.object(&event.name)) else {
+        return false;
+    };
+    match [namespace, ""]
+        .into_iter()
+        .find_map(|namespace| evidence.workloads.get(&(kind, namespace, name.as_str())))
+    {
+        // During a blocked rollout, the ready replicas are those of the old ReplicaSet.
+        Some(workload) => {
+            workload.ready_replicas.as_ref().is_some_and(|ready| ready.value >= workload.replicas)
+                && (kind == Kind::StatefulSet || workload.replicas == 0 || event.last.ago > Some(MAX_BACKOFF))
+        }
+        None => {
+            kind == Kind::StatefulSet
+                && seen.lists(kind)
+                && seen.workloads(kind).get(namespace, &name).is_none()
+        }
+    }
+}
+
+fn not_created(last: &Event) -> Answer {
+    let (kind, name) = (last.kind, last.name.as_str());
     let named = |key: &str| last.message.get(key).filter(|name| !name.contains(' '));
     let error = last.message.error();
     let (of, what) = match (named("claim"), named("pod")) {
@@ -56,19 +88,40 @@ fn not_created(last: &Event) -> Option<Answer> {
     } else {
         say!("{what} を作ることを、API サーバーが断っています。", "The API server refuses to create {what}.")
     };
-    Some(
-        Answer {
-            namespace: last.namespace.clone(),
-            ..Answer::new(of, Ends::Never, Cause::NotStorage, sentence)
-        }
-        .because(say!("API サーバーの返事: {error}", "The API server says: {error}"), &[], &[last.lines])
-        .advice(
-            say!(
-                "断られた理由(割り当てや権限)を直す。次の試みは自分で始まります。",
-                "Correct what it refuses for: a quota or a policy. The next try comes by itself."
-            ),
-            &[],
-            None,
+    let cause = if error.starts_with("pvc ") && error.contains("is being deleted") {
+        Cause::InUseProtection
+    } else if named("claim").is_some()
+        || ["pvc", "volume", "storage"].iter().any(|word| error.to_ascii_lowercase().contains(word))
+    {
+        Cause::Unknown
+    } else {
+        Cause::NotStorage
+    };
+    // A controller retries at once, so an error that occurred only once has not been confirmed.
+    let ongoing =
+        last.last.ago <= Some(MAX_BACKOFF) && last.count != Some(1) && cause != Cause::InUseProtection;
+    let answer = Answer {
+        namespace: last.namespace.clone(),
+        ..Answer::new(of, if ongoing { Ends::Never } else { Ends::Unknown }, cause, sentence)
+    }
+    .because(say!("API サーバーの返事: {error}", "The API server says: {error}"), &[], &[last.lines]);
+    if !ongoing {
+        return answer
+            .outlook(say!(
+                "このイベントはすでに解消している可能性があります。",
+                "This event may no longer apply."
+            ))
+            .ask(
+                format!("kubectl get deployment,statefulset,pod,pvc{}", in_namespace(&last.namespace)),
+                say!("その後 Pod が作成されたか", "whether the pod has been created since"),
+            );
+    }
+    answer.advice(
+        say!(
+            "エラーが示すクォータやポリシーを修正する。コントローラーは自動で再試行します。",
+            "Fix the quota or policy that the error names. The controller retries automatically."
         ),
+        &[],
+        None,
     )
 }

@@ -24,7 +24,7 @@ const SCHEDULER: &str = "node(s) node nodes pod pods pod's didn't did not no mat
     persistent persistentvolume's persistentvolumeclaim persistentvolumeclaims pvc(s) pv(s) conflict available \
     unavailable zone find found bind bound unbound immediate non-existent exceed max count readwriteoncepod \
     enough free storage ready unschedulable untolerated taint taints taint(s) tolerate insufficient cpu memory \
-    too many ports requested satisfy existing";
+    too many ports requested satisfy existing nvidia.com/gpu amd.com/gpu";
 
 const TREES: [&str; 16] = [
     "ash", "birch", "cedar", "elm", "fir", "ginkgo", "hazel", "ivy", "larch", "maple", "oak", "pine",

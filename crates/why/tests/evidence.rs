@@ -1,0 +1,155 @@
+//! "Healthy", "not a storage problem", "resolves by itself" and "never" each need evidence.
+
+use tsunagu_why::{Cause, Ends, LocalizedAnswer, answer, answer_about, read};
+use tsunagu_words::Lang;
+
+const PODS: &str = "NAME  READY  STATUS  RESTARTS  AGE\n";
+const RUNNING: &str = "NAME  READY  STATUS  RESTARTS  AGE\nweb-0  1/1  Running  0  2h\n\n";
+
+/// The only answer to an input.
+#[track_caller]
+fn diagnose(input: &str) -> LocalizedAnswer {
+    let mut answers = answer(&read(input), Lang::En).answers;
+    assert_eq!(answers.len(), 1, "{answers:#?}");
+    answers.remove(0)
+}
+
+#[test]
+fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
+    let dump = include_str!("live/way-unmount-stuck.yaml");
+    let early = diagnose(dump);
+    assert_eq!((early.object.as_str(), early.ends), ("pod/db-0", Ends::Unknown));
+    assert_eq!(answer_about(&read(dump), &["pod/db-0"], Lang::En).expect("the pod").answers, [early]);
+    let later = diagnose(
+        &dump.replace("lastHeartbeatTime: '2026-12-25T11:40", "lastHeartbeatTime: '2026-12-25T11:44"),
+    );
+    assert_eq!((later.ends, later.cause), (Ends::Never, Cause::DetachFailed));
+}
+
+#[test]
+fn a_failed_creation_counts_only_while_it_is_current() {
+    assert_eq!(diagnose(include_str!("live/why-stale-event.yaml")).ends, Ends::Healthy);
+    let event = |age| {
+        format!(
+            "{age}  Warning  FailedCreate  replicaset/web-5c547db8d7  Error creating: exceeded quota: cpu\n\n"
+        )
+    };
+    assert_eq!(["2m", "50m"].map(|age| diagnose(&event(age)).ends), [Ends::Never, Ends::Unknown]);
+    let recovered = format!(
+        "{}NAME  READY  UP-TO-DATE  AVAILABLE  AGE\nweb  1/1  1  1  2h\n\n{PODS}web-5c547db8d7-ff89r  1/1  Running  0  40m\n",
+        event("50m")
+    );
+    assert_eq!(diagnose(&recovered).ends, Ends::Healthy);
+}
+
+#[test]
+fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
+    let found = diagnose(include_str!("live/why-unrelated-volume.yaml"));
+    assert_eq!((found.ends, found.cause), (Ends::Never, Cause::ClassUnknown));
+    assert!(!format!("{} {:?}", found.sentence, found.ways).contains("other-team"), "{found:#?}");
+}
+
+#[test]
+fn one_running_pod_does_not_make_the_rest_healthy() {
+    assert_eq!(
+        diagnose(&format!(
+            "{RUNNING}NAME  READY  AGE\nweb  1/1  2h\n\n{PODS}backup-x7k2p  0/1  Completed  0  1h\n"
+        ))
+        .ends,
+        Ends::Healthy
+    );
+    for (more, object) in [
+        ("NAME  READY  AGE\nweb  1/3  2h", "statefulset/web"),
+        ("NAME  READY  UP-TO-DATE  AVAILABLE  AGE\napi  0/1  0  0  2h", "deployment/api"),
+        (
+            "apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: db\nspec:\n  template: {}\nstatus:\n  replicas: 0",
+            "statefulset/db",
+        ),
+        ("db-0  0/1  Completed  0  1h", "pod/db-0"),
+        ("db-0  0/1  Error  3  1h", "pod/db-0"),
+        ("db-0  1/2  Running  0  1h", "pod/db-0"),
+        ("NAME  RECLAIM POLICY  STATUS\nold  Delete  Failed", "pv/old"),
+        ("$ kubectl logs web-0\nwrite /data/wal: no space left on device", "pod/web-0"),
+        (
+            "1m  Warning  VolumeConditionAbnormal  pod/web-0  Volume data: The volume isn't mounted",
+            "pod/web-0",
+        ),
+    ] {
+        let found = diagnose(&format!("{RUNNING}{more}\n"));
+        assert_eq!((found.object.as_str(), found.ends), (object, Ends::Unknown), "{more}");
+    }
+}
+
+#[test]
+fn storage_is_ruled_out_only_by_another_cause() {
+    for (input, ruled_out) in [
+        ("db-0  0/1  ImagePullBackOff  0  1h", true),
+        ("db-0  0/1  CrashLoopBackOff  9  1h", false),
+        ("db-0  0/1  CreateContainerConfigError  0  1h", false),
+        ("0/1 nodes are available: 1 Insufficient memory.", true),
+        ("0/1 nodes are available: 1 Insufficient example.com/capacity.", false),
+        (
+            "0/1 nodes are available: 1 node(s) had untolerated taint {ebs.csi.aws.com/agent-not-ready: }.",
+            false,
+        ),
+        (r#"MountVolume.SetUp failed for volume "tls" : secret "tls" not found"#, true),
+        (
+            r#"MountVolume.MountDevice failed for volume "smb" : kubernetes.io/csi: secrets "smb" not found"#,
+            false,
+        ),
+        ("Error creating: exceeded quota: q, requested: requests.storage=1Ti", false),
+        (include_str!("regressions/scale-up-with-zone-conflict.txt"), false),
+    ] {
+        assert_eq!(diagnose(&format!("{input}\n")).cause == Cause::NotStorage, ruled_out, "{input}");
+    }
+}
+
+#[test]
+fn an_error_is_permanent_only_after_it_has_repeated() {
+    let ends = |ages: &[&str], error: &str| {
+        let event = |age| {
+            format!(
+                "Warning  FailedMount  {age}  kubelet  MountVolume.SetUp failed for volume \"v\" : {error}\n"
+            )
+        };
+        diagnose(&ages.iter().map(event).collect::<String>()).ends
+    };
+    for error in [
+        "mount failed: exit status 32",
+        "context deadline exceeded",
+        "driver name d not found in the list of registered CSI drivers",
+    ] {
+        assert_eq!(ends(&["3s"], error), Ends::Unknown, "{error}");
+        assert_eq!(ends(&["3s (x20 over 30m)"], error), Ends::Never, "{error}");
+        assert_eq!(ends(&["12m", "6m", "3s"], error), Ends::Never, "{error}");
+        assert_eq!(ends(&["50m", "3s"], error), Ends::Unknown, "{error}");
+        assert_eq!(ends(&["40m (x20 over 59m)"], error), Ends::Unknown, "{error}");
+    }
+}
+
+#[test]
+fn a_slow_detach_is_not_yet_a_failed_one() {
+    let ends = |age| {
+        diagnose(&format!(
+            "NAME  READY  STATUS  AGE  NODE\ndb-0  0/1  ContainerCreating  {age}  b\n\n\
+             NAME  STATUS  ROLES\na  Ready  <none>\nb  Ready  <none>\n\n\
+             NAME  ATTACHER  PV  NODE  ATTACHED\ncsi-1  disk  v  a  true\n\n\
+             {age}  Warning  FailedAttachVolume  pod/db-0  Multi-Attach error for volume \"v\" \
+             Volume is already exclusively attached to one node and can't be attached to another\n"
+        ))
+        .ends
+    };
+    assert_eq!(
+        ["5s", "40s", "4m", "20m"].map(ends),
+        [Ends::Itself, Ends::Unknown, Ends::Unknown, Ends::Never]
+    );
+}
+
+#[test]
+fn the_usual_duration_is_quoted_only_for_a_wait_known_to_be_short() {
+    let outlook = |age| diagnose(&format!("data  Pending  fast  {age}\n")).outlook;
+    assert!(outlook("3s").contains("usually"));
+    assert!(outlook("61m").contains("61m") && !outlook("61m").contains("usually"));
+    let manifest = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: data\n  creationTimestamp: 2025-03-14T17:27:32Z\nstatus:\n  phase: Pending\n";
+    assert!(!diagnose(manifest).outlook.contains("usually"));
+}

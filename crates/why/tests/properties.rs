@@ -1,0 +1,211 @@
+//! How a diagnosis may change when the input grows, checked on every case.
+
+mod common;
+
+use common::{Case, cases, cases_in};
+use tsunagu_why::{Cause, Ends, LocalizedAnswer, answer, answer_about, read};
+use tsunagu_words::Lang;
+
+const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
+
+/// Every form of every Kubernetes case, with a label.
+fn inputs() -> Vec<(String, String)> {
+    let all = ["tests/cases", "tests/invented", "tests/regressions"].into_iter().flat_map(cases_in);
+    all.filter(|case| case.want["object"] != "etcd")
+        .flat_map(|case| {
+            case.forms().into_iter().map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
+        })
+        .collect()
+}
+
+/// Outputs as in a terminal, each followed by a prompt.
+fn session(outputs: &[&str]) -> String {
+    outputs.iter().flat_map(|output| [output, "\n\n$\n\n"]).collect()
+}
+
+fn diagnoses(outputs: &[&str]) -> Vec<LocalizedAnswer> {
+    let mut answers = answer(&read(&session(outputs)), Lang::En).answers;
+    // The note that a PVC is missing from the input is not a diagnosis.
+    answers.retain(|one| !one.sentence.ends_with("is not shown here."));
+    answers
+}
+
+/// Describes how `before` differs from the diagnosis of the same object in a longer input.
+fn change(before: &LocalizedAnswer, outputs: &[&str]) -> Option<String> {
+    let seen = read(&session(outputs));
+    let listed = answer(&seen, Lang::En).answers.into_iter().find(|one| {
+        one.object == before.object && (before.namespace.is_empty() || one.namespace == before.namespace)
+    });
+    // Objects without a known problem are listed only if nothing else is.
+    let unlisted = || {
+        answer_about(&seen, &[&before.object], Lang::En)
+            .ok()?
+            .answers
+            .pop()
+            .filter(|_| matches!(before.ends, Ends::Healthy | Ends::Unknown))
+    };
+    let summary = |one: &LocalizedAnswer| (one.ends, one.cause, one.within, one.sentence.clone());
+    let after = listed.or_else(unlisted).as_ref().map(summary);
+    (after != Some(summary(before))).then(|| format!("{:?} became {after:?}", summary(before)))
+}
+
+#[track_caller]
+fn assert_none(violations: &[String]) {
+    assert!(violations.is_empty(), "{} violations:\n{}", violations.len(), violations.join("\n"));
+}
+
+#[test]
+fn unrelated_objects_do_not_change_a_diagnosis() {
+    const UNRELATED: [(&str, &str); 6] = [
+        ("pod zz -n zz -o wide", "NAME  READY  STATUS  AGE  NODE\nzz  1/1  Running  9d  zz"),
+        ("pod zz -n zz", "NAME  READY  STATUS  AGE\nzz  0/1  ImagePullBackOff  9d"),
+        (
+            "pvc zz -n zz",
+            "NAME  STATUS  VOLUME  CAPACITY  ACCESS MODES  STORAGECLASS\nzz  Bound  zz  1Gi  RWO  zz",
+        ),
+        (
+            "pv zz",
+            "NAME  CAPACITY  ACCESS MODES  RECLAIM POLICY  STATUS  STORAGECLASS\nzz  1Ti  RWO  Retain  Available  zz",
+        ),
+        ("sc zz", "NAME  PROVISIONER  VOLUMEBINDINGMODE\nzz  zz.example  WaitForFirstConsumer"),
+        ("volumeattachment zz", "NAME  ATTACHER  PV  NODE  ATTACHED\nzz  zz.example  zz  zz  true"),
+    ];
+    let mut violations = Vec::new();
+    for (label, text) in inputs() {
+        for before in diagnoses(&[&text]) {
+            for (command, table) in UNRELATED {
+                let changed = change(&before, &[&text, &format!("$ kubectl get {command}\n{table}")]);
+                violations.extend(changed.map(|change| format!("{label} + {command}: {change}")));
+            }
+        }
+    }
+    assert_none(&violations);
+}
+
+/// The recorded objects are minutes old, so these events are of a predecessor with the same name.
+#[test]
+fn stale_events_do_not_change_a_diagnosis() {
+    const STALE: [(&str, &str, &str); 10] = [
+        ("pod", "Scheduled", "Successfully assigned zz to zz"),
+        ("pod", "FailedScheduling", "0/3 nodes are available: 3 Insufficient cpu."),
+        ("pod", "FailedMount", r#"MountVolume.SetUp failed for volume "zz" : mount failed: exit status 32"#),
+        (
+            "pod",
+            "FailedAttachVolume",
+            r#"Multi-Attach error for volume "zz" Volume is already used by pod(s) zz"#,
+        ),
+        ("pod", "NodeNotReady", "Node is not ready"),
+        ("pod", "Started", "Started container zz"),
+        ("pod", "Killing", "Stopping container zz"),
+        ("pvc", "ProvisioningFailed", r#"storageclass.storage.k8s.io "zz" not found"#),
+        ("pvc", "ProvisioningFailed", r#"failed to provision volume with StorageClass "zz": quota exceeded"#),
+        ("pvc", "ProvisioningSucceeded", "Successfully provisioned volume zz"),
+    ];
+    let mut violations = Vec::new();
+    for (label, text) in inputs().into_iter().filter(|(label, _)| !label.ends_with("/paste")) {
+        for before in &diagnoses(&[&text]) {
+            for (_, reason, message) in STALE.iter().filter(|(kind, ..)| before.object.starts_with(kind)) {
+                let event = format!("170m  Warning  {reason}  {}  {message}", before.object);
+                violations.extend(
+                    change(before, &[&text, &event]).map(|change| format!("{label} + {reason}: {change}")),
+                );
+            }
+        }
+    }
+    assert_none(&violations);
+}
+
+/// Every subset of the outputs that were recorded for a case, as section names.
+fn subsets(case: &Case) -> Vec<Vec<&'static str>> {
+    let recorded = SECTIONS.into_iter().filter(|name| case.section(name).is_some());
+    recorded.fold(vec![Vec::new()], |subsets, name| {
+        subsets.into_iter().flat_map(|subset| [[&subset[..], &[name]].concat(), subset]).collect()
+    })
+}
+
+fn recorded(case: &Case, sections: &[&str]) -> tsunagu_why::Situation {
+    let outputs: Vec<&str> = sections.iter().filter_map(|name| case.section(name)).collect();
+    read(&session(&outputs))
+}
+
+#[test]
+fn more_output_from_the_same_moment_never_makes_a_diagnosis_vaguer() {
+    let mut violations = Vec::new();
+    for case in cases() {
+        let verdict = |sections: &[&str]| {
+            let one = answer_about(&recorded(&case, sections), &[case.want["object"].as_str()?], Lang::En)
+                .ok()?
+                .answers
+                .pop()?;
+            // An unused PVC is healthy, and also never binds.
+            let idle = (one.ends, one.cause) == (Ends::Healthy, Cause::WaitsForFirstConsumer);
+            Some((if idle { Ends::Never } else { one.ends }, one.cause))
+        };
+        for subset in subsets(&case) {
+            let Some(before @ (Ends::Never | Ends::Itself, cause)) = verdict(&subset) else { continue };
+            for more in
+                SECTIONS.into_iter().filter(|name| case.section(name).is_some() && !subset.contains(name))
+            {
+                let after = verdict(&[&subset[..], &[more]].concat());
+                if !after.is_some_and(|after| {
+                    after.0 == before.0 && (after.1 != Cause::Unknown || cause == Cause::Unknown)
+                }) {
+                    violations
+                        .push(format!("{} {subset:?} + {more}: {before:?} became {after:?}", case.name));
+                }
+            }
+        }
+    }
+    assert_none(&violations);
+}
+
+#[test]
+fn output_that_is_in_the_input_is_not_requested() {
+    let mut violations = Vec::new();
+    for case in cases() {
+        for subset in subsets(&case) {
+            let has = |section: &str, words: &str| {
+                subset.contains(&section) && case.section(section).is_some_and(|text| text.contains(words))
+            };
+            for ask in answer(&recorded(&case, &subset), Lang::En).ask {
+                let redundant = match ask.command.split(' ').collect::<Vec<_>>()[1..] {
+                    [.., "-w" | "-A"] => false,
+                    ["get", .., "yaml"] => subset.contains(&"yaml"),
+                    ["describe", kind, name, ..] => {
+                        has(&format!("describe-{kind}"), &format!(" {name}\nNamespace:"))
+                    }
+                    ["get", kinds, ..] => kinds.split(',').all(|kind| {
+                        has(
+                            "get",
+                            match kind {
+                                "pvc" => "persistentvolumeclaim/",
+                                "pv" => "persistentvolume/",
+                                "node" => "node/",
+                                other => other.trim_end_matches('s'),
+                            },
+                        )
+                    }),
+                    _ => false,
+                };
+                violations.extend(redundant.then(|| format!("{} {subset:?}: {}", case.name, ask.command)));
+            }
+        }
+    }
+    assert_none(&violations);
+}
+
+#[test]
+fn a_command_that_showed_nothing_new_is_not_requested_again() {
+    let mut violations = Vec::new();
+    for (label, text) in inputs() {
+        let (mut text, mut run) = (session(&[&text]), Vec::new());
+        for _ in 0..4 {
+            for ask in answer(&read(&text), Lang::En).ask {
+                violations.extend(run.contains(&ask.command).then(|| format!("{label}: {}", ask.command)));
+                text += &format!("$ {}\n\n", ask.command);
+                run.push(ask.command);
+            }
+        }
+    }
+    assert_none(&violations);
+}
