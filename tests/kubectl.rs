@@ -58,7 +58,9 @@ fn command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
         ["scale", _, one, .., count] => {
             Command::Scale(workload(one), count["--replicas=".len()..].parse().unwrap())
         }
-        ["patch", "deployment", one, ..] => Command::SetStrategy(workload(one), WorkloadKind::Recreate),
+        ["patch", "deployment", one, ..] if line.contains("Recreate") => {
+            Command::SetStrategy(workload(one), WorkloadKind::Recreate)
+        }
         ["patch", "pv", one, ..] => Command::ClearClaimRef(world.volume_named(&name(one)).unwrap(), false),
         // The others go with something that the person has to write.
         _ => return None,
@@ -120,14 +122,14 @@ fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut us
         ));
     }
     if let (Goal::Pod(pod), Ends::Never) = (goal, answer.ends)
-        && !answer.ways.iter().any(|way| way.after.is_some())
+        && !answer.ways.iter().any(|way| way.after.is_some() || !way.manual_steps.is_empty())
         && let Some(way) = forecast.ways_out(pod).first()
     {
         return Some(format!("no way out, though there is {:?}", way.commands));
     }
     answer.ways.iter().find_map(|way| {
-        // A way of several steps may have one that is no command.
-        let ([line], false) = (&way.commands[..], way.sentence.contains("Then: ")) else { return None };
+        // Only single commands are translated back.
+        let ([line], false) = (&way.commands[..], way.commands.concat().contains('\n')) else { return None };
         let (command, said) = (command(world, &Name::new(&answer.namespace).unwrap(), line)?, way.after?);
         let when = forecast.try_out(goal, vec![command]).map_or(When::Never, |way| way.ready);
         *ways += 1;

@@ -104,7 +104,7 @@ test('by keyboard alone: a line points at its cause, a cause at its line, and a 
 
 test('the ticket is Markdown; a link gives the same answer, with other names if wished', why, async ({ page, room }) => {
   const answer = await paste(page, `${dead}\npassword: hunter2\n`);
-  assert.match(await copied(page, 'ticket'), /^\*\*web-.*\n\n1\. [^]*`kubectl taint nodes node-d /);
+  assert.match(await copied(page, 'ticket'), /^\*\*web-.*\n\n1\. [^]*```sh\n  kubectl taint nodes node-d /);
   await action(page, 'link').click();
   const named = await copied(page, 'copy-link');
   await page.getByLabel('Replace the names').check();

@@ -257,7 +257,7 @@ mod tests {
         let code = permalink::encode(chapter::LESSON, "ReadWriteOnce.Immediate.off.Delete.a0m0a1");
         let seen = tsunagu_why::read(&shown(&code).expect("a link").expect("a text"));
         let answers = tsunagu_why::answer(&seen, tsunagu_words::Lang::En);
-        assert_eq!(answers.answers[0].ways[1].commands, ["kubectl delete pod web-1"]);
+        assert!(answers.answers[0].ways[1].commands[0].contains("kubectl delete pod web-1 "));
     }
 
     #[test]

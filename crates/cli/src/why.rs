@@ -124,6 +124,7 @@ fn spoken(answers: &Answers, inputs: &[(&Path, u32)], lang: Lang) -> String {
 fn one(text: &mut String, answer: &LocalizedAnswer, inputs: &[(&Path, u32)], lang: Lang) {
     let pick = |ja, en| if lang == Lang::Ja { ja } else { en };
     let (mark, style) = match answer.ends {
+        _ if !answer.deletes.is_empty() => ("✗", BAD),
         Ends::Never => ("✗", BAD),
         Ends::Itself | Ends::Healthy => ("✓", GOOD),
         Ends::Unknown => ("?", BOLD),
@@ -152,11 +153,11 @@ fn one(text: &mut String, answer: &LocalizedAnswer, inputs: &[(&Path, u32)], lan
             let _ = write!(text, " {DIM}({}){DIM:#}", within(latest, lang));
         }
         text.push('\n');
-        for command in &way.commands {
-            let _ = writeln!(text, "      {command}");
-        }
         if let Some(risk) = &way.risk {
             let _ = writeln!(text, "    {BAD}!{BAD:#} {risk}");
+        }
+        for line in way.commands.iter().flat_map(|command| command.lines()) {
+            let _ = writeln!(text, "      {line}");
         }
     }
     text.push('\n');

@@ -1,11 +1,11 @@
 //! What comes back to the person who pasted.
 
 use crate::lines::Lines;
-use crate::shell::{is_safe, quoted};
+use crate::remedy::Action;
+use crate::shell::{cluster_options, is_safe};
 use crate::situation::Situation;
 use crate::unnamed;
 use serde::{Deserialize, Serialize};
-use tsunagu_model::cluster::Command;
 use tsunagu_words::Lang;
 
 /// What happens if nobody does anything.
@@ -110,8 +110,8 @@ pub(crate) struct Because {
     pub(crate) lines: Vec<Lines>,
 }
 
-/// A way out.
-#[derive(Clone, Debug)]
+/// A fix.
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Remedy {
     /// What is to be done.
     pub(crate) sentence: Text,
@@ -121,8 +121,14 @@ pub(crate) struct Remedy {
     pub(crate) after: Option<[u64; 2]>,
     /// What it costs, and when it must not be done.
     pub(crate) risk: Option<Text>,
-    /// The same for the model.
-    pub(crate) moves: Vec<Command>,
+    /// See [`LocalizedRemedy::deletes`].
+    pub(crate) deletes: Vec<String>,
+    /// See [`LocalizedRemedy::manual`].
+    pub(crate) manual: bool,
+    /// See [`LocalizedRemedy::manual_steps`].
+    pub(crate) manual_steps: Vec<ManualStep>,
+    /// The steps from which the commands and the simulation are derived.
+    pub(crate) actions: Vec<Action>,
 }
 
 /// A command whose answer settles what the paste leaves open.
@@ -162,6 +168,8 @@ pub(crate) struct Answer {
     pub(crate) outlook: Text,
     /// The chain of causes, from the object to the first cause.
     pub(crate) because: Vec<Because>,
+    /// See [`LocalizedAnswer::deletes`].
+    pub(crate) deletes: Vec<String>,
     /// The ways out, least harm first.
     pub(crate) ways: Vec<Remedy>,
     /// What would settle what is open.
@@ -191,6 +199,8 @@ pub struct LocalizedAnswer {
     pub sentence: String,
     pub outlook: String,
     pub because: Vec<LocalizedBecause>,
+    /// The PVs that will be deleted even if nobody acts, as `pv/NAME`.
+    pub deletes: Vec<String>,
     pub ways: Vec<LocalizedRemedy>,
 }
 
@@ -203,14 +213,35 @@ pub struct LocalizedBecause {
     pub lines: Vec<Lines>,
 }
 
-/// A way out in one language.
+/// A fix in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs)]
 pub struct LocalizedRemedy {
+    /// What to do.
     pub sentence: String,
+    /// Commands for `sh -c`, in order. Steps that depend on each other are lines of one entry, joined with `&&`.
     pub commands: Vec<String>,
+    /// Earliest and latest recovery, in seconds. `None` if it depends on human work or cannot be predicted.
     pub after: Option<[u64; 2]>,
+    /// Data loss, preconditions and side effects. Must be shown above the commands.
     pub risk: Option<String>,
+    /// The PVs that are deleted if the fix is applied, as `pv/NAME` (`pv/?` if the input does not name one).
+    pub deletes: Vec<String>,
+    /// Whether recovery needs human work beyond the commands.
+    pub manual: bool,
+    /// That work, in order, as far as it is known.
+    pub manual_steps: Vec<ManualStep>,
+}
+
+/// A kind of human work in a fix.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum ManualStep {
+    /// Restart a node or its kubelet.
+    StartNode,
+    /// Remove the cause of a failing volume operation.
+    RepairDriver,
+    /// Anything else, such as adding a node or writing a manifest.
+    Other,
 }
 
 /// An open question with its command, in one language.
@@ -230,15 +261,9 @@ impl Answers {
                 ask.push(said);
             }
         }
-        let mut answers: Vec<LocalizedAnswer> = answers.iter().map(|answer| answer.localized(lang)).collect();
-        let options = [("kubeconfig", &seen.kubeconfig), ("context", &seen.context)];
-        let cluster: String = options
-            .iter()
-            .filter_map(|(name, value)| Some(format!(" --{name} {}", quoted(value.as_ref()?))))
-            .collect();
-        let of_ways =
-            answers.iter_mut().flat_map(|answer| &mut answer.ways).flat_map(|way| &mut way.commands);
-        let commands = of_ways.chain(ask.iter_mut().map(|ask| &mut ask.command));
+        let answers: Vec<LocalizedAnswer> = answers.iter().map(|answer| answer.localized(lang)).collect();
+        let cluster = cluster_options(seen);
+        let commands = ask.iter_mut().map(|ask| &mut ask.command);
         commands.filter(|command| command.starts_with("kubectl")).for_each(|command| *command += &cluster);
         Answers { answers, ask, unread: seen.unread.clone() }
     }
@@ -255,6 +280,9 @@ impl Answer {
             sentence: way.sentence.get(lang).into(),
             commands: way.commands.clone(),
             after: way.after,
+            deletes: way.deletes.clone(),
+            manual: way.manual,
+            manual_steps: way.manual_steps.clone(),
             risk: way.risk.as_ref().map(|risk| risk.get(lang).into()),
         });
         LocalizedAnswer {
@@ -266,6 +294,7 @@ impl Answer {
             sentence: self.sentence.get(lang).into(),
             outlook: self.outlook.get(lang).into(),
             because: because.collect(),
+            deletes: self.deletes.clone(),
             ways: ways.collect(),
         }
     }
@@ -282,6 +311,7 @@ impl Answer {
             sentence,
             outlook,
             because: Vec::new(),
+            deletes: Vec::new(),
             ways: Vec::new(),
             ask: Vec::new(),
         }
@@ -317,9 +347,9 @@ impl Answer {
 
     /// Advice that the model of the cluster cannot try, and so has no time.
     pub(crate) fn advice(mut self, sentence: Text, commands: &[String], risk: Option<Text>) -> Answer {
-        self.ways
-            .push_mut(Remedy { sentence, commands: Vec::new(), after: None, risk, moves: Vec::new() })
-            .by(commands);
+        let commands =
+            if commands.iter().all(|command| is_safe(command)) { commands.into() } else { Vec::new() };
+        self.ways.push(Remedy { sentence, commands, risk, manual: true, ..Remedy::default() });
         self
     }
 

@@ -62,6 +62,16 @@ impl Loss {
         self.assumptions().fold(sentence, |all, next| all.and(&next))
     }
 
+    /// Announces a deletion that happens even if nobody acts.
+    pub(crate) fn headline(&self) -> Text {
+        let Text { ja, en } = self.subject();
+        let headline = say!(
+            "データが失われます: {ja} は、PVC がなくなり次第削除されます。",
+            "Data will be lost: {en} will be deleted as soon as the PVC is gone."
+        );
+        self.assumptions().fold(headline, |all, next| all.and(&next))
+    }
+
     /// `PV pvc-1 (PVC data)`, as far as the input names them.
     pub(crate) fn subject(&self) -> Text {
         match (unnamed::as_seen(&self.volume), unnamed::as_seen(&self.claim)) {

@@ -35,7 +35,17 @@ pub(crate) struct Outcome {
 impl Outcome {
     /// `None` for a hypothesis that contradicts itself.
     fn of(hypothesis: Hypothesis, goal: Goal) -> Option<Outcome> {
-        let mut seen = world::world(&hypothesis.cluster)?;
+        let seen = world::world(&hypothesis.cluster)?;
+        Outcome::simulate(hypothesis, seen, goal)
+    }
+
+    /// The same wait in the cluster as its manifests show it. `None` without them, or if they do not explain it.
+    pub(crate) fn observed(&self, index: &world::Index<'_>) -> Option<Outcome> {
+        let (hypothesis, seen) = self.hypothesis.observed(index)?;
+        Outcome::simulate(hypothesis, seen, self.goal).filter(|observed| observed.ends == self.ends)
+    }
+
+    fn simulate(hypothesis: Hypothesis, mut seen: cluster::seen::Seen, goal: Goal) -> Option<Outcome> {
         seen.timings = hypothesis.timings.clone();
         let mut forecast = Forecast::new(&seen).ok()?;
         for failure in &hypothesis.failures {
@@ -83,16 +93,10 @@ impl Outcome {
         })
     }
 
-    /// What the goal waits for once these are done and all has come to rest; `None` if one is refused.
-    pub(crate) fn after(&self, moves: &[Command]) -> Option<Outcome> {
-        let mut world = self.forecast.world().clone();
-        moves
-            .iter()
-            .chain([&Command::Settle(Millis::hours(1))])
-            .try_for_each(|command| world.apply(command).map(drop))
-            .ok()?;
+    /// What a goal waits for in a later state of this simulation.
+    pub(crate) fn at(&self, world: World, goal: Goal) -> Outcome {
         let (hypothesis, forecast) = (self.hypothesis.clone(), self.forecast.clone());
-        Some(Outcome { hypothesis, forecast, chain: world.why_not(self.goal), world, ..*self })
+        Outcome { hypothesis, forecast, goal, chain: world.why_not(goal), world, ..*self }
     }
 
     /// What a sentence calls a pod.

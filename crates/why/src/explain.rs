@@ -63,7 +63,7 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
             if let Some([from, to]) = within.filter(|_| answer.outlook == Answer::plain_outlook(ends)) {
                 answer = answer.within(from, to);
             }
-            answer.ways = remedy::tried(evidence.seen, first);
+            answer.ways = remedy::fixes(&evidence.index, first);
             // The end is sure, but what helps may not be.
             let headline = |one: &Outcome| match one.chain.iter().any(|link| one.unseen(link)) {
                 true => answer.sentence.clone(),
@@ -88,6 +88,9 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
             (answer, questions)
         }
     };
+    if let Some(likeliest) = diagnosis.outcomes.first() {
+        remedy::announce_data_loss(&evidence.index, likeliest, &mut answer);
+    }
     if let Some(ask) = ask(&questions, &subject.meta().namespace) {
         answer.ask = vec![ask];
     }

@@ -9,6 +9,7 @@
 mod attachment;
 mod claim;
 mod objects;
+mod observed;
 mod pod;
 mod provisioning;
 mod scheduling;
@@ -54,6 +55,7 @@ pub(crate) struct Hypothesis {
 }
 
 /// An operation that does not succeed, for a reason that is none of the controllers' rules.
+#[derive(Clone)]
 pub(crate) struct Failure {
     pub(crate) operation: Operation,
     pub(crate) sign: Sign,
@@ -62,6 +64,7 @@ pub(crate) struct Failure {
 }
 
 /// What tells of a failure.
+#[derive(Clone)]
 pub(crate) enum Sign {
     Message(Message, Lines),
     /// The state of the object, or for how long it has been in it.

@@ -53,7 +53,16 @@ pub(crate) fn storage_waits(seen: &Situation) -> Vec<Answer> {
 pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
     let (evidence, subject) = (Evidence::new(seen), Subject::named(seen, "", object)?);
     let answer = wait(&evidence, subject).unwrap_or_else(|| match subject {
-        Subject::Pod(pod) => suspect::pod(&evidence, pod).unwrap_or_else(|| healthy::running(&evidence, pod)),
+        Subject::Pod(pod) => {
+            let mut claims = evidence
+                .claims_of(pod)
+                .into_iter()
+                .filter_map(|claim| wait(&evidence, Subject::Claim(claim)));
+            claims
+                .find(|answer| !answer.deletes.is_empty())
+                .or_else(|| suspect::pod(&evidence, pod))
+                .unwrap_or_else(|| healthy::running(&evidence, pod))
+        }
         Subject::Claim(claim) => {
             let volume =
                 evidence.index.volume_of(claim).and_then(|volume| wait(&evidence, Subject::Volume(volume)));
@@ -136,9 +145,11 @@ fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, mos
     answers
 }
 
-/// What is certain stands first, and what is open before what is well.
+/// Data loss comes first, then certain diagnoses, uncertain ones, and healthy objects.
 fn ranked(mut answers: Vec<Answer>) -> Vec<Answer> {
     let order = [Ends::Never, Ends::Itself, Ends::Unknown, Ends::Healthy];
-    answers.sort_by_key(|answer| order.iter().position(|ends| *ends == answer.ends));
+    answers.sort_by_key(|answer| {
+        (answer.deletes.is_empty(), order.iter().position(|ends| *ends == answer.ends))
+    });
     answers
 }

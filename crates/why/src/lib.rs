@@ -49,7 +49,9 @@ pub use resource::Resource;
 pub use situation::Situation;
 pub use what_if::{Action, PodOutcome, Runs, WhatIf, what_if};
 
-pub use answer::{Answers, Cause, Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause, LocalizedRemedy};
+pub use answer::{
+    Answers, Cause, Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause, LocalizedRemedy, ManualStep,
+};
 use tsunagu_words::Lang;
 
 /// Answers for everything in a situation that waits, in one language.

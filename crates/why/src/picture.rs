@@ -6,7 +6,7 @@ mod sketch;
 
 pub use quorum::quorum_link;
 
-use crate::answer::{Cause, Ends, LocalizedAnswer};
+use crate::answer::{Cause, Ends, LocalizedAnswer, LocalizedRemedy};
 use crate::diagnosis::{Diagnosis, Outcome};
 use crate::evidence::{Evidence, Subject};
 use crate::situation::{Kind, Situation, text};
@@ -106,8 +106,8 @@ fn played(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
     if !matches!(answer.cause, Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait) {
         return None;
     }
-    let diagnosis =
-        Diagnosis::of(&Evidence::new(seen), Subject::named(seen, &answer.namespace, &answer.object)?);
+    let evidence = Evidence::new(seen);
+    let diagnosis = Diagnosis::of(&evidence, Subject::named(seen, &answer.namespace, &answer.object)?);
     let outcome = diagnosis.outcomes.first()?;
     let world = outcome.forecast.world();
     let held = outcome.chain.iter().find_map(|link| link.about.volume);
@@ -131,8 +131,12 @@ fn played(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
         }
         return Some(Pictures { now, itself: Vec::new(), ways: Vec::new() });
     }
-    let ways =
-        remedy::tried(seen, outcome).iter().map(|way| scene.frames(&way.moves).unwrap_or_default()).collect();
+    let fixes = remedy::fixes(&evidence.index, outcome);
+    let frames = |way: &LocalizedRemedy| {
+        let fix = fixes.iter().find(|fix| [&fix.sentence.ja, &fix.sentence.en].contains(&&way.sentence))?;
+        scene.frames(&remedy::Simulation::run(world, &fix.actions)?.commands)
+    };
+    let ways = answer.ways.iter().map(|way| frames(way).unwrap_or_default()).collect();
     Some(Pictures { now, itself: scene.frames(&[]).unwrap_or_default(), ways })
 }
 

@@ -1,155 +1,315 @@
-//! Ways out. Each is proposed twice over, as `kubectl` for the person and as commands for the model, and the
-//! model says whether it helps, after how long, and whether it can damage a disk.
+//! Fixes. Each is a list of typed [`Action`]s, from which both its commands and its simulation are derived.
+//!
+//! [`claim`], [`pod`] and [`failure`] propose plans against the cause of a wait. [`protection`] adds the steps
+//! that keep data. The simulation then decides whether a plan works, how long it takes, what it loses and how
+//! it ranks.
 
+mod action;
 mod claim;
+mod context;
 mod failure;
 mod pod;
+mod protection;
+mod script;
+mod simulation;
 
-use crate::answer::{Ends, Remedy, Text, say};
+pub(crate) use action::Action;
+pub(crate) use simulation::Simulation;
+
+use crate::answer::{Answer, Ends, Remedy, Text, listed, say};
+use crate::data_loss::Loss;
 use crate::diagnosis::Outcome;
-use crate::shell::{in_namespace, is_safe};
-use crate::situation::Situation;
-use tsunagu_model::cluster::{Command, WayOut, When, World};
-use tsunagu_model::time::Millis;
+use crate::world::Index;
+use context::Context;
+use script::Script;
+use simulation::Trial;
+use std::collections::BTreeSet;
+use tsunagu_model::cluster::{Goal, LossKind, PodId, When};
 
-/// Whoever deletes something to make it anew waits until it is gone.
-const WAIT: Command = Command::Settle(Millis::minutes(3));
+/// How many causes one fix may address.
+const MAX_STEPS: usize = 3;
 
-/// How many steps a way out may have.
-const MOST_STEPS: usize = 3;
+/// The attach/detach controller cannot resolve the volume of a Lost PVC, so it notices that the pod is gone only
+/// in its next sweep. In seconds; `DesiredStateOfWorldPopulatorLoopSleepPeriod` upstream.
+const POPULATOR_PERIOD: u64 = 60;
 
-/// The ways out that end a wait, or shorten it; least harm first.
-pub(crate) fn tried(seen: &Situation, outcome: &Outcome) -> Vec<Remedy> {
-    let proposed = proposals(seen, outcome);
-    let alone: Vec<_> = proposed.iter().map(|remedy| helps(outcome, remedy)).collect();
-    let enough: Vec<Remedy> = alone.iter().flatten().map(|(remedy, _)| remedy.clone()).collect();
-    let tries = proposed.iter().zip(alone);
-    let mut helping: Vec<_> = tries
-        .filter_map(|(remedy, alone)| alone.or_else(|| continued(seen, outcome, remedy.clone(), &enough)))
-        .collect();
-    if helping.is_empty() && outcome.ends == Ends::Never {
-        // No whole way was found. The mildest step is still the first.
-        let mut first = proposed.into_iter().next();
-        first.iter_mut().for_each(|remedy| {
-            remedy.risking(say!(
-                "これだけでは終わりません。そのあと、もう一度調べてください。",
-                "That alone does not end it: ask again afterwards."
-            ))
-        });
-        return first.into_iter().collect();
+/// The fixes that end or shorten a wait, least harmful first.
+pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Remedy> {
+    let assumed = Context { input: index.seen, outcome };
+    if outcome.ends != Ends::Never && assumed.proposals().is_empty() {
+        return Vec::new();
     }
-    let deletes_data = |command: &Command| matches!(command, Command::DeleteClaim(id) if outcome.world.claim(*id).is_some_and(|claim| claim.bound));
-    helping.sort_by_key(|(_, way)| {
-        (way.commands.iter().any(deletes_data), way.damage.is_some(), !way.stops.is_empty())
+    let observed = outcome.observed(index);
+    let observed = observed.as_ref().map(|outcome| Context { outcome, ..assumed });
+    observed.filter(|context| !context.proposals().is_empty()).unwrap_or(assumed).fixes()
+}
+
+/// Makes data loss the headline if the object's volumes will be deleted even when nobody acts, and makes sure
+/// that the first fix prevents it.
+pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, answer: &mut Answer) {
+    let (context, before) = (Context { input: index.seen, outcome }, outcome.forecast.world());
+    if context.cluster().claims.iter().all(|claim| claim.meta.deleted.is_none() && claim.owner.is_none()) {
+        return;
+    }
+    let Some(idle) = Simulation::run(before, &[]) else { return };
+    let mut volumes = context.deleted_volumes(&idle.settled());
+    volumes.retain(|(id, loss)| match outcome.goal {
+        Goal::Pod(pod) => context.pod(pod).is_some_and(|pod| pod.mounts(&loss.claim)),
+        Goal::Claim(claim) => before.claim(claim).is_some_and(|claim| claim.volume == Some(*id)),
+        Goal::Volume(volume) => volume == *id,
     });
-    // The same steps in another order are the same way.
-    helping.dedup_by(|(later, _), (earlier, _)| earlier.moves.iter().all(|one| later.moves.contains(one)));
-    helping.into_iter().map(|(remedy, _)| remedy).collect()
+    let Some(mut retain) = context.retain_volumes(&volumes) else { return };
+    let headlines = volumes.iter().map(|(_, loss)| loss.headline());
+    answer.sentence = join(headlines.chain([answer.sentence.clone()])).unwrap_or_default();
+    answer.deletes = volumes.iter().filter_map(|(_, loss)| loss.deletes()).collect();
+    if answer.ways.first().is_none_or(|fix| !fix.deletes.is_empty()) {
+        retain.warn(rebinding());
+        answer.ways.insert(0, Remedy { manual: true, ..context.remedy(retain) });
+    }
 }
 
-fn proposals(seen: &Situation, outcome: &Outcome) -> Vec<Remedy> {
-    let cluster = &outcome.hypothesis.cluster;
-    let mut metas =
-        cluster.pods.iter().map(|pod| &pod.meta).chain(cluster.claims.iter().map(|claim| &claim.meta));
-    let space = in_namespace(metas.next().map_or("", |meta| &meta.namespace));
-    let mut proposals = Proposals { seen, outcome, world: &outcome.world, space, all: Vec::new() };
-    if let Some(link) = outcome.cause_link() {
-        let objects = outcome.objects(&link.about);
-        for propose in [Proposals::for_failure, Proposals::for_pod, Proposals::for_claim] {
-            propose(&mut proposals, link, &objects);
+fn rebinding() -> Text {
+    say!(
+        "残した PV を再バインドするには、その spec.claimRef を消し、spec.volumeName にその PV を指定した PVC を作ります。",
+        "To rebind a retained PV, remove its spec.claimRef and create a PVC that names it in spec.volumeName."
+    )
+}
+
+/// Joins sentences, leaving out repetitions.
+fn join(sentences: impl IntoIterator<Item = Text>) -> Option<Text> {
+    sentences.into_iter().reduce(|all, next| if all.en.contains(&next.en) { all } else { all.and(&next) })
+}
+
+/// What a plan is meant to do with existing data.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Intent {
+    KeepData,
+    /// Continues on another volume. The old PV is still retained.
+    AbandonVolume,
+    /// Completes a deletion that somebody has requested, without protective steps.
+    FinishDeletion,
+}
+
+/// A fix that has not been simulated yet.
+#[derive(Clone)]
+struct Plan {
+    sentence: Text,
+    actions: Vec<Action>,
+    /// Preconditions and side effects outside the simulation.
+    warnings: Vec<Text>,
+    intent: Intent,
+}
+
+impl Plan {
+    fn new(sentence: Text, actions: impl IntoIterator<Item = Action>) -> Plan {
+        Plan {
+            sentence,
+            actions: actions.into_iter().collect(),
+            warnings: Vec::new(),
+            intent: Intent::KeepData,
         }
-    } else {
-        proposals.create_again();
     }
-    proposals.all
-}
 
-/// A way with its time, if the model reaches the goal by it, and sooner than by waiting.
-fn helps(outcome: &Outcome, remedy: &Remedy) -> Option<(Remedy, WayOut)> {
-    let way = outcome.forecast.try_out(outcome.goal, remedy.moves.clone())?;
-    let (When::Within(from, to) | When::Perhaps(from, to)) = way.ready else { return None };
-    let mut remedy = Remedy { after: Some([from.as_secs(), to.as_secs()]), ..remedy.clone() };
-    if let When::Perhaps(..) = way.ready {
-        remedy.risking(say!(
-            "別の Pod が先にディスクを取ることもあります。",
-            "Another pod may get the disk first."
-        ));
-    }
-    outcome.within.is_none_or(|[_, by_itself]| to.as_secs() < by_itself).then_some((remedy, way))
-}
-
-/// Where another wait stands behind the first, a way goes on with a step against that. No step is taken
-/// that is `enough` by itself.
-fn continued(
-    seen: &Situation,
-    outcome: &Outcome,
-    mut way: Remedy,
-    enough: &[Remedy],
-) -> Option<(Remedy, WayOut)> {
-    for _ in (1..MOST_STEPS).filter(|_| outcome.ends == Ends::Never) {
-        let mut steps = proposals(seen, &outcome.after(&way.moves)?);
-        steps.retain(|step| {
-            !enough.iter().chain([&way]).any(|known| known.sentence.en.contains(&step.sentence.en))
-        });
-        // Whoever has given one node up does not start the next.
-        steps.sort_by_key(|step| {
-            step.risk.is_some() != way.risk.is_some() && matches!(step.moves[..], [Command::PowerOn(_), ..])
-        });
-        let longer: Vec<Remedy> = steps.into_iter().map(|step| way.clone().then(step)).collect();
-        if let Some(whole) = longer.iter().find_map(|way| helps(outcome, way)) {
-            return Some(whole);
-        }
-        way = longer.into_iter().next()?;
-    }
-    None
-}
-
-/// What might help against the first cause of a wait.
-struct Proposals<'a> {
-    seen: &'a Situation,
-    outcome: &'a Outcome,
-    world: &'a World,
-    /// ` -n shop`
-    space: String,
-    all: Vec<Remedy>,
-}
-
-impl Proposals<'_> {
-    fn propose(&mut self, sentence: Text, moves: impl IntoIterator<Item = Command>) -> &mut Remedy {
-        let moves = moves.into_iter().collect();
-        self.all.push_mut(Remedy { sentence, commands: Vec::new(), after: None, risk: None, moves })
-    }
-}
-
-impl Remedy {
-    fn then(mut self, next: Remedy) -> Remedy {
-        self.sentence.ja += &format!("続けて: {}", next.sentence.ja);
-        self.sentence.en += &format!(" Then: {}", next.sentence.en);
-        self.commands.extend(next.commands);
-        // A class that both steps need is written once.
-        let mut moves = next.moves;
-        moves.retain(|one| !matches!(one, Command::CreateClass(_)) || !self.moves.contains(one));
-        self.moves.extend(moves);
-        if let Some(risk) =
-            next.risk.filter(|risk| self.risk.as_ref().is_none_or(|known| !known.en.contains(&risk.en)))
-        {
-            self.risking(risk);
-        }
+    fn warn(&mut self, warning: Text) -> &mut Plan {
+        self.warnings.push(warning);
         self
     }
 
-    /// What the paste does not name cannot be typed, and half of the steps are no way out.
-    pub(crate) fn by(&mut self, commands: &[String]) -> &mut Remedy {
-        if commands.iter().all(|command| is_safe(command)) {
-            self.commands = commands.into();
-        }
-        self
+    fn then(mut self, next: Plan) -> Plan {
+        let Text { ja, en } = next.sentence;
+        self.sentence = self.sentence.and(&say!("続けて: {ja}", "Then: {en}"));
+        self.actions.extend(next.actions);
+        self.warnings.extend(next.warnings);
+        Plan { intent: self.intent.max(next.intent), ..self }
     }
 
-    fn risking(&mut self, risk: Text) {
-        self.risk = Some(match self.risk.take() {
-            Some(known) => known.and(&risk),
-            None => risk,
+    fn includes(&self, other: &Plan) -> bool {
+        self.intent >= other.intent && other.actions.iter().all(|action| self.actions.contains(action))
+    }
+
+    fn needs_fencing(&self) -> bool {
+        self.actions.iter().any(Action::needs_fencing)
+    }
+}
+
+/// A simulated plan.
+struct Candidate {
+    proposed: Plan,
+    /// The same with its protective steps.
+    protected: Plan,
+    trial: Trial,
+    losses: Vec<Loss>,
+    manual: bool,
+}
+
+impl Candidate {
+    fn recovers(&self) -> bool {
+        self.trial.stuck.is_none()
+    }
+
+    /// Sorts the least harmful first. Keeping data ranks above starting the pod.
+    fn harm(&self) -> impl Ord + use<> {
+        let loses = |kind| self.losses.iter().any(|loss| loss.kind == kind && !loss.ephemeral);
+        (
+            loses(LossKind::Deleted) || loses(LossKind::Doomed),
+            self.proposed.intent,
+            loses(LossKind::Replaced),
+            loses(LossKind::ConcurrentWriters) || self.proposed.needs_fencing(),
+            !self.losses.is_empty(),
+            !self.recovers(),
+            !self.trial.stopped.is_empty(),
+            self.manual,
+            !self.trial.restarted.is_empty(),
+        )
+    }
+}
+
+impl Context<'_> {
+    /// What might help against the root cause of the wait.
+    fn proposals(&self) -> Vec<Plan> {
+        let mut plans = Vec::new();
+        match self.outcome.cause_link() {
+            Some(link) => {
+                self.for_failure(link, &mut plans);
+                self.for_pod(link, &mut plans);
+                self.for_claim(link, &mut plans);
+            }
+            None => plans.extend(self.recreate_when_gone()),
+        }
+        plans
+    }
+
+    fn fixes(&self) -> Vec<Remedy> {
+        let mut candidates: Vec<_> =
+            self.proposals().into_iter().filter_map(|plan| self.simulate(plan)).collect();
+        if self.outcome.ends == Ends::Never {
+            let sufficient: Vec<Plan> =
+                candidates.iter().filter(|one| one.recovers()).map(|one| one.proposed.clone()).collect();
+            for candidate in &mut candidates {
+                if let Some(longer) = self.extend(candidate, &sufficient, MAX_STEPS - 1) {
+                    *candidate = longer;
+                }
+            }
+        }
+        candidates.sort_by_key(Candidate::harm);
+        // If no harmless fix is complete, the mildest first step is still worth showing.
+        let keeps_data = |one: &Candidate| one.proposed.intent == Intent::KeepData;
+        let needs_first_step = self.outcome.ends == Ends::Never
+            && !candidates.iter().any(|one| self.helps(one) && keeps_data(one));
+        let mut shown: Vec<Candidate> = Vec::new();
+        for (rank, candidate) in candidates.into_iter().enumerate() {
+            let redundant = shown.iter().any(|better| {
+                better.proposed.intent == candidate.proposed.intent
+                    && candidate.proposed.includes(&better.proposed)
+            });
+            if !redundant
+                && (self.helps(&candidate) || rank == 0 && needs_first_step && keeps_data(&candidate))
+            {
+                shown.push(candidate);
+            }
+        }
+        shown.into_iter().map(|candidate| self.report(candidate)).collect()
+    }
+
+    fn simulate(&self, proposed: Plan) -> Option<Candidate> {
+        let protected = self.protect(proposed.clone())?;
+        let trial = Trial::run(self.outcome, &protected.actions)?;
+        let losses = trial.losses.iter().filter_map(|loss| self.loss(*loss)).collect();
+        let manual = !Script::new(self.input, &protected.actions).manual_steps.is_empty();
+        Some(Candidate { proposed, protected, trial, losses, manual })
+    }
+
+    /// Whether the goal is reached, and sooner than by waiting.
+    fn helps(&self, candidate: &Candidate) -> bool {
+        let (When::Within(_, latest) | When::Perhaps(_, latest)) = candidate.trial.ready else {
+            return false;
+        };
+        self.outcome.within.is_none_or(|[_, by_itself]| latest.as_secs() < by_itself)
+    }
+
+    /// Adds up to `steps` plans against the causes that remain, until the workload recovers. Plans that are
+    /// `sufficient` on their own are not used.
+    fn extend(&self, start: &Candidate, sufficient: &[Plan], steps: usize) -> Option<Candidate> {
+        let (world, goal) = start
+            .trial
+            .stuck
+            .as_ref()
+            .filter(|_| steps > 0 && start.proposed.intent != Intent::FinishDeletion)?;
+        let mut next = Context { outcome: &self.outcome.at(world.clone(), *goal), ..*self }.proposals();
+        next.retain(|plan| {
+            plan.intent <= start.proposed.intent
+                && !sufficient.iter().chain([&start.proposed]).any(|known| known.includes(plan))
         });
+        let mut longer: Vec<_> =
+            next.into_iter().filter_map(|plan| self.simulate(start.proposed.clone().then(plan))).collect();
+        longer.sort_by_key(|one| (!one.recovers(), one.harm()));
+        let best = longer.into_iter().next()?;
+        let progress = best.recovers() || self.helps(&best) && !self.helps(start);
+        self.extend(&best, sufficient, steps - 1).or(progress.then_some(best))
+    }
+
+    fn report(&self, Candidate { protected: mut plan, trial, losses, .. }: Candidate) -> Remedy {
+        let (writers, lost): (Vec<_>, Vec<_>) =
+            losses.iter().partition(|loss| loss.kind == LossKind::ConcurrentWriters);
+        plan.warnings.splice(..0, lost.into_iter().map(Loss::sentence));
+        plan.warnings.extend(writers.into_iter().map(Loss::sentence));
+        plan.warnings.extend(self.side_effects(&trial));
+
+        let reserves = plan.actions.iter().any(|action| matches!(action, Action::ReserveVolume(_)));
+        let mut remedy = self.remedy(plan);
+        remedy.deletes = losses.iter().filter_map(Loss::deletes).collect();
+        remedy.deletes.dedup();
+        remedy.manual |= trial.stuck.is_some();
+        if let (When::Within(earliest, latest), false) = (trial.ready, remedy.manual) {
+            remedy.after =
+                Some([earliest.as_secs(), latest.as_secs() + if reserves { POPULATOR_PERIOD } else { 0 }]);
+        }
+        remedy
+    }
+
+    fn side_effects(&self, trial: &Trial) -> impl Iterator<Item = Text> {
+        let names = |pods: &BTreeSet<PodId>| {
+            (!pods.is_empty())
+                .then(|| listed(&pods.iter().map(|id| self.outcome.pod_name(*id)).collect::<Vec<_>>()))
+        };
+        let stopped = names(&trial.stopped).map(|pods| say!("{pods} は停止します。", "Stops {pods}."));
+        let restarted = names(&(&trial.restarted - &trial.stopped))
+            .map(|pods| say!("{pods} は再起動します。", "Restarts {pods}."));
+        let incomplete = trial.stuck.as_ref().map(|_| match trial.ready {
+            When::Perhaps(..) => say!(
+                "Pod がスケジュールされる順序とノードによっては、復旧しません。",
+                "This may not work, depending on where and in which order pods are scheduled."
+            ),
+            _ => say!(
+                "これだけではワークロードは復旧しません。そのあと、もう一度診断してください。",
+                "This alone does not recover the workload. Run the diagnosis again afterwards."
+            ),
+        });
+        [stopped, restarted, incomplete].into_iter().flatten()
+    }
+
+    fn remedy(&self, mut plan: Plan) -> Remedy {
+        let script = Script::new(self.input, &plan.actions);
+        if script.waits_for_node {
+            plan.warn(say!(
+                "先にコマンドを実行し、待機している間にノードを再起動してください。",
+                "Start the commands first, and restart the node while they wait for it."
+            ));
+        }
+        if script.namespace_unknown {
+            plan.warn(say!(
+                "Namespace が入力にありません。現在の Namespace と違う場合は -n を付けてください。",
+                "The namespace is not in the input: add -n unless it is your current one."
+            ));
+        }
+        Remedy {
+            sentence: plan.sentence,
+            commands: Vec::from_iter(script.text),
+            risk: join(plan.warnings),
+            manual: !script.manual_steps.is_empty(),
+            manual_steps: script.manual_steps,
+            actions: plan.actions,
+            ..Remedy::default()
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! The commands in a paste: they tell how to read what follows them.
 
-use crate::situation::Kind;
+use crate::situation::{Kind, Situation};
 
 /// What shells print when a command has said all.
 pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
@@ -84,25 +84,11 @@ impl Get<'_> {
     }
 }
 
-/// The options in the commands that answers offer.
-const OPTIONS: &[&str] = &[
-    "-n",
-    "-o",
-    "-w",
-    "-A",
-    "--force",
-    "--grace-period=0",
-    "--replicas=0",
-    "--replicas=1",
-    "--ignore-daemonsets",
-    "--previous",
-    "--all-containers",
-    "--cluster",
-    "--type=json",
-    "-p",
-];
+/// The options of the commands that [`is_safe`] accepts.
+const OPTIONS: &[&str] = &["-n", "-o", "-w", "-A", "--previous", "--all-containers", "--cluster"];
 
-fn is_plain(word: &str) -> bool {
+/// Whether a word needs no quoting and is not an option.
+pub(crate) fn is_plain(word: &str) -> bool {
     !word.starts_with('-')
         && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._/=:,@".contains(&byte))
 }
@@ -110,17 +96,21 @@ fn is_plain(word: &str) -> bool {
 /// Whether a command may be offered. Its names come from a paste, which may be a stranger's: none
 /// may mean anything to a shell, or be an option.
 pub(crate) fn is_safe(command: &str) -> bool {
-    let words = match command.split('\'').collect::<Vec<_>>()[..] {
-        [words] => words,
-        [words, _patch, ""] if words.ends_with(" -p ") => words,
-        _ => return false,
-    };
-    words.split(' ').all(|word| is_plain(word) || OPTIONS.contains(&word))
+    command.split(' ').all(|word| is_plain(word) || OPTIONS.contains(&word))
 }
 
-/// ` -n shop`, where the paste says the namespace and it is not the usual one.
+/// ` -n shop`, if the namespace is known. Even `default` need not be that of the current context.
 pub(crate) fn in_namespace(namespace: &str) -> String {
-    if matches!(namespace, "" | "default") { String::new() } else { format!(" -n {namespace}") }
+    if namespace.is_empty() { String::new() } else { format!(" -n {namespace}") }
+}
+
+/// ` --context prod`: the options that direct kubectl to the cluster from which the input came.
+pub(crate) fn cluster_options(input: &Situation) -> String {
+    let options = [("kubeconfig", &input.kubeconfig), ("context", &input.context)];
+    options
+        .iter()
+        .filter_map(|(name, value)| Some(format!(" --{name} {}", quoted(value.as_ref()?))))
+        .collect()
 }
 
 /// One word for a shell, whatever it holds.

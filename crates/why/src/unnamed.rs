@@ -22,7 +22,7 @@ const WORDS: [(&str, &str, &str); 18] = [
     ("claim \u{1}claim", "", "claim"),
     ("class \u{1}class", "", "class"),
     ("volume \u{1}volume", "", "volume"),
-    ("PVC \u{1}claim", "この PVC", ""),
+    ("PVC \u{1}claim", "この PVC", "the PVC"),
     ("クラス \u{1}class", "そのクラス", ""),
     (POD, "この Pod", "the pod"),
     (OTHER_POD, "別の Pod", "another pod"),

@@ -39,7 +39,7 @@ fn no_name_that_was_made_up_for_the_model_gets_out() {
 }
 
 #[test]
-fn a_wait_without_end_rests_on_lines_and_has_a_way_out_that_the_model_has_timed() {
+fn a_wait_without_end_rests_on_lines_and_has_a_timed_or_manual_fix() {
     let mut lacking = Vec::new();
     for (name, _, answers) in all(Lang::En) {
         // What the API server refused to create is not there to be played.
@@ -48,7 +48,7 @@ fn a_wait_without_end_rests_on_lines_and_has_a_way_out_that_the_model_has_timed(
             .iter()
             .filter(|one| one.ends == Ends::Never && !one.sentence.contains("API server"))
         {
-            let timed = !answer.ways.is_empty() && answer.ways.iter().all(|way| way.after.is_some());
+            let timed = answer.ways.iter().any(|way| way.after.is_some() || !way.manual_steps.is_empty());
             let rests = answer
                 .because
                 .iter()

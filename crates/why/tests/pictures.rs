@@ -94,7 +94,8 @@ fn nothing_is_drawn_that_the_paste_does_not_name() {
             }
         }
     }
-    assert!(seen > 150 && moved > 80, "{seen} situations are drawn, {moved} ways out");
+    // A sketch needs a duration, which human work does not have.
+    assert!(seen > 150 && moved > 50, "{seen} situations are drawn, {moved} ways out");
 }
 
 #[test]

@@ -107,7 +107,7 @@ pub fn shape(ends: Ends) -> Shape {
 pub fn headline(answer: &LocalizedAnswer) -> Html {
     html! {
         <h2 data-role="verdict">
-            <Icon shape={shape(answer.ends)} />
+            <Icon shape={if answer.deletes.is_empty() { shape(answer.ends) } else { Shape::Cross }} />
             <span>{ &answer.sentence }{ " " }<em>{ &answer.outlook }</em></span>
         </h2>
     }

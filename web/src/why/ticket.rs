@@ -20,7 +20,7 @@ pub(super) fn markdown(answer: &LocalizedAnswer, ask: &[LocalizedAsk], lang: Lan
             way.risk.as_ref().map(|risk| format!(" {}: {risk}", Label::Risk.text(lang))).unwrap_or_default();
         let _ = writeln!(text, "- {}{after}{risk}", way.sentence);
         for command in &way.commands {
-            let _ = writeln!(text, "  `{command}`");
+            let _ = writeln!(text, "  ```sh\n  {}\n  ```", command.replace('\n', "\n  "));
         }
     }
     if !ask.is_empty() {

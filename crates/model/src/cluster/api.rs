@@ -45,6 +45,7 @@ impl World {
             Command::CreateWorkload(spec) => self.create_workload(spec, log),
             Command::Rollout(id) => self.rollout(*id, log),
             Command::Undo(id) => self.undo(*id, log),
+            Command::ReplaceWorkload(id, spec, revision) => self.replace_workload(*id, spec, *revision, log),
             Command::SetStrategy(id, kind) => self.set_strategy(*id, *kind, log),
             Command::DeleteWorkload(id, orphan) => self.delete_workload(*id, *orphan, log),
             Command::Scale(id, replicas) => self.scale(*id, *replicas, log),
@@ -209,6 +210,22 @@ impl World {
     fn rollout(&mut self, id: WorkloadId, log: &mut Log) -> Answer {
         self.known_workload(id)?;
         self.workloads[id.index()].revision = self.newest(id) + 1;
+        self.tell(log, Actor::Person, What::TemplateChanged, About::workload(id));
+        Ok(())
+    }
+
+    fn replace_workload(
+        &mut self,
+        id: WorkloadId,
+        spec: &WorkloadSpec,
+        revision: u32,
+        log: &mut Log,
+    ) -> Answer {
+        self.known_workload(id)?;
+        spec.claims.iter().try_for_each(World::check_claim)?;
+        let workload = &mut self.workloads[id.index()];
+        workload.template = Arc::new(spec.template.clone());
+        (workload.spec, workload.revision) = (spec.clone(), revision);
         self.tell(log, Actor::Person, What::TemplateChanged, About::workload(id));
         Ok(())
     }

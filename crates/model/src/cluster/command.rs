@@ -65,6 +65,9 @@ pub enum Command {
     Rollout(WorkloadId),
     /// Go back to the template before the present one (`kubectl rollout undo`).
     Undo(WorkloadId),
+    /// Replace the spec of a workload and keep its pods. The number is the revision of the given pod template.
+    /// For immutable fields this stands for deleting it with `--cascade=orphan` and recreating it.
+    ReplaceWorkload(WorkloadId, alloc::boxed::Box<WorkloadSpec>, u32),
     /// Change how a Deployment renews its pods.
     SetStrategy(WorkloadId, WorkloadKind),
     /// Want another number of pods.

@@ -57,8 +57,9 @@ pub struct WayOut {
 }
 
 impl When {
-    /// The whole of several answers; `None`: never.
-    pub(super) fn of(all: &[Option<Millis>]) -> When {
+    /// Combines the times of several worlds, where `None` means never.
+    #[must_use]
+    pub fn of(all: &[Option<Millis>]) -> When {
         let known = || all.iter().flatten().copied();
         match (known().min(), known().max()) {
             (Some(from), Some(to)) if known().count() == all.len() => When::Within(from, to),
@@ -101,6 +102,12 @@ impl Forecast {
     pub fn world(&self) -> &World {
         // At the usual pace.
         &self.worlds[1]
+    }
+
+    /// Every variant of the cluster that is simulated. Existing objects have the same IDs in all of them.
+    #[must_use]
+    pub fn worlds(&self) -> &[World] {
+        &self.worlds
     }
 
     /// The same cluster after a command; `None` if that is refused.
@@ -217,13 +224,19 @@ impl World {
 
     /// How long after a moment something holds, and the world then.
     fn until(mut self, since: Millis, holds: &impl Fn(&World) -> bool) -> Option<(Millis, World)> {
-        let end = since + HORIZON;
+        self.run_until(since + HORIZON - self.now, holds).then(|| (self.now - since, self))
+    }
+
+    /// Runs the controllers until a condition holds. Returns `false` if it does not within `limit`.
+    pub fn run_until(&mut self, limit: Millis, holds: impl Fn(&World) -> bool) -> bool {
+        let end = self.now + limit;
         loop {
             self.run(self.now, &mut Log::new());
-            if holds(&self) {
-                return Some((self.now - since, self));
+            if holds(self) {
+                return true;
             }
-            self.now = self.next_wake().filter(|&at| at <= end)?;
+            let Some(next) = self.next_wake().filter(|&at| at <= end) else { return false };
+            self.now = next;
         }
     }
 

@@ -27,8 +27,9 @@ impl From<PodId> for Goal {
 }
 
 impl World {
-    /// `before`: the world in which it was asked.
-    pub(super) fn reached(&self, goal: Goal, before: &World) -> bool {
+    /// Whether a goal is reached. `before` is the earlier state of this world to which the goal refers.
+    #[must_use]
+    pub fn reached(&self, goal: Goal, before: &World) -> bool {
         match goal {
             Goal::Pod(id) => self.served(id, before),
             Goal::Claim(id) => before.claim(id).is_some_and(|claim| match claim.deleted {

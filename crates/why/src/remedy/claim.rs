@@ -1,291 +1,375 @@
-//! Against a claim that gets no volume or does not go. Where somebody has to write a new object, the model
-//! is given one that fits.
+//! Plans against a PVC that is not bound or not deleted. Where somebody has to write a new object, the
+//! simulation is given a suitable one.
 
-use super::{Proposals, WAIT};
-use crate::answer::{listed, say};
-use crate::diagnosis::Objects;
-use crate::situation::{self, Claim, text};
+use super::action::{Action, ClaimEdit, Manifest, ObjectRef};
+use super::simulation::working_class;
+use super::{Context, Intent, Plan};
+use crate::answer::{Text, listed, say};
+use crate::situation::{self, Claim, Class, Pod, filled, many_nodes, text};
 use crate::unnamed;
 use crate::world::name;
 use tsunagu_model::cluster::seen::{self, Node, Volume};
 use tsunagu_model::cluster::{
-    self, ClaimId, ClaimSpec, Class, Command, Label, Link, Operation, PodSpec, Rule, VolumeId, VolumeSpec,
+    self, ClaimId, ClaimSpec, Command, Goal, Label, Link, Operation, PodSpec, Rule, VolumeId, VolumeSpec,
 };
 use tsunagu_model::place::Name;
-use tsunagu_model::volume::{Binding, Reclaim};
+use tsunagu_model::volume::Binding;
 
-impl Proposals<'_> {
-    pub(super) fn for_claim(&mut self, link: &Link, of: &Objects) -> Option<()> {
+/// The largest edit distance at which a StorageClass name counts as a typo of another.
+const MAX_TYPO_DISTANCE: usize = 2;
+
+impl<'a> Context<'a> {
+    pub(super) fn for_claim(&self, link: &Link, plans: &mut Vec<Plan>) -> Option<()> {
+        let world = &self.outcome.world;
         if link.rule == Rule::ClaimMissing {
-            return self.missing(link);
+            plans.extend(self.create_missing(link));
+            return Some(());
         }
         let troubled = |claim: &cluster::Claim| !claim.bound || claim.deleted.is_some();
         let mut claims = self.outcome.claims(link);
-        let id = link.about.claim.or_else(|| {
-            claims.find(|id| self.world.lost(*id) || self.world.claim(*id).is_some_and(troubled))
-        })?;
-        let (spec, claim) = (&self.world.claim(id)?.spec, self.seen_claim(id));
-        if let Some((volume, seen, _)) = self.outcome.misfit(link) {
-            return self.misfit(id, volume, seen);
+        let id = link
+            .about
+            .claim
+            .or_else(|| claims.find(|id| world.lost(*id) || world.claim(*id).is_some_and(troubled)))?;
+        if link.rule == Rule::VolumeBound {
+            plans.push(self.migrate(link, id)?);
+            return Some(());
         }
-        let (name, space, class) = (claim.name(), self.space.clone(), text(&claim.class).unwrap_or_default());
-        let delete = [format!("kubectl delete pvc {name}{space}")];
-        let by_hand =
-            self.outcome.hypothesis.cluster.classes.get("", class).is_some_and(|class| class.by_hand());
+        let (spec, claim) = (&world.claim(id)?.spec, self.claim(id)?);
+        if let Some((volume, shown, _)) = self.outcome.misfit(link) {
+            return self.misfit(id, volume, shown, plans);
+        }
+        let class = text(&claim.class).unwrap_or_default();
         match link.rule {
             Rule::UnknownClass => {
-                let sentence = match self
-                    .seen
-                    .default_class()
-                    .or(self.seen.classes.iter().next())
-                    .map(|class| &class.meta.name)
-                {
-                    Some(other) => say!(
-                        "PVC を削除し、あるクラス({other} など)で作り直す。クラスは後から変えられません。",
-                        "Delete the claim and make it anew with a class that exists, such as {other}. A claim's class cannot be changed."
-                    ),
-                    None => say!(
-                        "PVC を削除し、あるクラスで作り直す。クラスは後から変えられません。",
-                        "Delete the claim and make it anew with a class that exists. A claim's class cannot be changed."
-                    ),
-                };
-                self.propose(sentence, self.provisioned_anew(id)?).by(&delete);
-                self.propose(
+                plans.extend(self.reprovision(
+                    claim,
+                    self.best_class(claim, |_| true),
+                    say!("既存の StorageClass", "an existing StorageClass"),
+                ));
+                plans.push(Plan::new(
                     say!(
                         "{class} という名前の StorageClass を作る。",
-                        "Create a StorageClass with the name {class}."
+                        "Create a StorageClass named {class}."
                     ),
-                    [Command::CreateClass(Class { name: spec.class.clone()?, ..working_class()? })],
-                );
+                    [Action::manual(Command::CreateClass(working_class(spec.class.clone()?)?))],
+                ));
             }
             Rule::NoClass => {
-                let mut classes = self.seen.classes.iter().filter(|class| !class.by_hand());
-                if let Some(class) = classes
-                    .next()
-                    .filter(|_| self.seen.default_class().is_none())
-                    .map(|class| &class.meta.name)
-                {
-                    self.propose(say!("{class} を既定のクラスにする。待っている PVC にも付きます。", "Make {class} the default class. Waiting claims get it as well."), [Command::CreateClass(Class { default: true, ..working_class()? })])
-                        .by(&[format!("kubectl annotate storageclass {class} storageclass.kubernetes.io/is-default-class=true")])
-                        .risking(say!("これからクラスなしで作られる PVC もすべて {class} になります。", "All later claims without a class get {class}, too."));
-                }
-                self.propose(
-                    say!(
-                        "storageClassName を書いて、PVC を作り直す。",
-                        "Make the claim anew with a storageClassName."
-                    ),
-                    self.provisioned_anew(id)?,
-                )
-                .by(&delete);
-            }
-            Rule::NoVolumeToBind if !by_hand => self
-                .propose(
-                    say!(
-                        "ノードのある場所を許すクラスを使う(allowedTopologies)。",
-                        "Use a class whose allowedTopologies name a place that has nodes."
-                    ),
-                    self.provisioned_anew(id)?,
-                )
-                .risking(say!("PVC は作り直しになります。", "The claim has to be made anew.")),
-            Rule::VolumeLost if self.world.lost(id) => {
-                self.propose(
-                    say!(
-                        "ディスクが残っていれば、同じ名前の PV を作り直す。",
-                        "If the disk still exists, make a PersistentVolume with the same name for it."
-                    ),
-                    [fitting_volume(spec)?],
+                let best = self.best_class(claim, |_| true);
+                plans.extend(
+                    best.filter(|_| self.input.default_class().is_none() && !claim.classless)
+                        .map(set_default_class),
                 );
-                self.propose(
-                    say!(
-                        "なければ PVC を作り直して、バックアップから戻す。",
-                        "If not, make the claim anew and restore a backup."
-                    ),
-                    self.provisioned_anew(id)?,
-                )
-                .risking(say!("ディスクにあったデータは失われています。", "What was on the disk is lost."));
+                plans.extend(self.reprovision(claim, best, say!("storageClassName", "a storageClassName")));
             }
+            Rule::NoVolumeToBind if !self.cluster().classes.get("", class).is_some_and(Class::by_hand) => {
+                let wanted = say!(
+                    "ノードのある場所を allowedTopologies に含む StorageClass",
+                    "a StorageClass whose allowedTopologies include a node"
+                );
+                plans.extend(self.reprovision(claim, None, wanted));
+            }
+            Rule::VolumeLost if world.lost(id) => self.lost(claim, spec, plans)?,
             Rule::NoVolumeToBind | Rule::NoProvisioner | Rule::VolumeLost => {
-                _ = self.propose(
-                    say!("合うボリュームを作る。", "Make a volume that fits."),
-                    [fitting_volume(spec)?],
-                )
+                plans.extend(create_volume(spec))
             }
             Rule::SelectorUnsupported => {
-                _ = self
-                    .propose(
-                        say!("selector なしで PVC を作り直す。", "Make the claim anew without its selector."),
-                        self.provisioned_anew(id)?,
-                    )
-                    .by(&delete)
+                plans.extend(self.reprovision(claim, None, say!("空の selector", "no selector")))
             }
-            Rule::WaitsForFirstConsumer | Rule::NodeResizePending => match self.users(spec).first() {
-                Some(&pod) => self.through_scheduler(pod)?,
-                None => {
-                    let pod = PodSpec {
-                        namespace: spec.namespace.clone(),
-                        ..PodSpec::new(new_name()?, vec![spec.name.clone()])
-                    };
-                    self.propose(
-                        say!("{name} を使う Pod を起動する。", "Start a pod that uses {name}."),
-                        [Command::Join(Node::ready(new_name()?).spec), Command::CreatePod(pod)],
-                    );
-                }
-            },
-            Rule::ClaimInUse => {
-                let users = self.users(spec);
-                let names: Vec<&str> = users.iter().map(|id| self.outcome.pod_name(*id)).collect();
-                let first = listed(&names);
-                self.propose(say!("{first} を削除する。", "Delete {first}."), users.into_iter().map(Command::DeletePod))
-                    .by(&[format!("kubectl delete pod {}{space}", names.join(" "))])
-                    .risking(say!("PVC も消え、クラスが Delete ならディスクの中身も失われます。動いている Pod の代わりは、この PVC では起動しません。", "The claim goes as well, and with reclaim policy Delete all that is on the disk. A pod made in its place will not start with this claim."));
+            Rule::WaitsForFirstConsumer | Rule::NodeResizePending => {
+                plans.extend(match self.users(claim).next() {
+                    Some(pod) => self.remove_node_name(ObjectRef::of(pod).pod(world)?),
+                    None => start_consumer(claim, spec),
+                })
             }
-            Rule::ClaimTerminating => {
-                let claim = name;
-                let moves = [vec![Command::Repair(Operation::FinalizeClaim(id))], self.provisioned_anew(id)?]
-                    .concat();
-                self.propose(say!("{claim} を使っている Pod が全部なくなると削除が終わる。そのあと PVC を作り直します。", "Its deletion ends when no pod uses {claim} any more. Then make the claim anew."), moves).risking(say!("ディスクの中身は、クラスが Delete なら失われます。", "What is on the disk is lost if its reclaim policy is Delete."));
-            }
-            Rule::VolumeBound => {
-                let claim = text(&of.volume.claim)?.trim_start_matches('/');
-                self.propose(say!("必要なデータを別の PVC に移してから、{claim} を削除する。", "Move what you need to another claim, then delete {claim}."), [Command::DeleteClaim(id)])
-                    .risking(say!("削除は取り消せません。今の Pod が止まると、このボリュームは二度とつながりません。", "The deletion cannot be taken back. Once the pod stops, this volume is never attached again."));
-            }
+            Rule::ClaimInUse | Rule::ClaimTerminating => self.terminating(id, claim, plans),
             _ => {}
         }
         Some(())
     }
 
-    fn seen_claim(&self, id: ClaimId) -> Claim {
-        self.outcome.hypothesis.cluster.claims.iter().nth(id.index()).cloned().unwrap_or_default()
-    }
-
-    /// The pods that mount a claim now.
-    fn users(&self, claim: &ClaimSpec) -> Vec<cluster::PodId> {
-        self.outcome
-            .forecast
-            .world()
-            .pods()
-            .filter(|(_, pod)| pod.spec.claims.contains(&claim.name))
-            .map(|(id, _)| id)
-            .collect()
-    }
-
-    /// A claim is deleted, and made again with a class that works.
-    fn provisioned_anew(&self, id: ClaimId) -> Option<Vec<Command>> {
-        let spec = ClaimSpec {
-            class: new_name(),
-            volume: None,
-            selector: Vec::new(),
-            ..self.world.claim(id)?.spec.clone()
+    /// The StorageClass that a PVC most likely should have, among those that can provision it.
+    fn best_class(&self, claim: &Claim, allowed: impl Fn(&Class) -> bool) -> Option<&'a str> {
+        let distance = |class: &Class| {
+            let distance = filled(&claim.class).map(|wanted| strsim::osa_distance(wanted, &class.meta.name));
+            distance.filter(|distance| *distance <= MAX_TYPO_DISTANCE)
         };
-        Some(vec![
-            Command::CreateClass(working_class()?),
-            Command::DeleteClaim(id),
-            WAIT,
-            Command::CreateClaim(spec),
-        ])
+        let driver = |class: &Class| self.input.drivers.get("", text(&class.provisioner)?);
+        // Block storage, which has to be attached, rarely supports ReadWriteMany.
+        let shareable = |class: &Class| driver(class).is_some_and(|driver| driver.attaches == Some(false));
+        let classes = self.input.classes.iter().filter(|class| !class.by_hand() && allowed(class));
+        let classes = classes
+            .filter(|class| !many_nodes(&claim.modes) || shareable(class) || distance(class).is_some());
+        let best = classes.min_by_key(|class| {
+            (
+                distance(class).unwrap_or(usize::MAX),
+                class.default != Some(true),
+                driver(class).is_none(),
+                !binds_late(class),
+            )
+        });
+        best.map(|class| class.meta.name.as_str())
     }
 
-    fn missing(&mut self, link: &Link) -> Option<()> {
-        let pod = &self.world.pod(link.about.pod?)?.spec;
-        let missing =
-            pod.claims.iter().find(|name| self.world.claim_named(&pod.namespace, name).is_none())?;
+    /// Recreates a PVC so that it gets a new volume of `class`. Without one, the user has to supply what is `wanted`.
+    fn reprovision(&self, claim: &'a Claim, class: Option<&str>, wanted: Text) -> Option<Plan> {
+        let Text { ja, en } =
+            class.map_or(wanted, |class| say!("StorageClass {class}", "StorageClass {class}"));
+        let (name, object) = (claim.name(), ObjectRef::of(claim));
+        let class = class.map_or_else(placeholder, String::from);
+        let sentence = say!("{ja} を指定して PVC {name} を作り直す。", "Recreate PVC {name} with {en}.");
+        if let Some(plan) = self.reprovision_from_template(claim, &class, sentence.clone()) {
+            return Some(plan);
+        }
+        let manifest = Manifest::Claim(object.clone(), ClaimEdit::Provision(class));
+        let steps = [Action::Save(manifest.clone()), Action::DeleteClaim(object), Action::Create(manifest)];
+        let mut plan = Plan::new(sentence, check_pending(claim).into_iter().chain(steps));
+        if self.may_have_template(claim) {
+            plan.actions = plan.actions.into_iter().map(Action::by_hand).collect();
+            plan.warn(say!(
+                "テンプレートから作られた PVC は同じ内容で再作成されるので、先にテンプレートを直します。volumeClaimTemplates は変更できないため、StatefulSet を --cascade=orphan で削除して作り直します。",
+                "If the PVC comes from a template, change that first, or the same PVC is created again. To change volumeClaimTemplates, delete the StatefulSet with --cascade=orphan and recreate it."
+            ));
+        }
+        Some(plan)
+    }
+
+    /// Whether a controller might recreate the PVC unchanged.
+    fn may_have_template(&self, claim: &'a Claim) -> bool {
+        let numbered = claim.name().rsplit_once('-').is_some_and(|(_, last)| last.parse::<u32>().is_ok());
+        claim.owner.is_some()
+            || self.template_user(claim).is_some()
+            || self.users(claim).any(|pod| pod.ephemeral.contains(&claim.meta.name))
+            || numbered && self.users(claim).all(|pod| self.input_owner(pod).is_none())
+    }
+
+    /// Has a StatefulSet recreate a PVC, and its siblings that are Pending with the same class. Returns `None`
+    /// if the PVC does not come from a simulated template.
+    fn reprovision_from_template(&self, claim: &'a Claim, class: &str, sentence: Text) -> Option<Plan> {
+        let (world, user) = (self.outcome.forecast.world(), self.template_user(claim)?);
+        let workload = self.workload(user)?;
+        let (id, set) = (workload.pod.pod(world)?, workload.object.name.clone());
+        let templates = &world.workload(world.pod(id)?.owner?.workload)?.spec.claims;
+        let claim_name = |template: &ClaimSpec, pod: &Pod| format!("{}-{}", template.name, pod.name());
+        let (index, template) =
+            templates.iter().enumerate().find(|(_, one)| claim_name(one, user) == claim.meta.name)?;
+        let manifest = self.input.stateful_sets.get(&claim.meta.namespace, &set);
+        let declared = manifest.and_then(|set| set.claim_templates.get(index));
+
+        let affected = self.replicas(id).filter_map(|(_, pod)| {
+            let other = self.cluster().claims.get(&claim.meta.namespace, &claim_name(template, pod))?;
+            let alike = check_pending(other).is_some() && text(&other.class) == text(&claim.class);
+            (alike || other.meta.name == claim.meta.name).then_some((pod, other))
+        });
+        let affected: Vec<_> = affected.collect();
+        let mut plan = Plan::new(sentence, affected.iter().filter_map(|(_, claim)| check_pending(claim)));
+        if template.class != name(class) {
+            plan.actions.push(Action::SetTemplateClass { workload, index, class: class.into() });
+            plan.sentence = plan.sentence.and(&say!(
+                "volumeClaimTemplates は変更できないため、statefulset/{set} も作り直します(--cascade=orphan で実行中の Pod は残ります)。",
+                "Because volumeClaimTemplates are immutable, also recreate statefulset/{set} (--cascade=orphan keeps its pods running)."
+            ));
+        }
+        for (pod, claim) in affected {
+            plan.actions
+                .extend([Action::DeleteClaim(ObjectRef::of(claim)), Action::DeletePod(ObjectRef::of(pod))]);
+        }
+        if unnamed::is(class) || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
+        {
+            plan.actions = plan.actions.into_iter().map(Action::by_hand).collect();
+        }
+        Some(plan)
+    }
+
+    /// Gives up a volume that is in the wrong place. Among several, the input has to show which one that is.
+    pub(super) fn replace_volumes(&self, link: &Link) -> impl Iterator<Item = Plan> {
+        let claims: Vec<_> = self.outcome.claims(link).filter_map(|id| self.claim(id)).collect();
+        let only = claims.len() == 1;
+        claims.into_iter().filter_map(move |claim| {
+            let volume = text(&claim.volume).and_then(|name| self.input.volumes.get("", name));
+            if !only && volume.is_none_or(|volume| volume.places.is_none()) {
+                return None;
+            }
+            // The deletion would hang on any other user, so commands require that the input shows them all.
+            let mut others = self
+                .input
+                .pods
+                .iter()
+                .filter(|pod| pod.on().is_some() && pod.meta.namespace == claim.meta.namespace);
+            let unused = self.input.lists(situation::Kind::Pod)
+                && others.all(|pod| pod.claims.is_some() && !pod.mounts(claim.name()));
+            let wanted = say!("WaitForFirstConsumer の StorageClass", "a WaitForFirstConsumer StorageClass");
+            self.reprovision(claim, self.best_class(claim, binds_late).filter(|_| unused), wanted)
+        })
+    }
+
+    fn lost(&self, claim: &'a Claim, spec: &ClaimSpec, plans: &mut Vec<Plan>) -> Option<()> {
+        let sentence = say!(
+            "ディスクが残っていれば、同じ名前で PV を作り直す。",
+            "If the disk still exists, recreate its PV under the same name."
+        );
+        plans.push(Plan { sentence, ..create_volume(spec)? });
+        let mut plan = self.reprovision(claim, None, say!("空の volumeName", "no volumeName"))?;
+        let holders = self.users(claim).filter(|pod| pod.on().is_some());
+        plan.actions.splice(..0, holders.map(|pod| Action::DeletePod(ObjectRef::of(pod)).by_hand()));
+        plan.warn(say!(
+            "新しいボリュームは空です。バックアップから復元してください。",
+            "The new volume is empty: restore the data from a backup."
+        ));
+        plans.push(Plan { intent: Intent::AbandonVolume, ..plan });
+        Some(())
+    }
+
+    /// The deletion of a PVC cannot be cancelled, so it has to finish. Protection turns that into a rebinding.
+    fn terminating(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
+        let (name, finalize) = (claim.name(), Operation::FinalizeClaim(id));
+        let holders: Vec<&Pod> = self.users(claim).filter(|pod| pod.on().is_some()).collect();
+        let mut actions: Vec<_> = holders.iter().map(|pod| Action::DeletePod(ObjectRef::of(*pod))).collect();
+        if holders.is_empty() || self.outcome.hypothesis.failure(finalize).is_some() {
+            let sentence = say!(
+                "PVC {name} を使う Pod をすべて止めて、削除を完了させる。",
+                "Stop all pods that use PVC {name}, so that its deletion finishes."
+            );
+            actions.insert(0, Action::manual(Command::Repair(finalize)));
+            return plans.push(Plan::new(sentence, actions));
+        }
+        let pods = listed(&holders.iter().map(|pod| pod.name()).collect::<Vec<_>>());
+        let sentence = say!(
+            "{pods} を削除して、PVC {name} の削除を完了させる。",
+            "Delete {pods} so that the deletion of PVC {name} finishes."
+        );
+        plans.push(Plan::new(sentence, actions.clone()));
+        if self.outcome.goal == Goal::Claim(id) {
+            let sentence = say!(
+                "PVC もデータも不要なら、{pods} を削除するだけにする。",
+                "If you no longer need the PVC or its data, just delete {pods}."
+            );
+            // A pod that nothing recreates is not deleted by a command that does not bring it back.
+            if holders.iter().any(|pod| !pod.finished() && pod.controller().is_none()) {
+                actions = actions.into_iter().map(Action::by_hand).collect();
+            }
+            plans.push(Plan { intent: Intent::FinishDeletion, ..Plan::new(sentence, actions) });
+        }
+    }
+
+    /// A PV was deleted while it is still bound.
+    fn migrate(&self, link: &Link, id: ClaimId) -> Option<Plan> {
+        let volume = self.outcome.objects(&link.about).volume;
+        let claim = text(&volume.claim)?.trim_start_matches('/');
+        let mut plan = Plan::new(
+            say!(
+                "必要なデータを別の PVC にコピーしてから、{claim} を削除する。",
+                "Copy the data to another PVC, then delete {claim}."
+            ),
+            [Action::manual(Command::DeleteClaim(id))],
+        );
+        plan.warn(say!(
+            "PV の削除は取り消せません。今の Pod が止まると、このボリュームは再アタッチできません。",
+            "The deletion of the PV cannot be cancelled. Once the pod stops, the volume cannot be attached again."
+        ));
+        Some(plan)
+    }
+
+    fn create_missing(&self, link: &Link) -> Option<Plan> {
+        let world = &self.outcome.world;
+        let pod = &world.pod(link.about.pod?)?.spec;
+        let missing = pod.claims.iter().find(|name| world.claim_named(&pod.namespace, name).is_none())?;
         let spec = ClaimSpec {
             class: new_name(),
             ..seen::Claim::pending(pod.namespace.clone(), missing.clone()).spec
         };
-        self.propose(
+        Some(Plan::new(
             say!(
-                "その PVC を同じ Namespace に作るか、Pod の claimName を直す。",
-                "Create that claim in the pod's namespace, or correct the pod's claimName."
+                "その PVC を Pod と同じ Namespace に作るか、Pod の claimName を直す。",
+                "Create the PVC in the pod's namespace, or correct the pod's claimName."
             ),
-            [Command::CreateClass(working_class()?), Command::CreateClaim(spec)],
-        );
-        Some(())
+            [Command::CreateClass(working_class(new_name()?)?), Command::CreateClaim(spec)]
+                .map(Action::manual),
+        ))
     }
 
-    /// A pod gives up a disk that is in the wrong place. Of several, the paste has to show which that is.
-    pub(super) fn elsewhere(&mut self, link: &Link) -> Option<()> {
-        let (all, space) = (self.outcome.claims(link).collect::<Vec<_>>(), self.space.clone());
-        for &id in &all {
-            let found = self.seen_claim(id);
-            let placed = text(&found.volume)
-                .and_then(|name| self.seen.volumes.get("", name)?.places.as_ref())
-                .is_some();
-            if placed || all.len() == 1 {
-                let claim = found.name();
-                self.propose(
-                    say!(
-                        "PVC {claim} を作り直す。クラスは WaitForFirstConsumer のものにします。",
-                        "Make the claim {claim} anew, with a class that binds WaitForFirstConsumer."
-                    ),
-                    self.provisioned_anew(id)?,
-                )
-                .by(&[format!("kubectl delete pvc {claim}{space}")])
-                .risking(say!(
-                    "先にスナップショットかコピーを取らないと、中身は失われます。",
-                    "Its contents are lost unless you take a snapshot or a copy first."
-                ));
-            }
-        }
-        Some(())
-    }
-
-    fn misfit(&mut self, id: ClaimId, at: VolumeId, seen: &situation::Volume) -> Option<()> {
-        let (spec, volume) = (&self.world.claim(id)?.spec, self.world.volume(at)?);
-
-        let wanted = &seen.meta.name;
-        if spec.volume.is_none() {
-            self.propose(say!("合うボリュームを作る。", "Make a volume that fits."), [fitting_volume(spec)?]);
-        }
-        if text(&seen.status) == Some("Released") {
-            let patch = r#"[{"op":"remove","path":"/spec/claimRef"}]"#;
-            self.propose(
-                say!(
-                    "{wanted} から前の持ち主の印(claimRef)を消す。データはそのままです。",
-                    "Remove the mark of the old owner (claimRef) from {wanted}. The data stays."
-                ),
-                [Command::ClearClaimRef(at, false)],
-            )
-            .by(&[format!("kubectl patch pv {wanted} --type=json -p '{patch}'")])
-            .risking(say!(
-                "この PVC は、前の持ち主のデータをそのまま受け取ります。渡してよいときだけ。",
-                "This claim then gets the old owner's data. Only if it may have them."
+    /// A PV nearly matches the PVC.
+    fn misfit(
+        &self,
+        id: ClaimId,
+        at: VolumeId,
+        shown: &situation::Volume,
+        plans: &mut Vec<Plan>,
+    ) -> Option<()> {
+        let (spec, volume) = (&self.outcome.world.claim(id)?.spec, self.outcome.world.volume(at)?);
+        let (claim, name) = (self.claim(id)?, &shown.meta.name);
+        plans.extend(create_volume(spec).filter(|_| spec.volume.is_none()));
+        if text(&shown.status) == Some("Released") {
+            let sentence = say!(
+                "{name} から古い claimRef を消す。データは残ります。",
+                "Remove the stale claimRef from {name}. Its data is kept."
+            );
+            plans.push_mut(Plan::new(sentence, [Action::ClearClaimRef(name.clone())])).warn(say!(
+                "この PVC から、前の所有者のデータを読み書きできるようになります。",
+                "This PVC can then read and overwrite the previous owner's data."
             ));
         }
         if volume.free() {
             let VolumeSpec { class, size, modes, block, .. } = volume.spec.clone();
-            let fitting = ClaimSpec { class, size, modes, block, selector: Vec::new(), ..spec.clone() };
-            self.propose(
-                say!("PVC を {wanted} に合わせて作り直す。", "Make the claim anew so that it fits {wanted}."),
-                [Command::DeleteClaim(id), WAIT, Command::CreateClaim(fitting)],
-            );
+            let matching = ClaimSpec { class, size, modes, block, selector: Vec::new(), ..spec.clone() };
+            plans.push(Plan::new(
+                say!("{name} に合わせて PVC を作り直す。", "Recreate the PVC so that it matches {name}."),
+                [
+                    Action::DeleteClaim(ObjectRef::of(claim)).by_hand(),
+                    Action::manual(Command::CreateClaim(matching)),
+                ],
+            ));
         } else if spec.volume.is_some() {
-            self.propose(
-                say!("別のボリュームを求める PVC を作り直す。", "Make the claim anew with another volume."),
-                self.provisioned_anew(id)?,
-            );
+            plans.extend(self.reprovision(claim, None, say!("別の volumeName", "another volumeName")));
         }
         Some(())
     }
 }
 
-/// For an object that somebody has yet to write.
-fn new_name() -> Option<Name> {
-    name(&unnamed::nth(unnamed::CLASS, 1))
+fn binds_late(class: &Class) -> bool {
+    text(&class.binding) == Some(Binding::WaitForFirstConsumer.as_str())
 }
 
-/// A class whose volumes are made at once, and can be used everywhere.
-fn working_class() -> Option<Class> {
-    Some(Class {
-        name: new_name()?,
-        driver: name(unnamed::DRIVER)?,
-        binding: Binding::Immediate,
-        reclaim: Reclaim::Delete,
-        expand: false,
-        default: false,
-        allowed: Vec::new(),
-    })
+fn check_pending(claim: &Claim) -> Option<Action> {
+    (text(&claim.status) == Some("Pending")).then(|| Action::CheckPending(ObjectRef::of(claim)))
+}
+
+fn set_default_class(class: &str) -> Plan {
+    let sentence =
+        say!("{class} をデフォルトの StorageClass にする。", "Make {class} the default StorageClass.");
+    let mut plan = Plan::new(sentence, [Action::SetDefaultClass(class.into())]);
+    plan.warn(say!(
+        "クラスター内の storageClassName のない PVC は、今後のものも含めてすべて {class} になります。",
+        "Every pending or future PVC in the cluster that has no storageClassName gets {class}."
+    ));
+    plan
+}
+
+fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
+    let pod =
+        PodSpec { namespace: spec.namespace.clone(), ..PodSpec::new(new_name()?, vec![spec.name.clone()]) };
+    let name = claim.name();
+    Some(Plan::new(
+        say!("{name} を使う Pod を起動する。", "Start a pod that uses {name}."),
+        [Command::Join(Node::ready(new_name()?).spec), Command::CreatePod(pod)].map(Action::manual),
+    ))
+}
+
+fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
+    Some(Plan::new(
+        say!("PVC に合う PV を作る。", "Create a PV that matches the PVC."),
+        [Action::manual(fitting_volume(claim)?)],
+    ))
+}
+
+/// The name of an object that somebody has yet to write.
+fn placeholder() -> String {
+    unnamed::nth(unnamed::CLASS, 1)
+}
+
+fn new_name() -> Option<Name> {
+    name(&placeholder())
 }
 
 fn fitting_volume(claim: &ClaimSpec) -> Option<Command> {

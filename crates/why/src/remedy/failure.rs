@@ -1,15 +1,16 @@
 //! Against an operation that fails: a repair, after which it is tried again.
 
-use super::Proposals;
+use super::action::{Action, ObjectRef};
+use super::{Context, Plan};
 use crate::answer::say;
-use crate::diagnosis::Objects;
 use crate::hypothesis::Sign;
 use crate::message::{Fault, Message, What};
 use crate::situation::text;
 use tsunagu_model::cluster::{Command, Goal, Link, Operation};
 
-impl Proposals<'_> {
-    pub(super) fn for_failure(&mut self, link: &Link, of: &Objects) -> Option<()> {
+impl Context<'_> {
+    pub(super) fn for_failure(&self, link: &Link, plans: &mut Vec<Plan>) -> Option<()> {
+        let of = self.outcome.objects(&link.about);
         let failure =
             self.outcome.hypothesis.failure(link.about.operation?).filter(|failure| failure.lasts)?;
         let (operation, node, none) = (failure.operation, &of.node.meta.name, Message::default());
@@ -100,48 +101,29 @@ impl Proposals<'_> {
             .iter()
             .map(|other| other.operation)
             .filter(|other| std::mem::discriminant(other) == std::mem::discriminant(&operation));
-        self.propose(sentence, alike.map(Command::Repair));
+        plans.push(Plan::new(sentence, alike.map(Command::Repair).map(Action::manual)));
         match (operation, self.outcome.goal) {
-            (Operation::Attach(_, id), Goal::Pod(pod)) if message.fault == Fault::TooMany => {
-                let moves =
-                    [vec![Command::Cordon(id)], self.anew(pod)?, vec![super::WAIT, Command::Uncordon(id)]]
-                        .concat();
-                let (name, space) = (self.outcome.pod_name(pod), self.space.clone());
-                self.propose(
-                    say!(
-                        "{node} を閉じてから Pod を作り直し、別のノードに置く。",
-                        "Close {node} for new pods and make the pod anew, so that it lands elsewhere."
-                    ),
-                    moves,
-                )
-                .by(&[
-                    format!("kubectl cordon {node}"),
-                    format!("kubectl delete pod {name}{space}"),
-                    format!("kubectl uncordon {node}"),
-                ])
-                .risking(say!(
-                    "コントローラーのない Pod は、自分で作り直す必要があります。",
-                    "A pod without a controller has to be created again by hand."
+            (Operation::Attach(..), Goal::Pod(pod)) if message.fault == Fault::TooMany => {
+                let sentence = say!(
+                    "{node} を cordon してから Pod を削除し、別のノードにスケジュールさせる。Pod が起動したら uncordon します。",
+                    "Cordon {node} and delete the pod, so that it is scheduled elsewhere. Uncordon the node once the pod runs."
+                );
+                plans.push(Plan::new(
+                    sentence,
+                    [Action::Cordon(node.clone()), Action::DeletePod(ObjectRef::of(self.pod(pod)?))],
                 ));
             }
+            // There is no command: `kubectl drain` would hang on the pod that cannot be unmounted.
             (Operation::Unmount(_), _) => {
                 let id = link.about.node?;
-                self.propose(
-                    say!(
-                        "{node} の Pod を移してから、{node} を再起動する。",
-                        "Move the pods away from {node}, then restart it."
-                    ),
-                    [
-                        Command::Cordon(id),
-                        Command::PowerOff(id),
-                        Command::Repair(operation),
-                        Command::PowerOn(id),
-                    ],
-                )
-                .by(&[format!("kubectl drain {node} --ignore-daemonsets")])
-                .risking(say!(
-                    "{node} のほかの Pod も移ります。Pod を強制削除しても、ディスクは外れません。",
-                    "All other pods of {node} move, too. Deleting the pod by force does not free the disk."
+                let sentence = say!(
+                    "{node} のほかの Pod を移してから、{node} を再起動する。",
+                    "Move the other pods off {node}, then reboot it."
+                );
+                let reboot = [Command::PowerOff(id), Command::Repair(operation), Command::PowerOn(id)];
+                plans.push_mut(Plan::new(sentence, reboot.map(Action::manual))).warn(say!(
+                    "Pod を強制削除しても、ボリュームはデタッチされません。",
+                    "Force deleting the pod does not detach the volume."
                 ));
             }
             _ => {}

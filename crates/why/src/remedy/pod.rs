@@ -1,275 +1,417 @@
-//! Against a node that does not answer, a pod that keeps a disk, and the lack of a node that fits.
+//! Plans against an unreachable node, a pod that holds a volume, and the lack of a suitable node.
 
-use super::{Proposals, WAIT};
-use crate::answer::say;
-use crate::diagnosis::Objects;
+use super::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use super::{Context, Intent, Plan, script};
+use crate::answer::{Text, say};
 use crate::situation::{Kind, Pod};
 use crate::unnamed;
-use crate::world::{name, workload_key};
+use crate::world::name;
 use tsunagu_model::cluster::seen::Node;
-use tsunagu_model::cluster::{
-    Command, Effect, Goal, HOSTNAME, Label, Link, NodeSpec, PodId, PodSpec, Rule, WorkloadKind,
-};
-use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::cluster::{Command, Goal, HOSTNAME, Label, Link, NodeSpec, PodId, PodPhase, Rule};
+use tsunagu_model::place::NodeId;
 
-impl Proposals<'_> {
-    pub(super) fn for_pod(&mut self, link: &Link, of: &Objects) -> Option<()> {
+impl Context<'_> {
+    pub(super) fn for_pod(&self, link: &Link, plans: &mut Vec<Plan>) -> Option<()> {
         if let Some(node) = self.outcome.dead_node(link) {
-            return self.dead_node(node, link, of);
+            return self.dead_node(node, link, plans);
         }
+        plans.extend(self.roll_back().filter(|_| self.outcome.within.is_none()));
         match link.rule {
-            Rule::StillWanted => self.holder(link.about.pod?, &of.pod),
-            Rule::SinglePodHere => self.holder(link.about.other?, &self.outcome.other(link).pod),
-            Rule::AffinityHere => self.through_scheduler(link.about.pod?),
+            Rule::StillWanted => self.holder(link.about.pod?, plans)?,
+            Rule::SinglePodHere => self.holder(link.about.other?, plans)?,
+            Rule::AffinityHere => plans.extend(self.remove_node_name(link.about.pod?)),
             Rule::TooManyVolumes => {
-                let join = self.join(link, true)?;
-                self.propose(
+                self.reopen_nodes(link, plans);
+                plans.push(Plan::new(
                     say!(
-                        "ノードを足す。ディスクを使うほかの Pod を移しても、場所が空きます。",
-                        "Add a node. Moving another pod with a disk away makes room, too."
+                        "ノードを追加するか、ボリュームを使うほかの Pod を移す。",
+                        "Add a node, or move another pod that has a volume."
                     ),
-                    [join],
-                );
-                Some(())
+                    [self.add_node(link, true)?],
+                ));
             }
             Rule::NodeUnavailable
             | Rule::SelectorMismatch
             | Rule::PodsApart
             | Rule::NoRoom
             | Rule::VolumeAffinity
-            | Rule::VolumeZone => self.no_node(link),
-            _ => None,
-        }
-    }
-
-    /// Deletes a pod; its controller makes it again, or else the person does.
-    pub(super) fn anew(&self, id: PodId) -> Option<Vec<Command>> {
-        let pod = self.world.pod(id)?;
-        let by_hand =
-            [WAIT, Command::CreatePod((*pod.spec).clone())].into_iter().filter(|_| pod.owner.is_none());
-        Some([Command::DeletePod(id)].into_iter().chain(by_hand).collect())
-    }
-
-    /// The same with a manifest that no longer asks for certain nodes, or asks for this one.
-    fn unconstrained(&self, id: PodId, node_name: Option<Name>) -> Option<Vec<Command>> {
-        let pod = self.world.pod(id)?;
-        let spec = PodSpec { selector: Vec::new(), node_name, ..(*pod.spec).clone() };
-        let orphan = pod.owner.map(|owner| Command::DeleteWorkload(owner.workload, true));
-        Some(orphan.into_iter().chain([Command::DeletePod(id), WAIT, Command::CreatePod(spec)]).collect())
-    }
-
-    pub(super) fn through_scheduler(&mut self, id: PodId) -> Option<()> {
-        let (name, space) = (self.outcome.pod_name(id), self.space.clone());
-        self.propose(say!("nodeName を使わずに Pod を作り直し、スケジューラーに任せる。ノードを選ぶなら nodeSelector で。", "Make the pod anew without nodeName, so that it passes the scheduler. To choose a node, use a nodeSelector."), self.unconstrained(id, None)?)
-            .by(&[format!("kubectl delete pod {name}{space}")]);
-        Some(())
-    }
-
-    /// A pod without a controller is not made again by itself.
-    pub(super) fn create_again(&mut self) -> Option<()> {
-        let Goal::Pod(id) = self.outcome.goal else { return None };
-        let (pod, name) = (self.world.pod(id).filter(|pod| pod.owner.is_none())?, self.outcome.pod_name(id));
-        self.propose(
-            say!(
-                "{name} にはコントローラーがないので、消えたら作り直す。",
-                "When {name} is gone, create it again: it has no controller."
-            ),
-            [WAIT, Command::CreatePod((*pod.spec).clone())],
-        );
-        Some(())
-    }
-
-    fn restart(&mut self, id: NodeId, node: &str) {
-        self.propose(
-            say!("{node} か、その kubelet を起動し直す。", "Start {node}, or its kubelet, again."),
-            [Command::PowerOn(id), Command::Connect(id)],
-        );
-    }
-
-    fn dead_node(&mut self, id: NodeId, link: &Link, of: &Objects) -> Option<()> {
-        let (node, other, space) = (&of.node.meta.name, of.pod.name(), self.space.clone());
-        if of.node.status.is_none() {
-            return self.create_again();
-        }
-        let off = say!(
-            "{node} の電源が切れていると確かめてから。動いていると、2 つの Pod が同じディスクに書き込みます。",
-            "Only if you are sure that {node} is off: else two pods write to one disk."
-        );
-        self.restart(id, node);
-        self.propose(
-            say!(
-                "{node} を使用停止(out-of-service)にする(1.26 以降)。戻すときはテイントを外します。",
-                "Declare {node} out of service (1.26 and later). Remove the taint when it returns."
-            ),
-            [Command::TaintOutOfService(id, Effect::NoExecute)],
-        )
-        .by(&[format!("kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute")])
-        .risking(off.clone());
-        let pod = link.about.pod.filter(|_| self.outcome.within.is_none())?;
-        let attached = self.world.attachments().iter().any(|one| one.node == id);
-        let sentence = if attached {
-            say!(
-                "{other} を強制削除する。ディスクが外れるのは 6 分後です。",
-                "Delete {other} by force. The disk is detached 6 minutes later."
-            )
-        } else {
-            say!("{other} を強制削除する。", "Delete {other} by force.")
-        };
-        self.propose(sentence, [Command::ForceDeletePod(pod)])
-            .by(&[format!("kubectl delete pod {other}{space} --force --grace-period=0")])
-            .risking(off);
-        Some(())
-    }
-
-    /// A pod keeps what another waits for.
-    fn holder(&mut self, id: PodId, holder: &Pod) -> Option<()> {
-        let (other, space) = (holder.name(), self.space.clone());
-        let Goal::Pod(waiting) = self.outcome.goal else { return None };
-        let (ours, its) = (
-            self.outcome.chain.first().and_then(|link| self.world.pod(link.about.pod?))?.owner,
-            self.world.pod(id)?.owner,
-        );
-        let seen = self.outcome.hypothesis.cluster.pods.iter().nth(waiting.index())?;
-        let siblings = self
-            .seen
-            .pods
-            .get(&seen.meta.namespace, seen.name())
-            .and_then(Pod::controller)
-            .is_some_and(|own| Some(own) == holder.controller())
-            || workload_key(seen).is_some() && workload_key(seen) == workload_key(holder);
-        if !siblings && seen.on().is_some() && seen.on() != holder.on() {
-            let (waits, node) = (seen.name(), holder.on()?);
-            self.propose(say!("{waits} を {other} と同じノードで動かす(podAffinity)。同じノードなら、ディスクを一緒に使えます。", "Run {waits} on the node of {other} (podAffinity): pods of one node can share the disk."), self.unconstrained(waiting, name(node))?)
-.risking(say!("2 つが同じファイルに書き込まないときだけ。", "Only if the two do not write to the same files."));
-        }
-        match holder.controller() {
-            // Deleted, it would be back at once.
-            Some((Kind::DaemonSet, set)) => {
-                self.propose(say!("この PVC を DaemonSet {set} から外す。全ノードで使うには ReadWriteMany が必要です。", "Take this claim out of the DaemonSet {set}. A volume for all nodes has to be ReadWriteMany."), [Command::Scale(its?.workload, 0)]);
-                return Some(());
-            }
-            Some((Kind::StatefulSet, set)) if siblings => {
-                self.propose(
-                    say!(
-                        "{set} の Pod ごとに PVC を分ける(volumeClaimTemplates)。",
-                        "Give each pod of {set} a claim of its own (volumeClaimTemplates)."
-                    ),
-                    [Command::Scale(its?.workload, 0)],
-                )
-                .risking(say!(
-                    "StatefulSet は作り直しになり、新しいディスクは空です。",
-                    "The StatefulSet has to be made anew, and the new disks are empty."
-                ));
-                return Some(());
-            }
+            | Rule::VolumeZone => self.no_node(link, plans)?,
             _ => {}
         }
-        let Some(((kind, _, theirs), its)) = workload_key(holder).zip(its) else {
-            self.propose(
-                say!("{other} を削除して、ディスクを空ける。", "Delete {other} to free the disk."),
-                [Command::DeletePod(id)],
-            )
-            .by(&[format!("kubectl delete pod {other}{space}")])
-            .risking(say!("{other} は止まります。コントローラーがあると作り直され、先にディスクを取り返すことがあります。", "{other} stops. If it has a controller, it is made again and may take the disk back first."));
-            return Some(());
-        };
-        let scale =
-            |replicas| [format!("kubectl scale {} {theirs}{space} --replicas={replicas}", kind.short())];
-        match ours.filter(|ours| ours.workload == its.workload) {
-            Some(ours) if ours.revision != its.revision && kind == Kind::Deployment => {
-                self.propose(say!("更新を取り消す。古い Pod は動き続けます。", "Take the update back. The old pod keeps running."), [Command::Undo(its.workload)])
-                    .by(&[format!("kubectl rollout undo deployment/{theirs}{space}")]);
-                let patch = r#"{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}"#;
-                self.propose(say!("更新の方法を Recreate にする。古い Pod が先に終わります。", "Change the strategy to Recreate. The old pod then ends first."), [Command::SetStrategy(its.workload, WorkloadKind::Recreate)])
-                    .by(&[format!("kubectl patch deployment {theirs}{space} -p '{patch}'")])
-                    .risking(say!("入れ替わる間、サービスは止まります。", "The service is down while the pods change places."));
-            }
-            Some(_) => self.propose(say!("レプリカを 1 つにする。このディスクは 1 つのノードにしかつながりません。", "Scale to one replica: this disk can be on one node only."), [Command::Scale(its.workload, 1)])
-                .by(&scale(1))
-                .risking(say!("待っている Pod が消えます。両方必要なら ReadWriteMany のストレージを使います。", "The waiting pod goes away. If you need both, use storage with ReadWriteMany.")),
-            None => self.propose(say!("{theirs} を止めて、ディスクを空ける。", "Stop {theirs} to free the disk."), [Command::Scale(its.workload, 0)])
-                .by(&scale(0))
-                .risking(say!("{theirs} は止まります。両方必要なら、同じノードに置くか ReadWriteMany のストレージを使います。", "{theirs} is down then. If you need both, put them on one node or use storage with ReadWriteMany.")),
-        }
         Some(())
     }
 
-    /// A new node where the volumes of a link's pod are; `fitting`: with the labels that the pod asks for.
-    fn join(&self, link: &Link, fitting: bool) -> Option<Command> {
+    /// The pod that waits: the one asked about, or its replacement.
+    fn waiting_pod(&self) -> Option<PodId> {
+        self.outcome
+            .chain
+            .iter()
+            .find_map(|link| link.about.pod)
+            .filter(|_| matches!(self.outcome.goal, Goal::Pod(_)))
+    }
+
+    /// A pod of the input that has the same template as a simulated one.
+    fn pod_like(&self, id: PodId) -> Option<&Pod> {
+        self.pod(id).or_else(|| Some(self.replicas(id).next()?.1))
+    }
+
+    /// Changes a pod where it is defined: in its owner's template, or else by recreating it. Also returns what
+    /// a sentence calls that place.
+    fn edit_pod(&self, id: PodId, edit: PodEdit) -> Option<(Text, Vec<Action>)> {
+        let pod = self.pod_like(id)?;
+        let (object, name) = (ObjectRef::of(pod), pod.name());
+        if self.outcome.world.pod(id)?.owner.is_none() {
+            let manifest = Manifest::Pod(object.clone(), edit);
+            let actions =
+                [Action::Save(manifest.clone()), Action::DeletePod(object), Action::Create(manifest)];
+            return Some(match self.input_owner(pod) {
+                Some("") => (say!("{name} を作り直して", "Recreate {name}"), actions.into()),
+                _ => (
+                    say!(
+                        "{name} (コントローラーがあればそのテンプレート) を変更して",
+                        "Change {name}, or its controller's template,"
+                    ),
+                    actions.map(Action::by_hand).into(),
+                ),
+            });
+        }
+        let Some(workload) = self.workload(pod) else {
+            let owner = WorkloadRef { object: object.clone(), pod: object.clone() };
+            return Some((
+                say!(
+                    "{name} のコントローラーの Pod テンプレートを変更して",
+                    "Change the pod template of the controller of {name}"
+                ),
+                [Action::EditTemplate(owner, edit), Action::DeletePod(object)].map(Action::by_hand).into(),
+            ));
+        };
+        let (kind, owner) = (workload.object.kind, workload.object.kind.object(&workload.object.name));
+        let mut actions = vec![Action::EditTemplate(workload, edit)];
+        // A StatefulSet does not replace a pod that has never become Ready.
+        if kind == Kind::StatefulSet {
+            let world = &self.outcome.world;
+            let pending = |pod: &ObjectRef| {
+                pod.pod(world).and_then(|id| world.pod(id)).is_some_and(|pod| pod.phase == PodPhase::Pending)
+            };
+            actions.extend(
+                self.replicas(id).map(|(_, pod)| ObjectRef::of(pod)).filter(pending).map(Action::DeletePod),
+            );
+        }
+        Some((say!("{owner} の Pod テンプレートを変更して", "Change the pod template of {owner}"), actions))
+    }
+
+    pub(super) fn remove_node_name(&self, id: PodId) -> Option<Plan> {
+        let (Text { ja, en }, actions) = self.edit_pod(id, PodEdit::Reschedule)?;
+        Some(Plan::new(
+            say!(
+                "{ja}、スケジューラーを迂回する nodeName を外す。ノードの指定には nodeSelector を使います。",
+                "{en} to remove nodeName, which bypasses the scheduler. To choose a node, use a nodeSelector."
+            ),
+            actions,
+        ))
+    }
+
+    pub(super) fn recreate_when_gone(&self) -> Option<Plan> {
+        let Goal::Pod(id) = self.outcome.goal else { return None };
+        let pod =
+            self.pod(id).filter(|_| self.outcome.world.pod(id).is_some_and(|pod| pod.owner.is_none()))?;
+        let (manifest, name) = (Manifest::Pod(ObjectRef::of(pod), PodEdit::Reschedule), pod.name());
+        Some(Plan::new(
+            say!(
+                "{name} にはコントローラーがないので、削除されたら作り直す。",
+                "Recreate {name} once it is gone: it has no controller."
+            ),
+            [Action::Create(manifest).by_hand()],
+        ))
+    }
+
+    /// Returns a Deployment to the revision that still has a Ready pod, which need not be the previous one.
+    fn roll_back(&self) -> Option<Plan> {
+        let (world, waiting) = (&self.outcome.world, self.waiting_pod()?);
+        let current = world.workload(world.pod(waiting)?.owner?.workload)?.revision;
+        let (_, working) = self.replicas(waiting).find(|(id, _)| {
+            world
+                .pod(*id)
+                .is_some_and(|pod| pod.ready && pod.owner.is_some_and(|owner| owner.revision != current))
+        })?;
+        let workload = self.workload(working).filter(|workload| workload.object.kind == Kind::Deployment)?;
+        let (name, pod) = (workload.object.name.clone(), working.name());
+        Some(Plan::new(
+            say!(
+                "deployment/{name} を、実行中の {pod} のリビジョンにロールバックする。それ以降のテンプレートの変更は取り消されます。",
+                "Roll deployment/{name} back to the revision that {pod} is running. This reverts all later template changes."
+            ),
+            [Action::RollBack { workload, replica_set: working.controller()?.1.into() }],
+        ))
+    }
+
+    fn dead_node(&self, id: NodeId, link: &Link, plans: &mut Vec<Plan>) -> Option<()> {
+        let found = self.outcome.node(id);
+        let node = &found.meta.name;
+        if found.status.is_none() {
+            plans.extend(self.recreate_when_gone());
+            return Some(());
+        }
+        let fenced = say!(
+            "先に {node} の電源が切れていることを確認してください。",
+            "First make sure that {node} is powered off."
+        );
+        plans.push(restart(node));
+        let taint = say!(
+            "{node} に out-of-service テイントを付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら外します。",
+            "Taint {node} out-of-service, which evicts all its pods (1.26 and later). Remove the taint when it returns."
+        );
+        plans.push_mut(Plan::new(taint, [Action::TaintOutOfService(node.clone())])).warn(fenced.clone());
+
+        let pod = self.pod(link.about.pod.filter(|_| self.outcome.within.is_none())?)?;
+        let name = pod.name();
+        let mut sentence = say!("{name} を強制削除する。", "Force delete {name}.");
+        if self.outcome.world.attachments().iter().any(|one| one.node == id) {
+            sentence = sentence.and(&say!(
+                "ボリュームは 6 分後に強制デタッチされます。",
+                "Its volume is force detached 6 minutes later."
+            ));
+        }
+        plans.push_mut(Plan::new(sentence, [Action::ForceDeletePod(ObjectRef::of(pod))])).warn(fenced);
+        Some(())
+    }
+
+    /// A running pod holds the volume for which another waits.
+    fn holder(&self, id: PodId, plans: &mut Vec<Plan>) -> Option<()> {
+        let waiting = self.waiting_pod()?;
+        let (holder, pod) = (self.pod_like(id)?, self.pod_like(waiting)?);
+        let workload = self.workload(holder);
+        let siblings = match workload.as_ref().zip(self.workload(pod)) {
+            Some((theirs, ours)) => theirs.object == ours.object,
+            None => self
+                .input_owner(pod)
+                .is_some_and(|owner| !owner.is_empty() && Some(owner) == self.input_owner(holder)),
+        };
+        if !siblings {
+            plans.extend(self.colocate(waiting, id));
+        }
+        plans.push(match (holder.controller(), workload) {
+            (Some((Kind::DaemonSet, set)), _) => Plan::new(
+                say!(
+                    "この PVC を DaemonSet {set} から外す。全ノードで使うには ReadWriteMany が必要です。",
+                    "Remove this PVC from DaemonSet {set}. A volume for all nodes must be ReadWriteMany."
+                ),
+                [Action::manual(Command::Scale(self.outcome.world.pod(id)?.owner?.workload, 0))],
+            ),
+            (_, Some(workload)) if siblings => self.stop_sharing(workload, waiting, id)?,
+            (_, Some(workload)) => {
+                let name = workload.object.kind.object(&workload.object.name);
+                let sentence = say!(
+                    "{name} を 0 にスケールして、ボリュームを解放する。",
+                    "Scale {name} to zero to release the volume."
+                );
+                Plan::new(sentence, [Action::Scale(workload, 0)])
+            }
+            (_, None) => self.delete_holder(holder),
+        });
+        Some(())
+    }
+
+    fn delete_holder(&self, holder: &Pod) -> Plan {
+        let (object, name) = (ObjectRef::of(holder), holder.name());
+        let sentence =
+            say!("{name} を削除して、ボリュームを解放する。", "Delete {name} to release the volume.");
+        let mut plan = Plan::new(sentence, [Action::DeletePod(object.clone())]);
+        if holder.controller().is_none() {
+            let file = script::file(&object);
+            plan.actions.insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
+            if !unnamed::is(name) {
+                plan.warn(say!(
+                    "ボリュームが空いたら、kubectl create -f {file} で作り直せます。",
+                    "Once the volume is free again, recreate the pod with: kubectl create -f {file}."
+                ));
+            }
+        }
+        if self.input_owner(holder) != Some("") {
+            plan.warn(say!(
+                "コントローラーが Pod を作り直すと、先にボリュームを取り返すことがあります。",
+                "If a controller recreates the pod, it may take the volume back first."
+            ));
+        }
+        plan
+    }
+
+    /// Two pods of one workload compete for a volume.
+    fn stop_sharing(&self, workload: WorkloadRef, waiting: PodId, holder: PodId) -> Option<Plan> {
+        let owner = |id| self.outcome.world.pod(id)?.owner;
+        let (kind, name) = (workload.object.kind, workload.object.kind.object(&workload.object.name));
+        if kind == Kind::Deployment && owner(waiting)?.revision != owner(holder)?.revision {
+            let sentence = say!(
+                "{name} の更新戦略を Recreate にして、古い Pod を先に終了させる。",
+                "Change the strategy of {name} to Recreate, so that the old pod terminates first."
+            );
+            let mut plan = Plan::new(sentence, [Action::UseRecreateStrategy(workload)]);
+            plan.warn(say!("更新のたびにダウンタイムが発生します。", "Every rollout then causes downtime."));
+            return Some(plan);
+        }
+        let mut plan = Plan::new(
+            say!(
+                "{name} のレプリカを 1 つにする。このボリュームはレプリカ間で共有できません。",
+                "Scale {name} to one replica: its replicas cannot share this volume."
+            ),
+            [Action::Scale(workload, 1)],
+        );
+        plan.warn(say!(
+            "ほかのレプリカはなくなります。複数必要なら、ReadWriteMany のストレージか StatefulSet の volumeClaimTemplates を使います。",
+            "The other replicas are removed. To run several, use ReadWriteMany storage or a StatefulSet's volumeClaimTemplates."
+        ));
+        // Where each replica is simulated on its own, scaling the set down means stopping the one that waits.
+        if owner(waiting)?.workload != owner(holder)?.workload {
+            plan.actions.insert(0, Action::manual(Command::Scale(owner(waiting)?.workload, 0)));
+        }
+        Some(plan)
+    }
+
+    /// The keys of a pod's `nodeSelector` that rule out a node.
+    fn conflicting_keys(&self, pod: PodId, node: NodeId) -> Option<Vec<String>> {
+        let (world, mut keys) = (&self.outcome.world, Vec::new());
+        let labels = &world.node(node)?.labels;
+        let like = self.pod_like(pod)?;
+        let owner = self.workload(like).and_then(|WorkloadRef { object, .. }| {
+            self.input.workloads(object.kind).get(&object.namespace, &object.name)
+        });
+        for (key, value) in
+            owner.map_or(like, |owner| &owner.template).selector.iter().map(|fact| &fact.value)
+        {
+            if Label::find(labels, key) != Some(value) {
+                keys.push(key.clone());
+            }
+        }
+        Some(keys)
+    }
+
+    fn colocate(&self, waiting: PodId, holder: PodId) -> Option<Plan> {
+        let world = &self.outcome.world;
+        let id = world
+            .pod(holder)?
+            .on()
+            .filter(|id| world.pod(waiting).and_then(|pod| pod.on()).is_some_and(|own| own != *id))?;
+        let host = Label::find(&world.node(id)?.labels, HOSTNAME)?;
+        let edit = PodEdit::Selector { remove: self.conflicting_keys(waiting, id)?, host: Some(host.into()) };
+        let (Text { ja, en }, mut actions) = self.edit_pod(waiting, edit)?;
+        let (node, other) = (self.outcome.node(id).meta.name, self.outcome.pod_name(holder));
+        // The hostname label can differ from the name of the node.
+        if self.input.nodes.get("", &node).is_none_or(|node| node.labels.is_empty()) {
+            actions = actions.into_iter().map(Action::by_hand).collect();
+        }
+        let mut plan = Plan::new(
+            say!(
+                "{ja}、{other} と同じ {node} で動かす。同じノードの Pod は ReadWriteOnce のボリュームを共有できます。",
+                "{en} to run on {node}, next to {other}. Pods on one node can share a ReadWriteOnce volume."
+            ),
+            actions,
+        );
+        plan.warn(say!(
+            "両方の Pod が同時にマウントします。同じファイルに書き込むとデータが壊れるおそれがあります。",
+            "Both pods then mount the volume at once, which can corrupt data if they write to the same files."
+        ));
+        Some(plan)
+    }
+
+    /// Removes as little of the `nodeSelector` as lets the pod run where its volumes are.
+    fn relax_selector(&self, link: &Link) -> Option<Plan> {
+        let pod = link.about.pod?;
+        let options = self.outcome.nodes_near(link).into_iter().filter_map(|node| {
+            Some((
+                !self.outcome.node(node).open(),
+                self.conflicting_keys(pod, node).filter(|keys| !keys.is_empty())?,
+            ))
+        });
+        let (_, remove) = options.min_by_key(|(unavailable, keys)| (*unavailable, keys.len()))?;
+        let keys = remove.join(", ");
+        let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::Selector { remove, host: None })?;
+        let mut plan = Plan::new(
+            say!("{ja}、nodeSelector から {keys} を外す。", "{en} to remove {keys} from its nodeSelector."),
+            actions,
+        );
+        plan.warn(say!(
+            "Pod がほかのノードでも動ける場合に限ります。",
+            "Only if the pod may run on other nodes."
+        ));
+        Some(plan)
+    }
+
+    /// A new node that can access the pod's volumes; if `matching`, it also has the labels that the pod selects.
+    fn add_node(&self, link: &Link, matching: bool) -> Option<Action> {
         let volumes = self.outcome.volumes(link);
         let places = volumes.iter().flat_map(|volume| volume.spec.requirements());
         let mut labels: Vec<Label> =
             places.filter_map(|one| Some(Label::new(&one.key, one.values.first()?))).collect();
-        labels.extend(self.world.pod(link.about.pod?)?.spec.selector.iter().filter(|_| fitting).cloned());
-        Some(Command::Join(NodeSpec {
-            labels,
-            ..Node::ready(name(&unnamed::nth(unnamed::SPARE_NODE, 1))?).spec
-        }))
+        labels.extend(
+            self.outcome.world.pod(link.about.pod?)?.spec.selector.iter().filter(|_| matching).cloned(),
+        );
+        let node = Node::ready(name(&unnamed::nth(unnamed::SPARE_NODE, 1))?);
+        Some(Action::manual(Command::Join(NodeSpec { labels, ..node.spec })))
     }
 
-    fn no_node(&mut self, link: &Link) -> Option<()> {
-        let near = self.outcome.nodes_near(link).into_iter().map(|id| (id, self.outcome.node(id)));
-        let reached = near.len() > 0;
-        let closed: Vec<_> = near.filter(|(_, node)| !node.open()).collect();
-
-        for (id, node) in &closed {
-            let node_name = &node.meta.name;
-            let now = self.world.node(*id)?;
-            if !now.ready() {
-                self.restart(*id, node_name);
-            } else if now.out_of_service.is_some() {
-                self.propose(
-                    say!(
-                        "{node_name} から out-of-service のテイントを外す。",
-                        "Remove the taint out-of-service from {node_name}."
-                    ),
-                    [Command::Untaint(*id)],
-                )
-                .by(&[format!("kubectl taint nodes {node_name} node.kubernetes.io/out-of-service-")]);
-            } else if now.cordoned {
-                self.propose(
-                    say!("{node_name} を開ける(uncordon)。", "Open {node_name} again (uncordon)."),
-                    [Command::Uncordon(*id)],
-                )
-                .by(&[format!("kubectl uncordon {node_name}")]);
+    /// Proposes to bring back each unavailable node that can access the pod's volumes. Returns whether there is one.
+    fn reopen_nodes(&self, link: &Link, plans: &mut Vec<Plan>) -> bool {
+        let count = plans.len();
+        plans.extend(self.outcome.nodes_near(link).into_iter().filter_map(|id| {
+            let (state, node) = (self.outcome.world.node(id)?, self.outcome.node(id).meta.name);
+            if !state.ready() {
+                Some(restart(&node))
+            } else if state.out_of_service.is_some() {
+                let sentence = say!(
+                    "{node} から out-of-service テイントを外す。",
+                    "Remove the out-of-service taint from {node}."
+                );
+                Some(Plan::new(sentence, [Action::RemoveOutOfService(node)]))
+            } else {
+                state.cordoned.then(|| {
+                    Plan::new(say!("{node} を uncordon する。", "Uncordon {node}."), [Action::Uncordon(node)])
+                })
             }
-        }
-        let mut places = self
-            .outcome
-            .hypothesis
-            .cluster
-            .volumes
-            .iter()
-            .flat_map(|volume| &volume.places)
-            .flat_map(|places| &places.value);
+        }));
+        plans.len() > count
+    }
+
+    fn no_node(&self, link: &Link, plans: &mut Vec<Plan>) -> Option<()> {
+        let (pod, unavailable) = (link.about.pod?, self.reopen_nodes(link, plans));
+        let relaxed = self.relax_selector(link);
+        plans.extend(relaxed.clone());
+        let mut places =
+            self.cluster().volumes.iter().flat_map(|volume| &volume.places).flat_map(|places| &places.value);
         let local = places.any(|(key, _)| key == HOSTNAME);
         let tied = self.outcome.volumes(link).iter().any(|volume| volume.spec.affinity.is_some());
-        if !matches!(link.rule, Rule::VolumeAffinity | Rule::VolumeZone) && (closed.is_empty() || !tied) {
-            self.propose(
-                say!(
-                    "その条件を満たすノードを用意するか、Pod の条件を変える。",
-                    "Provide a node that meets this, or change what the pod asks for."
-                ),
-                [self.join(link, true)?],
+        if !(matches!(link.rule, Rule::VolumeAffinity | Rule::VolumeZone) || unavailable && tied) {
+            let sentence = say!(
+                "Pod の要件を満たすノードを追加するか、要件を変える。",
+                "Add a node that meets the pod's requirements, or change them."
             );
-            return Some(());
-        }
-        if closed.is_empty() {
-            let moves = [vec![self.join(link, false)?], self.unconstrained(link.about.pod?, None)?].concat();
-            self.propose(say!("ディスクのある場所で Pod を動かす: そこに空きのあるノードを用意し、nodeSelector と affinity を合わせる。", "Let the pod run where its disk is: have a node with room there, and a node selector and affinity that allow it."), moves);
-            // No data are given up where the node of the disk is only full, or tainted.
-            if !reached || !self.outcome.objects(&link.about).pod.selector.is_empty() {
-                self.elsewhere(link);
+            plans.push(Plan::new(sentence, [self.add_node(link, true)?]));
+        } else if !unavailable {
+            let sentence = say!(
+                "ボリュームのある場所で Pod を動かす: そこに空きのあるノードを用意し、nodeSelector と affinity を合わせる。",
+                "Run the pod where its volume is: provide a node with capacity there, and a nodeSelector and affinity that allow it."
+            );
+            let (_, edit) = self.edit_pod(pod, PodEdit::Unconstrain)?;
+            plans.push(Plan::new(sentence, [self.add_node(link, false)?].into_iter().chain(edit)));
+            // A volume is not given up just because its node is full or tainted.
+            if relaxed.is_some() || self.outcome.nodes_near(link).is_empty() {
+                plans.extend(
+                    self.replace_volumes(link).map(|plan| Plan { intent: Intent::AbandonVolume, ..plan }),
+                );
             }
         } else if !local {
-            self.propose(
-                say!(
-                    "同じゾーンにノードを足す(ゾーンのディスクの場合)。",
-                    "Add a node in the same zone, if the disk belongs to a zone and not to that node."
-                ),
-                [self.join(link, true)?],
+            let sentence = say!(
+                "同じゾーンにノードを追加する(ゾーン単位のボリュームの場合)。",
+                "Add a node in the same zone, if the volume is zonal and not local to that node."
             );
+            plans.push(Plan::new(sentence, [self.add_node(link, true)?]));
         }
         Some(())
     }
+}
+
+fn restart(node: &str) -> Plan {
+    Plan::new(
+        say!("{node} か、その kubelet を再起動する。", "Restart {node} or its kubelet."),
+        [Action::RestartNode(node.into())],
+    )
 }

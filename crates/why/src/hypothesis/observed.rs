@@ -1,0 +1,118 @@
+//! The cluster as its manifests show it. A hypothesis has just enough objects to explain one wait, but a
+//! fix also affects the other replicas, their volumes and the other pods of a node.
+
+use super::{Hypothesis, Sign};
+use crate::situation::{Claim, Kind, Node, Object, Pod, Situation, Table, filled, text};
+use crate::unnamed;
+use crate::world::{Index, Slice};
+use tsunagu_model::cluster::seen::Seen;
+
+/// Larger workloads are too slow to simulate for every fix of every pod.
+const MAX_PODS: usize = 64;
+/// In a larger cluster, only the nodes of the hypothesis and those in use are simulated.
+const MAX_NODES: usize = 24;
+
+impl Hypothesis {
+    /// This hypothesis with its objects taken unchanged from the input, and everything that depends on them.
+    ///
+    /// Pods, PVCs and PVs keep their IDs. Returns `None` unless the input has their manifests.
+    pub(crate) fn observed(&self, index: &Index<'_>) -> Option<(Hypothesis, Seen)> {
+        let slice = self.slice(index).filter(|slice| has_manifests(index, slice))?;
+        let sets = slice
+            .pods
+            .iter()
+            .filter_map(|pod| index.seen.stateful_sets.get(&pod.meta.namespace, pod.controller()?.1));
+        let cluster = Situation {
+            pods: table(&slice.pods),
+            claims: table(&slice.claims),
+            volumes: table(&slice.volumes),
+            nodes: table(&slice.nodes),
+            classes: index.seen.classes.clone(),
+            stateful_sets: table(&sets.collect::<Vec<_>>()),
+            attachments: self.cluster.attachments.clone(),
+            ..Situation::default()
+        };
+        let failures = self.failures.iter().filter(|failure| !matches!(failure.sign, Sign::Unseen));
+        let hypothesis = Hypothesis {
+            cluster,
+            failures: failures.cloned().collect(),
+            timings: self.timings.clone(),
+            head_start: self.head_start,
+            ..Hypothesis::default()
+        };
+        Some((hypothesis, index.world(&slice)?))
+    }
+
+    fn slice<'s>(&self, index: &Index<'s>) -> Option<Slice<'s>> {
+        let (input, cluster) = (index.seen, &self.cluster);
+        let pods = originals(cluster.pods.iter(), &input.pods)?;
+        let claims = originals(cluster.claims.iter(), &input.claims)?;
+        let volumes = originals(cluster.volumes.iter(), &input.volumes)?;
+        let nodes =
+            originals(cluster.nodes.iter().filter(|node| !unnamed::is(&node.meta.name)), &input.nodes)?;
+        // Such a pod is not expected to recover on another node.
+        if let Some((Kind::DaemonSet | Kind::Node, _)) = pods.first().and_then(|pod| pod.controller()) {
+            return None;
+        }
+
+        let users = |claim: &'s Claim| index.users(&claim.meta.namespace, &claim.meta.name);
+        // Fencing or restarting a node also ends the unrelated pods that keep a PVC from being deleted.
+        let unreachable =
+            |pod: &&Pod| nodes.iter().any(|node| node.silent() && pod.on() == Some(&node.meta.name));
+        let bystanders =
+            input.claims.iter().filter(|claim| ends_with_pod(claim)).flat_map(users).filter(unreachable);
+        let wanted = pods.iter().copied().chain(claims.iter().copied().flat_map(users)).chain(bystanders);
+        let mut slice = index.slice(wanted.collect(), None);
+        slice.stand_ins = true;
+        if slice.pods.len() > MAX_PODS {
+            return None;
+        }
+        put_first(pods, &mut slice.pods);
+        put_first(claims, &mut slice.claims);
+        put_first(volumes, &mut slice.volumes);
+        if slice.nodes.len() > MAX_NODES {
+            let attachments = slice.volumes.iter().flat_map(|volume| index.attachments(&volume.meta.name));
+            let attached = attachments.filter_map(|attachment| text(&attachment.node));
+            let used: Vec<&str> = slice.pods.iter().filter_map(|pod| pod.on()).chain(attached).collect();
+            slice.nodes.retain(|node| used.contains(&node.meta.name.as_str()));
+        }
+        put_first(nodes, &mut slice.nodes);
+        Some(slice)
+    }
+}
+
+fn ends_with_pod(claim: &Claim) -> bool {
+    claim.meta.deleted.is_some() || text(&claim.owner).is_some_and(|owner| owner.starts_with("pod/"))
+}
+
+fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {
+    let claim_shown = |claim: &&Claim| match index.volume_of(claim) {
+        Some(volume) => volume.provisioned.is_some(),
+        None if filled(&claim.volume).is_some() => text(&claim.status) != Some("Bound"),
+        None => !index.seen.classes.is_empty(),
+    };
+    !slice.nodes.is_empty()
+        && slice.nodes.iter().all(|node: &&Node| node.status.is_some() && !node.labels.is_empty())
+        && slice.pods.iter().all(|pod| pod.terminal.is_some() && pod.claims.is_some())
+        && slice.claims.iter().all(|claim| claim.request.is_some() && claim_shown(claim))
+}
+
+fn originals<'a, 's, T: Object + 'a>(
+    copies: impl Iterator<Item = &'a T>,
+    input: &'s Table<T>,
+) -> Option<Vec<&'s T>> {
+    copies.map(|copy| input.get(&copy.meta().namespace, &copy.meta().name)).collect()
+}
+
+fn put_first<'s, T>(first: Vec<&'s T>, all: &mut Vec<&'s T>) {
+    all.retain(|one| !first.iter().any(|other| std::ptr::eq(*one, *other)));
+    all.splice(..0, first);
+}
+
+fn table<T: Object>(objects: &[&T]) -> Table<T> {
+    let mut table = Table::default();
+    for &object in objects {
+        table.insert(object.clone());
+    }
+    table
+}

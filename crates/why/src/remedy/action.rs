@@ -1,0 +1,169 @@
+//! The steps of a fix. [`super::script`] turns them into commands and [`super::simulation`] runs them.
+
+use crate::situation::{Kind, Object};
+use crate::world;
+use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
+use tsunagu_model::place::Name;
+
+/// A namespaced object, named as in the input.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ObjectRef {
+    pub(super) kind: Kind,
+    /// Empty if the input does not show it.
+    pub(super) namespace: String,
+    pub(super) name: String,
+}
+
+impl ObjectRef {
+    pub(super) fn of<T: Object>(object: &T) -> ObjectRef {
+        let meta = object.meta();
+        ObjectRef { kind: T::KIND, namespace: meta.namespace.clone(), name: meta.name.clone() }
+    }
+
+    fn model_name(&self) -> Option<(Name, Name)> {
+        world::name(crate::unnamed::or(&self.namespace, "default")).zip(world::name(&self.name))
+    }
+
+    pub(super) fn pod(&self, world: &World) -> Option<PodId> {
+        self.model_name().and_then(|(namespace, name)| world.pod_named(&namespace, &name))
+    }
+
+    pub(super) fn claim(&self, world: &World) -> Option<ClaimId> {
+        self.model_name().and_then(|(namespace, name)| world.claim_named(&namespace, &name))
+    }
+}
+
+/// A Deployment or StatefulSet.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct WorkloadRef {
+    pub(super) object: ObjectRef,
+    /// One of its pods in the input, through which the simulation finds it.
+    pub(super) pod: ObjectRef,
+}
+
+/// A bound PV. If the input does not name it, commands look it up through its PVC.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct VolumeRef {
+    pub(super) name: String,
+    pub(super) claim: ObjectRef,
+}
+
+/// A change to a pod or pod template. Each also clears `nodeName`, so that the scheduler places the pod.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum PodEdit {
+    Reschedule,
+    /// Removes these keys from the `nodeSelector`, and requires a `kubernetes.io/hostname` if one is given.
+    Selector {
+        remove: Vec<String>,
+        host: Option<String>,
+    },
+    /// Removes whatever restricts the choice of node. There is no command for this.
+    Unconstrain,
+}
+
+/// How a recreated PVC differs from the original.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum ClaimEdit {
+    /// It binds to the same PV again.
+    Rebind,
+    /// It gets a new volume from this StorageClass.
+    Provision(String),
+}
+
+/// A copy of a live object, from which it can be recreated.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Manifest {
+    Pod(ObjectRef, PodEdit),
+    Claim(ObjectRef, ClaimEdit),
+}
+
+impl Manifest {
+    pub(super) fn object(&self) -> &ObjectRef {
+        let (Manifest::Pod(object, _) | Manifest::Claim(object, _)) = self;
+        object
+    }
+}
+
+/// One step of a fix.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Action {
+    /// Sets the reclaim policy to `Retain`.
+    RetainVolume(VolumeRef),
+    /// Removes the UID from `claimRef`, which reserves the PV for the next PVC of the same name. Doing so
+    /// before the old PVC is gone leaves no moment in which its successor could get an empty volume.
+    ReserveVolume(VolumeRef),
+    /// Removes the `claimRef` of a Released PV.
+    ClearClaimRef(String),
+    SetDefaultClass(String),
+    /// Aborts the fix if a PVC has been bound since the input was captured.
+    CheckPending(ObjectRef),
+    /// Writes a manifest to a file in the current directory.
+    Save(Manifest),
+    /// Waits until the original is gone, then creates a saved manifest.
+    Create(Manifest),
+    /// Deletes a PVC without waiting: kubectl can mistake the successor from a StatefulSet for it, and hang.
+    DeleteClaim(ObjectRef),
+    /// Lets a StatefulSet recreate one of its PVCs, which needs no command.
+    AwaitClaim(ObjectRef),
+    /// Deletes a pod without waiting.
+    DeletePod(ObjectRef),
+    ForceDeletePod(ObjectRef),
+    Cordon(String),
+    Uncordon(String),
+    TaintOutOfService(String),
+    RemoveOutOfService(String),
+    /// Human work, for which later commands can wait.
+    RestartNode(String),
+    Scale(WorkloadRef, u32),
+    /// Sets `persistentVolumeClaimRetentionPolicy.whenScaled` to `Retain`.
+    RetainClaims(WorkloadRef),
+    UseRecreateStrategy(WorkloadRef),
+    EditTemplate(WorkloadRef, PodEdit),
+    /// Rolls a Deployment back to the ReplicaSet of [`WorkloadRef::pod`].
+    RollBack {
+        workload: WorkloadRef,
+        replica_set: String,
+    },
+    /// Changes an immutable `volumeClaimTemplates` entry by orphan-deleting and recreating the StatefulSet.
+    SetTemplateClass {
+        workload: WorkloadRef,
+        index: usize,
+        class: String,
+    },
+    /// A step for which the input shows too little to print a command.
+    ByHand(Box<Action>),
+    /// Human work, such as adding a node, with its assumed effect.
+    Manual(Box<Command>),
+}
+
+impl Action {
+    pub(super) fn manual(effect: Command) -> Action {
+        Action::Manual(effect.into())
+    }
+
+    pub(super) fn by_hand(self) -> Action {
+        Action::ByHand(self.into())
+    }
+
+    /// The step itself, whoever performs it.
+    pub(super) fn inner(&self) -> &Action {
+        if let Action::ByHand(action) = self { action.inner() } else { self }
+    }
+
+    /// Whether it is safe even if the steps around it are skipped.
+    pub(super) fn is_independent(&self) -> bool {
+        matches!(
+            self,
+            Action::RetainVolume(_)
+                | Action::RetainClaims(_)
+                | Action::Uncordon(_)
+                | Action::RemoveOutOfService(_)
+                | Action::SetDefaultClass(_)
+        )
+    }
+
+    /// Whether it is safe only if a node is really powered off.
+    pub(super) fn needs_fencing(&self) -> bool {
+        matches!(self, Action::TaintOutOfService(_) | Action::ForceDeletePod(_))
+    }
+}

@@ -1,0 +1,185 @@
+//! Adds to a fix whatever the simulation shows it would destroy: PVs are retained and rebound, and PVCs and
+//! pods that no controller recreates are saved first and created again afterwards.
+
+use super::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
+use super::simulation::{Simulation, losses_between};
+use super::{Context, Intent, Plan};
+use crate::answer::{Text, listed, say};
+use crate::data_loss::Loss;
+use crate::situation::{Claim, Kind, Pod, filled, text};
+use tsunagu_model::cluster::{Goal, VolumeId, World};
+
+impl Context<'_> {
+    /// The plan with its protective steps. Returns `None` if the simulator rejects it.
+    pub(super) fn protect(&self, mut plan: Plan) -> Option<Plan> {
+        if plan.intent == Intent::FinishDeletion {
+            return Some(plan);
+        }
+        let before = self.outcome.forecast.world();
+        let end = Simulation::run(before, &plan.actions)?.settled();
+        let deleted = self.deleted_volumes(&end);
+
+        let scales = self.retain_claims(&mut plan);
+        let end = if scales { Simulation::run(before, &plan.actions)?.settled() } else { end };
+        self.restore_claims(&mut plan, &end);
+        self.restore_pods(&mut plan, &end);
+        // The scheduler would reject a pod whose PVC is still missing.
+        if plan.actions.iter().any(|action| matches!(action, Action::ReserveVolume(_))) {
+            plan.actions.sort_by_key(|action| matches!(action.inner(), Action::Create(Manifest::Pod(..))));
+        }
+        let reserved = |name: &str| {
+            plan.actions.iter().any(|one| matches!(one, Action::ReserveVolume(pv) if pv.name == name))
+        };
+        let released = !scales && deleted.iter().any(|(_, loss)| !reserved(&loss.volume));
+        if released || plan.intent == Intent::AbandonVolume && !losses_between(before, &end).is_empty() {
+            plan.warn(super::rebinding());
+        }
+        if let Some(retain) = self.retain_volumes(&deleted) {
+            plan = retain.then(plan);
+        }
+        Some(plan)
+    }
+
+    /// The PVs that are deleted or doomed in `end`, except generic ephemeral volumes.
+    pub(super) fn deleted_volumes(&self, end: &World) -> Vec<(VolumeId, Loss)> {
+        let losses = losses_between(self.outcome.forecast.world(), end).into_iter();
+        let losses = losses
+            .filter(|loss| loss.kind.deletes())
+            .filter_map(|loss| Some((loss.volume, self.loss(loss)?)));
+        losses.filter(|(_, loss)| !loss.ephemeral).collect()
+    }
+
+    /// The step that sets these PVs to `Retain`, if there are any.
+    pub(super) fn retain_volumes(&self, volumes: &[(VolumeId, Loss)]) -> Option<Plan> {
+        let Text { ja, en } = match (volumes, volumes.len()) {
+            ([], _) => return None,
+            ([(_, loss)], _) => loss.subject(),
+            (_, count) => say!("{count} 個の PV", "{count} PVs"),
+        };
+        let retain = |(id, loss): &(VolumeId, Loss)| {
+            let claim = self.outcome.forecast.world().volume(*id).and_then(|volume| volume.claim);
+            let claim = ObjectRef::of(claim.and_then(|id| self.claim(id)).unwrap_or(&Claim::default()));
+            Action::RetainVolume(VolumeRef { name: loss.volume.clone(), claim })
+        };
+        let mut plan = Plan::new(
+            say!(
+                "データを残すため、{ja} の再クレームポリシーを Retain にする。",
+                "Set the reclaim policy of {en} to Retain to keep the data."
+            ),
+            volumes.iter().map(retain),
+        );
+        plan.warnings.extend(volumes.iter().flat_map(|(_, loss)| loss.assumptions()));
+        Some(plan)
+    }
+
+    /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the input does not
+    /// show. Returns whether that was necessary.
+    fn retain_claims(&self, plan: &mut Plan) -> bool {
+        let length = plan.actions.len();
+        for action in plan.actions.clone() {
+            let Action::Scale(workload, _) = action.inner() else { continue };
+            let ObjectRef { kind: Kind::StatefulSet, namespace, name } = &workload.object else { continue };
+            plan.warn(match self.input.stateful_sets.get(namespace, name).and_then(|set| text(&set.when_scaled)) {
+                Some("Retain") => continue,
+                Some(_) => say!(
+                    "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
+                    "{name} has whenScaled: Delete, so scaling down would delete its PVCs. Changing it to Retain first keeps them bound."
+                ),
+                None => say!(
+                    "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
+                    "The whenScaled policy of {name} is not in the input, so Delete is assumed. Changing it to Retain first keeps its PVCs bound."
+                ),
+            });
+            plan.actions.insert(0, Action::RetainClaims(workload.clone()));
+        }
+        plan.actions.len() > length
+    }
+
+    /// Rebinds the PVs whose PVC disappears as a side effect.
+    fn restore_claims(&self, plan: &mut Plan, end: &World) {
+        let before = self.outcome.forecast.world();
+        for ((id, old), claim) in before.claims().zip(self.cluster().claims.iter()) {
+            let object = ObjectRef::of(claim);
+            let disappears = old.bound && !before.lost(id) && end.claim(id).is_some_and(|claim| claim.gone);
+            let needed =
+                self.users(claim).any(|pod| !pod.finished() && !pod.ephemeral.contains(&object.name));
+            if !disappears || !needed || plan.has(&Action::DeleteClaim(object.clone())) {
+                continue;
+            }
+            let Some(volume) = filled(&claim.volume).filter(|_| !self.is_unbound(claim)) else { continue };
+            plan.actions
+                .insert(0, Action::ReserveVolume(VolumeRef { name: volume.into(), claim: object.clone() }));
+            let name = claim.name();
+            if self.template_user(claim).is_some() {
+                plan.actions.push(Action::AwaitClaim(object));
+                plan.describe(say!(
+                    "先に claimRef.uid を消しておくと、StatefulSet が作り直す PVC {name} は同じ PV に再バインドされます。",
+                    "Clearing claimRef.uid beforehand rebinds the PV when the StatefulSet recreates PVC {name}."
+                ));
+            } else {
+                plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
+                plan.describe(say!(
+                    "PV の claimRef.uid を消し、PVC {name} を作り直して再バインドする。",
+                    "To rebind the PV, clear its claimRef.uid and recreate PVC {name}."
+                ));
+            }
+        }
+    }
+
+    /// Recreates the pods without a controller that disappear as a side effect.
+    fn restore_pods(&self, plan: &mut Plan, end: &World) {
+        let before = self.outcome.forecast.world();
+        let mut names = Vec::new();
+        for ((id, old), pod) in before.pods().zip(self.cluster().pods.iter()) {
+            let object = ObjectRef::of(pod);
+            // On an unreachable node a Terminating pod was evicted; elsewhere somebody wants it gone.
+            let evicted = old.on().and_then(|node| before.node(node)).is_some_and(|node| !node.ready());
+            let blocks_goal =
+                matches!(self.outcome.goal, Goal::Pod(goal) if goal != id && self.shares_claim(goal, pod));
+            let wanted = !old.finished() && if evicted { !blocks_goal } else { old.active() };
+            let saved = plan
+                .actions
+                .iter()
+                .any(|one| matches!(one.inner(), Action::Save(copy) if *copy.object() == object));
+            if old.owner.is_some() || !wanted || saved || object.pod(end).is_some() {
+                continue;
+            }
+            let manifest = Manifest::Pod(object, PodEdit::Reschedule);
+            match self.input_owner(pod) {
+                Some("") => plan.recreate(manifest),
+                None if !evicted => {
+                    plan.actions.insert(0, Action::Save(manifest.clone()));
+                    plan.actions.push(Action::Create(manifest).by_hand());
+                }
+                _ => continue,
+            }
+            names.push(pod.name());
+        }
+        if !names.is_empty() {
+            let names = listed(&names);
+            plan.describe(say!(
+                "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて作り直す。",
+                "Save and recreate pods that have no controller ({names})."
+            ));
+        }
+    }
+
+    fn shares_claim(&self, id: tsunagu_model::cluster::PodId, other: &Pod) -> bool {
+        self.pod(id).is_some_and(|pod| pod.claim_names().any(|claim| other.mounts(claim)))
+    }
+}
+
+impl Plan {
+    fn has(&self, action: &Action) -> bool {
+        self.actions.iter().any(|one| one.inner() == action)
+    }
+
+    fn describe(&mut self, sentence: Text) {
+        self.sentence = std::mem::take(&mut self.sentence).and(&sentence);
+    }
+
+    fn recreate(&mut self, manifest: Manifest) {
+        self.actions.insert(0, Action::Save(manifest.clone()));
+        self.actions.push(Action::Create(manifest));
+    }
+}

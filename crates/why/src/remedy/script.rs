@@ -1,0 +1,305 @@
+//! Actions as commands for a POSIX shell.
+//!
+//! Names come from untrusted input. An action with a name that could mean anything to the shell, to JSON or
+//! to kubectl has no command.
+
+use super::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
+use crate::answer::ManualStep;
+use crate::constraints::OUT_OF_SERVICE;
+use crate::shell::{cluster_options, is_plain};
+use crate::situation::Situation;
+use crate::unnamed;
+use std::cell::Cell;
+use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
+
+/// How long a command waits before it fails, in seconds.
+pub(super) const TIMEOUT: u64 = 180;
+
+/// The commands of a fix.
+pub(super) struct Script {
+    /// One command per line, joined with `&&`: nothing runs after a failure, even when pasted as a whole.
+    pub(super) text: Option<String>,
+    /// The human work that the fix needs beyond the commands.
+    pub(super) manual_steps: Vec<ManualStep>,
+    /// Whether a command lacks `-n` because the input shows no namespace.
+    pub(super) namespace_unknown: bool,
+    /// Whether the commands pause until somebody has restarted a node.
+    pub(super) waits_for_node: bool,
+}
+
+impl Script {
+    pub(super) fn new(input: &Situation, actions: &[Action]) -> Script {
+        let kubectl = Kubectl { input, options: cluster_options(input), namespace_unknown: Cell::new(false) };
+        let printable = actions.iter().take_while(|action| kubectl.commands(action).is_some()).count();
+        let (prefix, rest) = actions.split_at(complete_prefix(actions, printable));
+        let mut printed: Vec<_> =
+            prefix.iter().chain(rest.iter().filter(|one| one.is_independent())).collect();
+        while printed.pop_if(|last| matches!(last, Action::RestartNode(_) | Action::AwaitClaim(_))).is_some()
+        {
+        }
+
+        kubectl.namespace_unknown.set(false);
+        let lines: Vec<String> =
+            printed.iter().filter_map(|action| kubectl.commands(action)).flatten().collect();
+        let restarts = |action: &Action| matches!(action, Action::RestartNode(_));
+        let omitted =
+            rest.iter().filter(|action| !action.is_independent() || kubectl.commands(action).is_none());
+        let mut manual_steps: Vec<_> =
+            prefix.iter().filter(|action| restarts(action)).chain(omitted).map(manual_step).collect();
+        manual_steps.dedup();
+        Script {
+            text: (!lines.is_empty()).then(|| lines.join(" &&\n")),
+            manual_steps,
+            namespace_unknown: kubectl.namespace_unknown.get(),
+            waits_for_node: printed.into_iter().any(restarts),
+        }
+    }
+}
+
+fn manual_step(action: &Action) -> ManualStep {
+    use Operation::{Attach, Detach, Expand, Mount, Provision, Unmount};
+    match action {
+        Action::RestartNode(_) => ManualStep::StartNode,
+        Action::Manual(effect) => match **effect {
+            Command::Repair(Provision(_) | Attach(..) | Mount(_) | Expand(_) | Unmount(_) | Detach(_)) => {
+                ManualStep::RepairDriver
+            }
+            _ => ManualStep::Other,
+        },
+        _ => ManualStep::Other,
+    }
+}
+
+/// The length of the longest prefix, up to `end`, that does not start to recreate an object without finishing.
+fn complete_prefix(actions: &[Action], end: usize) -> usize {
+    let recreated_later = |object: &ObjectRef| {
+        actions[end..].iter().any(|later| match later.inner() {
+            Action::Create(manifest) => manifest.object() == object,
+            Action::DeleteClaim(claim) => claim == object,
+            _ => false,
+        })
+    };
+    let unfinished = actions[..end].iter().position(|action| match action {
+        Action::Save(manifest) => recreated_later(manifest.object()),
+        Action::CheckPending(claim) => recreated_later(claim),
+        _ => false,
+    });
+    unfinished.map_or(end, |start| complete_prefix(actions, start))
+}
+
+struct Kubectl<'a> {
+    input: &'a Situation,
+    /// ` --context prod`
+    options: String,
+    namespace_unknown: Cell<bool>,
+}
+
+impl Kubectl<'_> {
+    fn commands(&self, action: &Action) -> Option<Vec<String>> {
+        let arguments = match action {
+            Action::RetainVolume(volume) => {
+                patch(&self.volume(volume)?, r#"{"persistentVolumeReclaimPolicy":"Retain"}"#)
+            }
+            Action::ReserveVolume(volume) => return self.reserve(volume),
+            Action::ClearClaimRef(volume) => patch(&format!("pv {}", name(volume)?), r#"{"claimRef":null}"#),
+            Action::SetDefaultClass(class) => format!(
+                "annotate storageclass {} storageclass.kubernetes.io/is-default-class=true --overwrite",
+                name(class)?
+            ),
+            Action::CheckPending(claim) => {
+                format!(
+                    "wait {} --for=jsonpath='{{.status.phase}}'=Pending --timeout=10s",
+                    self.object(claim)?
+                )
+            }
+            Action::Save(manifest) => {
+                return self.save(manifest.object(), "merge", &manifest_patch(manifest)?);
+            }
+            Action::Create(manifest) => {
+                let wait =
+                    format!("wait {} --for=delete --timeout={TIMEOUT}s", self.object(manifest.object())?);
+                return Some(vec![self.command(&wait), self.create(manifest.object())?]);
+            }
+            Action::DeleteClaim(claim) => format!("delete {} --wait=false", self.object(claim)?),
+            Action::AwaitClaim(_) => return Some(Vec::new()),
+            Action::DeletePod(pod) => format!("delete {} --wait=false --ignore-not-found", self.object(pod)?),
+            Action::ForceDeletePod(pod) => {
+                format!("delete {} --force --grace-period=0 --wait=false", self.object(pod)?)
+            }
+            Action::Cordon(node) => format!("cordon {}", name(node)?),
+            Action::Uncordon(node) => format!("uncordon {}", name(node)?),
+            Action::TaintOutOfService(node) => {
+                format!("taint nodes {} {OUT_OF_SERVICE}=nodeshutdown:NoExecute --overwrite", name(node)?)
+            }
+            Action::RemoveOutOfService(node) => format!("taint nodes {} {OUT_OF_SERVICE}-", name(node)?),
+            Action::RestartNode(node) => {
+                format!("wait node {} --for=condition=Ready --timeout=10m", name(node)?)
+            }
+            Action::Scale(workload, replicas) => {
+                format!("scale {} --replicas={replicas}", self.object(&workload.object)?)
+            }
+            Action::RetainClaims(workload) => patch(
+                &self.object(&workload.object)?,
+                r#"{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}"#,
+            ),
+            Action::UseRecreateStrategy(workload) => patch(
+                &self.object(&workload.object)?,
+                r#"{"strategy":{"type":"Recreate","rollingUpdate":null}}"#,
+            ),
+            Action::EditTemplate(workload, edit) => patch(
+                &self.object(&workload.object)?,
+                &format!(r#"{{"template":{{"spec":{{{}}}}}}}"#, pod_fields(edit)?),
+            ),
+            Action::RollBack { workload, replica_set } => {
+                return self.roll_back(&workload.object, replica_set);
+            }
+            Action::SetTemplateClass { workload, index, class } => {
+                return self.set_template_class(&workload.object, *index, class);
+            }
+            Action::ByHand(_) | Action::Manual(_) => return None,
+        };
+        Some(vec![self.command(&arguments)])
+    }
+
+    fn command(&self, arguments: &str) -> String {
+        format!("kubectl {arguments}{}", self.options)
+    }
+
+    /// ` -n shop`
+    fn namespace(&self, object: &ObjectRef) -> Option<String> {
+        if object.namespace.is_empty() {
+            self.namespace_unknown.set(true);
+            return Some(String::new());
+        }
+        Some(format!(" -n {}", name(&object.namespace)?))
+    }
+
+    /// `pod web-0 -n shop`
+    fn object(&self, object: &ObjectRef) -> Option<String> {
+        Some(format!("{} {}{}", object.kind.short(), name(&object.name)?, self.namespace(object)?))
+    }
+
+    /// A shell word that expands to a field of a live object.
+    fn lookup(&self, object: &str, path: &str) -> String {
+        format!("\"$({})\"", self.command(&format!("get {object} -o jsonpath='{{{path}}}'")))
+    }
+
+    fn volume(&self, volume: &VolumeRef) -> Option<String> {
+        if unnamed::is(&volume.name) {
+            return Some(format!("pv {}", self.lookup(&self.object(&volume.claim)?, ".spec.volumeName")));
+        }
+        Some(format!("pv {}", name(&volume.name)?))
+    }
+
+    /// Checks first that the PVC is still on its way out: on a second run, the patch would make its successor Lost.
+    fn reserve(&self, volume: &VolumeRef) -> Option<Vec<String>> {
+        let claim = self.input.claims.get(&volume.claim.namespace, &volume.claim.name);
+        let owned = claim.is_some_and(|claim| claim.meta.deleted.is_none() && claim.owner.is_some());
+        let field = if owned { ".metadata.ownerReferences" } else { ".metadata.deletionTimestamp" };
+        Some(vec![
+            format!("test -n {}", self.lookup(&self.object(&volume.claim)?, field)),
+            self.command(&patch(
+                &self.volume(volume)?,
+                r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#,
+            )),
+        ])
+    }
+
+    /// Goes through a variable so that a second run, after the object is gone, cannot truncate the only copy.
+    fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<Vec<String>> {
+        let copy = format!(
+            "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
+            self.object(object)?
+        );
+        Some(vec![
+            format!("manifest=$({})", self.command(&copy)),
+            format!(r#"printf '%s\n' "$manifest" > {}"#, file(object)),
+        ])
+    }
+
+    fn create(&self, object: &ObjectRef) -> Option<String> {
+        Some(self.command(&format!("create -f {}{}", file(object), self.namespace(object)?)))
+    }
+
+    fn roll_back(&self, deployment: &ObjectRef, replica_set: &str) -> Option<Vec<String>> {
+        let (deployment_name, namespace) = (name(&deployment.name)?, self.namespace(deployment)?);
+        let revision = match self
+            .input
+            .replica_sets
+            .get(&deployment.namespace, replica_set)
+            .and_then(|set| set.revision)
+        {
+            Some(revision) => revision.to_string(),
+            // kubectl rejects an empty value, so a failed lookup rolls nothing back.
+            None => self.lookup(
+                &format!("replicaset {}{namespace}", name(replica_set)?),
+                r".metadata.annotations.deployment\.kubernetes\.io/revision",
+            ),
+        };
+        Some(vec![self.command(&format!(
+            "rollout undo deployment/{deployment_name}{namespace} --to-revision={revision}"
+        ))])
+    }
+
+    fn set_template_class(&self, set: &ObjectRef, index: usize, class: &str) -> Option<Vec<String>> {
+        let path = format!("/spec/volumeClaimTemplates/{index}/spec/storageClassName");
+        let mut commands = self.save(
+            set,
+            "json",
+            &format!(r#"[{{"op":"add","path":"{path}","value":"{}"}}]"#, name(class)?),
+        )?;
+        commands.push(
+            self.command(&format!("delete {} --cascade=orphan --timeout={TIMEOUT}s", self.object(set)?)),
+        );
+        commands.push(self.create(set)?);
+        Some(commands)
+    }
+}
+
+/// The file to which an object's manifest is saved.
+pub(super) fn file(object: &ObjectRef) -> String {
+    let parts = ["tsunagu", &object.namespace, object.kind.short(), &object.name, "yaml"];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(".")
+}
+
+fn name(name: &str) -> Option<&str> {
+    (is_plain(name) && !name.is_empty() && !name.contains(['/', ',', '='])).then_some(name)
+}
+
+fn patch(object: &str, spec: &str) -> String {
+    format!(r#"patch {object} -p '{{"spec":{spec}}}'"#)
+}
+
+/// The members of a merge patch for a pod's `spec`.
+fn pod_fields(edit: &PodEdit) -> Option<String> {
+    let selector = match edit {
+        PodEdit::Reschedule => String::new(),
+        PodEdit::Selector { remove, host } => {
+            let removed = remove.iter().filter(|key| host.is_none() || *key != HOSTNAME);
+            let removed = removed.map(|key| is_plain(key).then(|| format!(r#""{key}":null"#)));
+            let added = host.iter().map(|host| Some(format!(r#""{HOSTNAME}":"{}""#, name(host)?)));
+            format!(r#","nodeSelector":{{{}}}"#, removed.chain(added).collect::<Option<Vec<_>>>()?.join(","))
+        }
+        PodEdit::Unconstrain => return None,
+    };
+    Some(format!(r#""nodeName":null{selector}"#))
+}
+
+/// The API server resets the UID, the timestamps and the status itself when the copy is created.
+fn manifest_patch(manifest: &Manifest) -> Option<String> {
+    const UNBOUND: &str =
+        r#""pv.kubernetes.io/bind-completed":null,"volume.kubernetes.io/selected-node":null"#;
+    Some(match manifest {
+        // A pod cannot be created with the containers that `kubectl debug` has added.
+        Manifest::Pod(_, edit) => {
+            format!(r#"{{"spec":{{{},"ephemeralContainers":null}}}}"#, pod_fields(edit)?)
+        }
+        Manifest::Claim(_, ClaimEdit::Rebind) => {
+            format!(r#"{{"metadata":{{"ownerReferences":null,"annotations":{{{UNBOUND}}}}}}}"#)
+        }
+        Manifest::Claim(_, ClaimEdit::Provision(class)) => format!(
+            r#"{{"metadata":{{"annotations":{{{UNBOUND},"volume.beta.kubernetes.io/storage-class":null}}}},"spec":{{"storageClassName":"{}","volumeName":null,"selector":null}}}}"#,
+            name(class)?
+        ),
+    })
+}

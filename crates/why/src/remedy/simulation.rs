@@ -1,0 +1,299 @@
+//! Actions as steps of the simulator, and what comes of them.
+
+use super::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use super::script::TIMEOUT;
+use crate::diagnosis::Outcome;
+use crate::unnamed;
+use crate::world::name;
+use std::collections::BTreeSet;
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{
+    ClaimSpec, Class, Command, DataLoss, Effect, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
+    When, WorkloadId, WorkloadKind, WorkloadSpec, World,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{Binding, Reclaim};
+
+/// How long the controllers get after a fix. Their longest chain, eviction and force detach, takes 12 minutes.
+const SETTLE: Millis = Millis::minutes(30);
+
+/// The result of a fix in every world of a forecast. These include a NotReady node being only partitioned.
+pub(super) struct Trial {
+    /// When the goal is reached.
+    pub(super) ready: When,
+    pub(super) losses: BTreeSet<DataLoss>,
+    /// Running pods that end and are not replaced.
+    pub(super) stopped: BTreeSet<PodId>,
+    /// Running pods that end and are replaced.
+    pub(super) restarted: BTreeSet<PodId>,
+    /// A final state in which something still waits, and what that is.
+    pub(super) stuck: Option<(World, Goal)>,
+}
+
+impl Trial {
+    /// Returns `None` if a step is rejected or times out.
+    pub(super) fn run(outcome: &Outcome, actions: &[Action]) -> Option<Trial> {
+        let (mut times, mut stuck) = (Vec::new(), None);
+        let (mut losses, mut stopped, mut restarted) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
+        for before in outcome.forecast.worlds() {
+            let mut run = Simulation::run(before, actions)?;
+            let limit = SETTLE + outcome.hypothesis.timings.stop.latest;
+            let reached = run.world.run_until(limit, |world| {
+                world.reached(outcome.goal, before) || awaits_first_pod(world, before, outcome.goal)
+            });
+            let recovers = |world: &World| waiting_pod(world, before, outcome.goal).is_none();
+            let mut time = run.world.now();
+            if reached && run.world.run_until(limit, recovers) {
+                time = run.world.now();
+            }
+            times.push(reached.then(|| time - before.now()));
+
+            let end = run.settled();
+            losses.extend(losses_between(before, &end));
+            for (id, pod) in before.pods().filter(|(id, pod)| runs(pod) && !end.pod(*id).is_some_and(runs)) {
+                let count = |world: &World| {
+                    world.pods().filter(|(_, other)| runs(other) && related(pod, other)).count()
+                };
+                if count(&end) < count(before) { &mut stopped } else { &mut restarted }.insert(id);
+            }
+            let waiting = waiting_pod(&end, before, outcome.goal).map(Goal::Pod);
+            let unreached = (!reached).then_some(outcome.goal);
+            let goal = unreached.filter(|goal| !end.why_not(*goal).is_empty()).or(waiting).or(unreached);
+            stuck = stuck.or(goal.map(|goal| (end, goal)));
+        }
+        Some(Trial { ready: When::of(&times), losses, stopped, restarted, stuck })
+    }
+}
+
+/// What is lost between two states, including the volumes that were doomed and still are.
+pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss> {
+    let doomed = before.volumes().filter(|(id, _)| after.is_doomed(*id));
+    let doomed = doomed.map(|(volume, _)| DataLoss { volume, kind: LossKind::Doomed });
+    doomed.chain(after.data_loss_since(before)).collect()
+}
+
+/// Whether the goal's PVC has been repaired and only waits for a pod to use it, which is as far as it can get.
+fn awaits_first_pod(world: &World, before: &World, goal: Goal) -> bool {
+    let Goal::Claim(id) = goal else { return false };
+    let unused = |world: &World| {
+        let current =
+            before.claim(id).and_then(|claim| world.claim_named(&claim.spec.namespace, &claim.spec.name));
+        let chain = current.map(|id| world.why_not(Goal::Claim(id))).unwrap_or_default();
+        matches!(&chain[..], [link] if link.rule == Rule::WaitsForFirstConsumer && link.about.pod.is_none())
+    };
+    unused(world) && !unused(before)
+}
+
+fn runs(pod: &Pod) -> bool {
+    pod.ready && pod.active()
+}
+
+/// Whether two pods belong to one workload, or one was recreated from the other.
+fn related(one: &Pod, other: &Pod) -> bool {
+    match one.owner.zip(other.owner) {
+        Some((one, other)) => one.workload == other.workload,
+        None => one.name == other.name && one.spec.namespace == other.spec.namespace,
+    }
+}
+
+/// A pod that is not Ready and belongs to the workload of the goal's pod, or to a user of its PVC.
+fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
+    let concerned = |(id, pod): &(PodId, &Pod)| match goal {
+        Goal::Pod(goal) => goal == *id,
+        Goal::Claim(claim) => {
+            before.claim(claim).is_some_and(|claim| pod.spec.claims.contains(&claim.spec.name))
+        }
+        Goal::Volume(_) => false,
+    };
+    let mut waiting = world.pods().filter(|(_, pod)| pod.active() && !pod.ready && !pod.finished());
+    waiting
+        .find(|(_, pod)| before.pods().filter(concerned).any(|(_, own)| related(own, pod)))
+        .map(|(id, _)| id)
+}
+
+/// One world to which actions have been applied.
+pub(crate) struct Simulation<'a> {
+    before: &'a World,
+    world: World,
+    /// The simulator's commands that lead from `before` to `world`.
+    pub(crate) commands: Vec<Command>,
+}
+
+impl<'a> Simulation<'a> {
+    /// Returns `None` if a step is rejected or times out.
+    pub(crate) fn run(before: &'a World, actions: &[Action]) -> Option<Simulation<'a>> {
+        let mut simulation = Simulation { before, world: before.clone(), commands: Vec::new() };
+        actions.iter().try_for_each(|action| simulation.perform(action))?;
+        Some(simulation)
+    }
+
+    /// The world once the controllers have finished.
+    pub(super) fn settled(mut self) -> World {
+        self.world.run_until(SETTLE, |_| false);
+        self.world
+    }
+
+    fn apply(&mut self, command: Command) -> Option<()> {
+        self.world.apply(&command).ok()?;
+        self.commands.push(command);
+        Some(())
+    }
+
+    fn wait(&mut self, condition: impl Fn(&World) -> bool) -> Option<()> {
+        let start = self.world.now();
+        let met = self.world.run_until(Millis::secs(TIMEOUT), condition);
+        self.commands.push(Command::Advance(self.world.now() - start));
+        met.then_some(())
+    }
+
+    fn perform(&mut self, action: &Action) -> Option<()> {
+        let node = |node: &str| self.before.node_named(&name(node)?);
+        let volume = |volume: &str| self.before.volume_named(&name(volume)?);
+        let command = match action {
+            Action::RetainVolume(pv) => Command::SetReclaim(volume(&pv.name)?, Reclaim::Retain),
+            Action::ReserveVolume(pv) => Command::ClearClaimRef(volume(&pv.name)?, true),
+            Action::ClearClaimRef(pv) => Command::ClearClaimRef(volume(pv)?, false),
+            Action::SetDefaultClass(class) => {
+                // The simulator cannot change a StorageClass, so a copy becomes the default.
+                let class = self.class(class)?;
+                Command::CreateClass(Class {
+                    name: name(&unnamed::nth(unnamed::CLASS, 2))?,
+                    default: true,
+                    ..class
+                })
+            }
+            Action::CheckPending(claim) => {
+                return (!self.world.claim(claim.claim(&self.world)?)?.bound).then_some(());
+            }
+            Action::Save(_) => return Some(()),
+            Action::Create(Manifest::Pod(pod, edit)) => {
+                self.wait(|world| pod.pod(world).is_none())?;
+                Command::CreatePod(edited(&self.before.pod(pod.pod(self.before)?)?.spec, edit))
+            }
+            Action::Create(Manifest::Claim(claim, edit)) => return self.create_claim(claim, edit),
+            Action::DeleteClaim(claim) => {
+                let id = claim.claim(&self.world)?;
+                self.apply(Command::DeleteClaim(id))?;
+                return self.wait(|world| claim.claim(world) != Some(id));
+            }
+            Action::AwaitClaim(claim) => return self.await_claim(claim),
+            Action::DeletePod(pod) => {
+                return pod.pod(&self.world).map_or(Some(()), |id| self.apply(Command::DeletePod(id)));
+            }
+            Action::ForceDeletePod(pod) => Command::ForceDeletePod(pod.pod(&self.world)?),
+            Action::Cordon(name) => Command::Cordon(node(name)?),
+            Action::Uncordon(name) => Command::Uncordon(node(name)?),
+            Action::TaintOutOfService(name) => Command::TaintOutOfService(node(name)?, Effect::NoExecute),
+            Action::RemoveOutOfService(name) => Command::Untaint(node(name)?),
+            Action::RestartNode(name) => {
+                let id = node(name)?;
+                self.apply(Command::PowerOn(id))?;
+                Command::Connect(id)
+            }
+            Action::Scale(workload, replicas) => Command::Scale(self.workload(workload)?, *replicas),
+            Action::RetainClaims(workload) => {
+                self.update(workload, |spec| spec.when_scaled = Reclaim::Retain)?
+            }
+            Action::UseRecreateStrategy(workload) => {
+                Command::SetStrategy(self.workload(workload)?, WorkloadKind::Recreate)
+            }
+            Action::EditTemplate(workload, edit) => {
+                self.apply(self.update(workload, |spec| spec.template = edited(&spec.template, edit))?)?;
+                Command::Rollout(self.workload(workload)?)
+            }
+            Action::RollBack { workload, .. } => self.roll_back(workload)?,
+            Action::SetTemplateClass { workload, index, class } => {
+                let class = self.class(class)?.name;
+                self.update(workload, |spec| {
+                    if let Some(template) = spec.claims.get_mut(*index) {
+                        template.class = Some(class);
+                    }
+                })?
+            }
+            Action::ByHand(action) => return self.perform(action),
+            Action::Manual(effect) => Command::clone(effect),
+        };
+        self.apply(command)
+    }
+
+    fn workload(&self, workload: &WorkloadRef) -> Option<WorkloadId> {
+        Some(self.before.pod(workload.pod.pod(self.before)?)?.owner?.workload)
+    }
+
+    fn update(&self, workload: &WorkloadRef, change: impl FnOnce(&mut WorkloadSpec)) -> Option<Command> {
+        let id = self.workload(workload)?;
+        let current = self.world.workload(id)?;
+        let mut spec = current.spec.clone();
+        change(&mut spec);
+        Some(Command::ReplaceWorkload(id, spec.into(), current.revision))
+    }
+
+    fn roll_back(&self, workload: &WorkloadRef) -> Option<Command> {
+        let pod = self.before.pod(workload.pod.pod(self.before)?)?;
+        let owner = pod.owner?;
+        let mut spec = self.world.workload(owner.workload)?.spec.clone();
+        spec.template = PodSpec { name: spec.template.name, ..PodSpec::clone(&pod.spec) };
+        Some(Command::ReplaceWorkload(owner.workload, spec.into(), owner.revision))
+    }
+
+    /// A StorageClass. One that this world leaves out is added, and assumed to work.
+    fn class(&mut self, class: &str) -> Option<Class> {
+        let name = name(class)?;
+        if !self.world.classes().iter().any(|class| class.name == name) {
+            self.apply(Command::CreateClass(working_class(name.clone())?))?;
+        }
+        self.world.classes().iter().find(|class| class.name == name).cloned()
+    }
+
+    fn create_claim(&mut self, claim: &ObjectRef, edit: &ClaimEdit) -> Option<()> {
+        let mut spec = self.before.claim(claim.claim(self.before)?)?.spec.clone();
+        if let ClaimEdit::Provision(class) = edit {
+            spec = ClaimSpec {
+                class: Some(self.class(class)?.name),
+                volume: None,
+                selector: Vec::new(),
+                ..spec
+            };
+        }
+        self.wait(|world| claim.claim(world).is_none())?;
+        self.apply(Command::CreateClaim(spec))
+    }
+
+    /// Creates the PVC on behalf of a StatefulSet whose `volumeClaimTemplates` this world leaves out.
+    fn await_claim(&mut self, claim: &ObjectRef) -> Option<()> {
+        let has_template = self.world.workloads().any(|(_, set)| {
+            set.spec
+                .claims
+                .iter()
+                .any(|template| claim.name.starts_with(&format!("{}-{}-", template.name, set.name())))
+        });
+        if has_template { Some(()) } else { self.create_claim(claim, &ClaimEdit::Rebind) }
+    }
+}
+
+fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
+    let mut spec = PodSpec { node_name: None, ..spec.clone() };
+    match edit {
+        PodEdit::Reschedule => {}
+        PodEdit::Selector { remove, host } => {
+            spec.selector.retain(|label| !remove.iter().any(|key| **key == *label.key));
+            spec.selector.extend(host.iter().map(|host| Label::new(HOSTNAME, host)));
+        }
+        PodEdit::Unconstrain => spec.selector.clear(),
+    }
+    spec
+}
+
+/// A StorageClass whose volumes are provisioned immediately and are accessible from every node.
+pub(super) fn working_class(class: Name) -> Option<Class> {
+    Some(Class {
+        name: class,
+        driver: name(unnamed::DRIVER)?,
+        binding: Binding::Immediate,
+        reclaim: Reclaim::Delete,
+        expand: false,
+        default: false,
+        allowed: Vec::new(),
+    })
+}

@@ -1,0 +1,240 @@
+//! Fixes never lose data unannounced, and their commands are complete. The dumps in `tests/live` come from
+//! real control planes on which earlier advice failed or deleted volumes.
+#![allow(clippy::unwrap_used)]
+
+mod common;
+
+use std::path::{Path, PathBuf};
+use tsunagu_why::{LocalizedAnswer, LocalizedRemedy, ManualStep, answer, answer_about, read};
+use tsunagu_words::Lang;
+
+const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
+
+fn live() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/live")
+}
+
+fn dump(case: &str) -> String {
+    std::fs::read_to_string(live().join(format!("{case}.yaml"))).unwrap()
+}
+
+fn diagnose(input: &str) -> LocalizedAnswer {
+    answer(&read(input), Lang::En).answers.remove(0)
+}
+
+fn lines(fix: &LocalizedRemedy) -> Vec<&str> {
+    fix.commands.iter().flat_map(|command| command.split(" &&\n")).collect()
+}
+
+fn warns(fix: &LocalizedRemedy, words: &str) -> bool {
+    fix.risk.as_ref().is_some_and(|risk| risk.contains(words))
+}
+
+#[track_caller]
+fn fix_with<'a>(answer: &'a LocalizedAnswer, command: &str) -> &'a LocalizedRemedy {
+    let found = answer.ways.iter().find(|fix| fix.commands.concat().contains(command));
+    assert!(found.is_some(), "no {command} in {answer:#?}");
+    found.unwrap()
+}
+
+/// Asserts that the fix has exactly one command for each of these fragments, in order.
+#[track_caller]
+fn assert_commands(fix: &LocalizedRemedy, fragments: &[&str]) {
+    let lines = lines(fix);
+    let matches = lines.iter().zip(fragments).all(|(line, fragment)| line.contains(fragment));
+    assert!(matches && lines.len() == fragments.len(), "{lines:#?}");
+}
+
+#[test]
+fn a_class_typo_is_corrected_in_the_volume_claim_template() {
+    assert_commands(
+        &diagnose(&dump("way-class-typo-sts")).ways[0],
+        &[
+            "wait pvc data-db-0 -n class-typo-sts --for=jsonpath='{.status.phase}'=Pending",
+            r#"/spec/volumeClaimTemplates/0/spec/storageClassName","value":"disk""#,
+            "> tsunagu.class-typo-sts.statefulset.db.yaml",
+            "delete statefulset db -n class-typo-sts --cascade=orphan",
+            "create -f tsunagu.class-typo-sts.statefulset.db.yaml",
+            "delete pvc data-db-0",
+            "delete pod db-0",
+        ],
+    );
+}
+
+#[test]
+fn without_the_statefulset_its_pvc_is_not_deleted() {
+    let answer = diagnose(&dump("way-class-typo-sts").replace("\n  kind: StatefulSet", "\n  kind: Hidden"));
+    assert!(answer.ways.iter().all(|fix| fix.manual && fix.commands.is_empty()), "{answer:#?}");
+    assert!(answer.ways.iter().any(|fix| fix.sentence.contains("volumeClaimTemplates")), "{answer:#?}");
+}
+
+#[test]
+fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
+    let answer = diagnose(&dump("way-dead-and-deleted-claim"));
+    assert!(answer.sentence.starts_with("Data will be lost"), "{}", answer.sentence);
+    assert_eq!(answer.deletes, ["pv/pvc-89785c64-7e61-4beb-9836-3d3a26a96eb1"]);
+    assert!(answer.ways.iter().all(|fix| lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty()));
+    assert_eq!(answer.ways[0].manual_steps, [ManualStep::StartNode]);
+    let taint = fix_with(&answer, "taint");
+    assert_commands(taint, &[RETAIN, "deletionTimestamp", r#""uid":null"#, "taint nodes node-a"]);
+    assert!(warns(taint, "two pods write") && !warns(&answer.ways[0], "two pods write"));
+}
+
+#[test]
+fn the_reclaim_policy_decides_the_headline() {
+    let with = |policy| {
+        diagnose(&dump("way-dead-and-deleted-claim").replace("persistentVolumeReclaimPolicy: Delete", policy))
+    };
+    assert!(with("other: field").sentence.contains("Delete is assumed"));
+    let retained = with("persistentVolumeReclaimPolicy: Retain");
+    assert!(retained.deletes.is_empty());
+    // The pod would still come back on an empty volume.
+    assert_commands(fix_with(&retained, "taint"), &["deletionTimestamp", r#""uid":null"#, "taint"]);
+}
+
+#[test]
+fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
+    let input = read(&dump("whatif-claim-terminating"));
+    let answer = answer_about(&input, &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
+    assert_eq!(answer.deletes, ["pv/pvc-9d7053cd-48f1-466c-9281-6de9bbae27fe"]);
+    assert_commands(&answer.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
+    let last = answer.ways.last().unwrap();
+    assert_eq!(last.deletes, answer.deletes);
+    assert!(warns(last, "new, empty volume"));
+}
+
+#[test]
+fn a_rollback_goes_to_the_revision_that_works() {
+    let input = dump("way-rollout-twice-undo");
+    assert_commands(
+        &diagnose(&input).ways[0],
+        &[r#"--to-revision="$(kubectl get replicaset web-6bdc88d568 "#],
+    );
+    let set = "---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: web-6bdc88d568
+  namespace: rollout-twice-undo
+  annotations:
+    deployment.kubernetes.io/revision: '1'
+  ownerReferences:
+  - kind: Deployment
+    name: web
+";
+    assert_eq!(
+        diagnose(&(input + set)).ways[0].commands,
+        ["kubectl rollout undo deployment/web -n rollout-twice-undo --to-revision=1"]
+    );
+}
+
+#[test]
+fn scaling_to_zero_protects_the_volumes_of_every_replica() {
+    let input = dump("way-scale-zero-deletes-data").replace("Parallel", "OrderedReady");
+    let scale =
+        |policy| fix_with(&diagnose(&input.replace("whenScaled: Delete", policy)), "--replicas=0").clone();
+    for policy in ["whenScaled: Delete", "other: field"] {
+        let fix = scale(policy);
+        assert_commands(&fix, &[RETAIN, RETAIN, RETAIN, r#""whenScaled":"Retain""#, "scale"]);
+        assert_eq!(warns(&fix, "is assumed"), policy == "other: field");
+        assert!(fix.deletes.is_empty() && warns(&fix, "Stops db-"));
+    }
+    assert_commands(&scale("whenScaled: Retain"), &["scale"]);
+}
+
+#[test]
+fn a_bad_node_selector_is_reverted_and_the_pvc_left_alone() {
+    let answer = diagnose(&dump("way-wrong-zone-deploy"));
+    assert_commands(&answer.ways[0], &["rollout undo deployment/web -n wrong-zone-deploy --to-revision="]);
+    assert!(answer.ways.iter().flat_map(lines).all(|line| !line.contains("delete")), "{answer:#?}");
+}
+
+#[test]
+fn the_default_namespace_is_spelled_out() {
+    let answer = diagnose(&dump("way-wrong-zone-deploy").replace("wrong-zone-deploy", "default"));
+    assert_commands(&answer.ways[0], &["deployment/web -n default "]);
+}
+
+#[test]
+fn hostile_names_suppress_the_whole_sequence() {
+    let cases = [("way-dead-and-deleted-claim", "pvc-89785c64"), ("way-class-typo-sts", "class-typo-sts")];
+    for (case, name) in cases {
+        for hostile in ["x$(evil)", "x;evil", "--evil", "x'evil", "x\"evil", "x evil", "x>evil"] {
+            let answer = diagnose(&dump(case).replace(name, hostile));
+            assert!(answer.ways.iter().all(|fix| fix.commands.is_empty()), "{answer:#?}");
+        }
+    }
+}
+
+/// The first rule that a fix breaks.
+fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
+    let lines = lines(fix);
+    let has = |words: &str| lines.iter().any(|line| line.contains(words));
+    let blocks = |line: &&&str| line.contains("kubectl delete") || line.contains("kubectl wait");
+    let namespaced = |line: &&&str| {
+        [" pod ", " pvc ", " deployment", " statefulset ", " -f "].iter().any(|kind| line.contains(kind))
+    };
+    let rules = [
+        ("a duration for human work", !fix.manual || fix.after.is_none()),
+        ("nothing to do", fix.manual || !lines.is_empty()),
+        ("unannounced deletion", fix.deletes.is_empty() || warns(fix, "Deletes")),
+        ("unchained steps", fix.commands.len() <= 1 && lines.iter().all(|line| !line.contains('\n'))),
+        ("late protection", !has(RETAIN) || lines[0].contains(RETAIN)),
+        (
+            "no context",
+            lines
+                .iter()
+                .all(|line| line.matches("kubectl ").count() == line.matches(" --context prod").count()),
+        ),
+        (
+            "no namespace",
+            lines.iter().filter(namespaced).all(|line| line.contains(" -n ")) || warns(fix, "namespace"),
+        ),
+        (
+            "may hang",
+            lines
+                .iter()
+                .filter(blocks)
+                .all(|line| line.contains("--timeout") || line.contains("--wait=false")),
+        ),
+        ("PVC not recreated", !has("delete pvc") || has("create -f") || has("delete pod")),
+        (
+            "StatefulSet not recreated",
+            !has("delete statefulset") || has("--cascade=orphan") && has("create -f"),
+        ),
+        ("unguarded PVC deletion", !has("delete pvc") || has("=Pending") || warns(fix, "empty volume")),
+        ("no fencing", !(has("--force") || has(":NoExecute")) || warns(fix, "powered off")),
+    ];
+    rules.into_iter().find(|(_, holds)| !holds).map(|(rule, _)| rule)
+}
+
+#[test]
+fn every_fix_of_every_case_is_safe_to_paste() {
+    let cases = ["tests/cases", "tests/invented", "tests/regressions"].into_iter().flat_map(common::cases_in);
+    let pastes = cases
+        .filter(|case| case.want["object"] != "etcd")
+        .flat_map(|case| case.forms())
+        .map(|(_, text, _)| text);
+    let dumps = live().read_dir().unwrap().map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
+    let mut scripts = Vec::new();
+    for text in pastes.chain(dumps) {
+        let mut input = read(&text);
+        input.context = Some("prod".into());
+        for answer in answer(&input, Lang::En).answers {
+            assert!(answer.ways.is_sorted_by_key(|fix| !fix.deletes.is_empty()), "{answer:#?}");
+            assert!(answer.deletes.is_empty() || answer.ways[0].deletes.is_empty(), "{answer:#?}");
+            for fix in answer.ways {
+                assert_eq!(violation(&fix), None, "{fix:#?}");
+                scripts.extend(fix.commands);
+            }
+        }
+    }
+    assert!(scripts.len() > 100, "only {} commands", scripts.len());
+    #[cfg(unix)]
+    for script in scripts {
+        assert!(
+            std::process::Command::new("sh").args(["-n", "-c", &script]).status().unwrap().success(),
+            "{script}"
+        );
+    }
+}
