@@ -6,9 +6,13 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
+use std::sync::Arc;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::small::{self, Failure, Outage, Remedy, Workload, World};
-use tsunagu_model::cluster::{Actor, Command, Event, Operation, PodId, Rule, What};
+use tsunagu_model::cluster::{
+    Actor, Command, Event, HostPort, Operation, PodAffinityTerm, PodId, PodSelector, ResourceQuota, Rule,
+    Scheduling, SpreadConstraint, What,
+};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::Story;
 use tsunagu_words::{Lang, cluster as words};
@@ -36,8 +40,47 @@ fn watch(world: &mut World, length: Millis, see: &mut impl FnMut(&World, &[Event
     }
 }
 
-/// Every workload, failure and way out, from the first moment on, and calls that fail.
+/// Worlds in which replicas are held back by something that stories cannot express.
+fn constrained_worlds() -> Vec<World> {
+    let (pods, topology_key) = (PodSelector::default(), Arc::<str>::from("rack"));
+    let affinity = PodAffinityTerm { pods: pods.clone(), topology_key: topology_key.clone() };
+    let spread = SpreadConstraint {
+        pods,
+        topology_key,
+        max_skew: 1,
+        min_domains: 1,
+        honor_node_affinity: true,
+        honor_taints: false,
+    };
+    let port = HostPort { port: 80, protocol: "TCP".into(), ip: None };
+    let constraints = [
+        Scheduling { pod_affinity: vec![affinity], ..Scheduling::default() },
+        Scheduling { spread: vec![spread], ..Scheduling::default() },
+        Scheduling { host_ports: vec![port], ..Scheduling::default() },
+    ];
+    let build = |scheduling: Scheduling| {
+        let mut state = small::written(Workload::Deployment, Pace::Usual, false).seen();
+        let spec = &mut state.workloads[0].spec;
+        spec.replicas = 9;
+        spec.template.scheduling = scheduling.into();
+        Arc::make_mut(&mut spec.template.quota_usage).amounts.set("pods", 1);
+        state.quotas.push(ResourceQuota {
+            namespace: spec.template.namespace.clone(),
+            name: spec.template.name.clone(),
+            scopes: Vec::new(),
+            hard: [("pods", 8)].into_iter().collect(),
+            background: Default::default(),
+        });
+        World::resume(state).unwrap()
+    };
+    constraints.map(build).into()
+}
+
+/// Every workload, failure and fix from the first moment on, calls that fail, and scheduling constraints.
 fn walk(mut see: impl FnMut(&World, &[Event])) {
+    for mut world in constrained_worlds() {
+        watch(&mut world, Millis::secs(20), &mut see);
+    }
     for workload in Workload::ALL {
         let mut world = small::written(workload, Pace::Usual, false);
         watch(&mut world, Millis::secs(20), &mut see);
@@ -74,6 +117,9 @@ fn each_rule_is_provoked() {
     let mut seen = told_by_stories();
     let stories = seen.len();
     walk(|world, _| {
+        seen.extend(
+            world.workloads().flat_map(|(id, _)| world.why_workload(id)).map(|link| link.rule.as_str()),
+        );
         for (id, _) in world.pods() {
             seen.extend(world.why(id).iter().map(|link| link.rule.as_str()));
         }

@@ -55,8 +55,7 @@ fn claim(text: &str, gibibytes: u32, wants: Option<&str>) -> ClaimSpec {
 
 /// A node, and two volumes: one that is kept and one that is not.
 fn start() -> World {
-    let node =
-        NodeSpec { name: name("node-a"), zone: None, labels: Vec::new(), room: 10, limits: Vec::new() };
+    let node = NodeSpec { room: 10, ..NodeSpec::new(name("node-a")) };
     let given = Given {
         drivers: vec![Driver { topology: None, ..Driver::disk(name("share")) }],
         nodes: vec![node],

@@ -53,8 +53,7 @@ fn start() -> World {
         default: false,
         allowed: Vec::new(),
     };
-    let node =
-        NodeSpec { name: name("node-a"), zone: None, labels: Vec::new(), room: 10, limits: Vec::new() };
+    let node = NodeSpec { room: 10, ..NodeSpec::new(name("node-a")) };
     let volume = VolumeSpec {
         name: name("given"),
         driver: name("disk"),

@@ -29,7 +29,7 @@ try {
   }
   await shown('Nothing waits');
   await page.locator('#nodes [data-node="node-c"]').getByText('drained').click();
-  await shown('steps in', 'what-if');
+  await shown('manual action', 'what-if');
   await page.locator('.brand').click();
 
   kubectl('drain node-c');

@@ -19,7 +19,7 @@ fn plain(text: &str) -> Name {
 }
 
 fn node(name: &str) -> NodeSpec {
-    NodeSpec { name: plain(name), zone: None, labels: Vec::new(), room: 1000, limits: Vec::new() }
+    NodeSpec { room: 1000, ..NodeSpec::new(plain(name)) }
 }
 
 fn labels(value: &Value) -> Vec<Label> {

@@ -32,10 +32,10 @@ pub(crate) enum Command {
     /// the model. Ends with Ctrl-C.
     #[command(after_help = WATCH)]
     Watch(Watch),
-    /// Say which pods would wait for a disk, how long, and which would not come back
+    /// Predict whether a drain, deletion, scaling or node failure is safe
     ///
-    /// The action is played in the model: nothing is done to the cluster. The exit code is 0 when
-    /// every pod with a claim would run, 1 when one would not or might not, and 2 without an answer.
+    /// The action is simulated; the cluster is only read. Exit codes: 0 safe, 1 unsafe (it fails, loses
+    /// data or leaves a pod stuck), 2 usage or input error, 3 cannot tell.
     #[command(after_help = WHAT_IF)]
     WhatIf(WhatIf),
     /// Run stories and say which expectations do not hold
@@ -166,6 +166,18 @@ pub(crate) enum Verb {
         /// Its name
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
+        /// As for kubectl: also delete pods that have no controller
+        #[arg(long)]
+        force: bool,
+        /// As for kubectl: also delete pods that have emptyDir volumes
+        #[arg(long)]
+        delete_emptydir_data: bool,
+        /// As for kubectl: bypass PodDisruptionBudgets
+        #[arg(long)]
+        disable_eviction: bool,
+        /// Always assumed; accepted so that a kubectl command line can be pasted
+        #[arg(long)]
+        ignore_daemonsets: bool,
     },
     /// A node takes no new pods
     Cordon {
@@ -258,7 +270,11 @@ Examples:
   tsunagu what-if drain node-a
   tsunagu what-if delete pod/web-0 -n shop
   tsunagu what-if scale deployment/web --replicas 2 -n shop
-  tsunagu what-if lose zone zone-1 --json";
+  tsunagu what-if lose zone zone-1 --json
+
+From a dump:
+  kubectl get po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,ds,jobs,pdb,quota,limits -A -o yaml > dump.yaml
+  tsunagu what-if drain node-a --from dump.yaml";
 
 const RUN: &str = "\
 Examples:

@@ -22,6 +22,8 @@ pub(crate) struct Output {
 pub(crate) const FAILED: u8 = 1;
 /// The exit code when a file cannot be read, as clap has it for arguments.
 pub(crate) const UNREAD: u8 = 2;
+/// The exit code when `what-if` cannot tell whether an action is safe.
+pub(crate) const CANNOT_TELL: u8 = 3;
 
 impl Output {
     pub(crate) fn out(text: impl Into<String>) -> Output {

@@ -162,7 +162,7 @@ impl Lab {
             |(driver, told): (Driver, _)| (Limit { driver: driver.name.clone(), told, real: None }, driver);
         let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
         let zone = Zone::new(zone).map_err(|bad| anyhow!("`{zone}` is no name of a zone: {bad:?}"))?;
-        let spec = NodeSpec { name: named(name)?, zone: Some(zone), labels: Vec::new(), room: 16, limits };
+        let spec = NodeSpec { zone: Some(zone), room: 16, limits, ..NodeSpec::new(named(name)?) };
         self.block_on(self.player().add_node(spec, drivers))?;
         self.until_untainted(name)
     }

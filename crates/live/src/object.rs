@@ -16,13 +16,23 @@ pub(crate) struct Watched {
 
 const STORAGE: &str = "storage.k8s.io";
 
-pub(crate) static WATCHED: [Watched; 12] = [
+pub(crate) static WATCHED: [Watched; 17] = [
     Watched { group: "", name: "Pod", plural: "pods", namespaced: true },
     Watched { group: "", name: "PersistentVolumeClaim", plural: "persistentvolumeclaims", namespaced: true },
     Watched { group: "", name: "Event", plural: "events", namespaced: true },
     Watched { group: "apps", name: "Deployment", plural: "deployments", namespaced: true },
     Watched { group: "apps", name: "StatefulSet", plural: "statefulsets", namespaced: true },
     Watched { group: "apps", name: "ReplicaSet", plural: "replicasets", namespaced: true },
+    Watched { group: "apps", name: "DaemonSet", plural: "daemonsets", namespaced: true },
+    Watched { group: "batch", name: "Job", plural: "jobs", namespaced: true },
+    Watched {
+        group: "policy",
+        name: "PodDisruptionBudget",
+        plural: "poddisruptionbudgets",
+        namespaced: true,
+    },
+    Watched { group: "", name: "ResourceQuota", plural: "resourcequotas", namespaced: true },
+    Watched { group: "", name: "LimitRange", plural: "limitranges", namespaced: true },
     Watched { group: "", name: "Node", plural: "nodes", namespaced: false },
     Watched { group: "", name: "PersistentVolume", plural: "persistentvolumes", namespaced: false },
     Watched { group: STORAGE, name: "VolumeAttachment", plural: "volumeattachments", namespaced: false },
@@ -91,7 +101,13 @@ fn keep(value: &mut Value, fields: &Value) {
     match (value, fields) {
         (Value::Array(items), _) => items.iter_mut().for_each(|item| keep(item, fields)),
         (Value::Object(map), Value::Object(fields)) => {
-            map.retain(|name, value| fields.get(name).map(|fields| keep(value, fields)).is_some());
+            map.retain(|name, _| fields.contains_key(name) || fields.contains_key("*"));
+            for (name, value) in map {
+                match fields.get(name) {
+                    Some(fields) => keep(value, fields),
+                    None => *value = Value::Object(Map::new()),
+                }
+            }
         }
         _ => {}
     }

@@ -68,13 +68,7 @@ fn day() -> (World, usize) {
 
 fn start() -> World {
     let zone = |at: u32| Zone::new(["zone-a", "zone-b", "zone-c", "zone-d"][at as usize % 4]).ok();
-    let node = |at: u32| NodeSpec {
-        name: name(&format!("node-{at}")),
-        zone: zone(at),
-        labels: Vec::new(),
-        room: 20,
-        limits: Vec::new(),
-    };
+    let node = |at: u32| NodeSpec { zone: zone(at), room: 20, ..NodeSpec::new(name(&format!("node-{at}"))) };
     let class = Class {
         name: name("disk"),
         driver: name("disk"),
@@ -117,6 +111,7 @@ fn start() -> World {
             claims: if stateful { vec![claim.clone()] } else { Vec::new() },
             when_scaled: Reclaim::Retain,
             when_deleted: Reclaim::Retain,
+            stateful: Default::default(),
         };
         world.apply(&Command::CreateWorkload(spec)).unwrap();
     }

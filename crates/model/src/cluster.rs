@@ -35,6 +35,7 @@ mod command;
 mod contents;
 pub mod csi;
 mod data_loss;
+mod drain;
 mod event;
 mod eviction;
 mod forecast;
@@ -53,7 +54,9 @@ mod offers;
 mod podgc;
 mod protection;
 mod quantity;
+mod quota;
 pub mod reclaim;
+mod resources;
 mod resume;
 mod retention;
 mod rule;
@@ -62,6 +65,7 @@ mod run;
 pub mod saved;
 pub mod scenes;
 mod scheduler;
+mod scheduling;
 pub mod seen;
 mod selector;
 mod set;
@@ -84,12 +88,13 @@ mod zones;
 pub use command::{Actor, Command, Move};
 pub use contents::Damage;
 pub use data_loss::{DataLoss, LossKind};
+pub use drain::{DisruptionBudget, DrainBlocker};
 pub use event::{About, Event, What};
 pub use forecast::{Forecast, HORIZON, WayOut, When};
 pub use goal::Goal;
 pub use growth::Condition;
 pub use id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
-pub use impact::Impact;
+pub use impact::{Disruption, Impact, PodImpact};
 pub use matching::Seeker;
 pub use modes::Modes;
 pub use object::{
@@ -97,15 +102,21 @@ pub use object::{
     Workload,
 };
 pub use quantity::{BadQuantity, Format, Quantity};
+pub use quota::{QuotaUsage, ResourceQuota};
+pub use resources::ResourceList;
 pub use rule::{Refusal, Rule};
 pub use scheduler::{SinglePods, VolumeZones};
+pub use scheduling::{
+    Background, BackgroundPod, HostPort, NAMESPACE_NAME_LABEL, NODE_NAME_FIELD, PodAffinityTerm, PodSelector,
+    Scheduling, SpreadConstraint, Taint, Toleration,
+};
 pub use selector::{Operator, Requirement, Term, one_of};
 pub use snapshot::{Snapshot, SnapshotClass, SnapshotSpec, Taken};
 pub use source::Source;
 pub use stall::Operation;
 pub use terms::{
     ClaimName, ClaimSpec, Class, Driver, Expand, HOSTNAME, Label, Limit, ManyNodes, NodeSpec, PodSpec,
-    Tolerates, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
+    StatefulSetPolicy, Tolerates, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
 };
 pub use timings::{EVENT_TTL, Timings};
 pub use why::{Ends, Link};

@@ -37,6 +37,7 @@ extern crate alloc;
 
 pub mod blackout;
 pub mod cluster;
+mod hash;
 mod parts;
 pub mod permalink;
 pub mod place;

@@ -1,176 +1,157 @@
-//! What a pod asks of a node, beside its volumes. Only a manifest shows all of it.
+//! The parts of a pod spec that affect scheduling, admission and eviction. Only a manifest shows them all.
 
-use crate::situation::Node;
-use crate::tree;
-use tsunagu_model::cluster::{HOSTNAME, Label, Operator, Quantity, Requirement, Term, Tolerates};
+mod resources;
+mod scheduling;
+
+pub(crate) use resources::{PodResources, Requirements, resource_list};
+pub(crate) use scheduling::optional_selector;
+
+use crate::situation::{Kind, Node, Pod};
+use crate::{allowlist, tree};
+use scheduling::SchedulingReader;
+use std::sync::Arc;
+use tsunagu_model::cluster::{
+    Effect, Label, Operator, QuotaUsage, Requirement, ResourceList, Scheduling, Taint, Term, Tolerates,
+};
+use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
-pub(crate) const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
-pub(crate) const NOT_READY: &str = "node.kubernetes.io/not-ready";
-pub(crate) const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
-/// The taints that the model sets and removes by itself.
-const MODELLED: [&str; 4] = [UNREACHABLE, NOT_READY, OUT_OF_SERVICE, "node.kubernetes.io/unschedulable"];
-const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+pub(crate) const UNREACHABLE: &str = Taint::UNREACHABLE;
+pub(crate) const NOT_READY: &str = Taint::NOT_READY;
+pub(crate) const OUT_OF_SERVICE: &str = Taint::OUT_OF_SERVICE;
 
-/// CPU in millicores, and memory in MiB.
-pub type Resources = [u64; 2];
-
-/// The scheduling constraints of a pod.
+/// The scheduling, admission and eviction constraints of a pod or pod template.
 #[derive(Clone, Debug, Default)]
 pub struct Constraints {
+    /// Whether they were read from a manifest. Otherwise they are mostly unknown.
+    pub(crate) from_manifest: bool,
+    pub(crate) scheduling: Arc<Scheduling>,
+    pub(crate) resources: PodResources,
     pub(crate) priority: i32,
-    pub(crate) requests: Resources,
-    /// Required anti-affinity to pods like itself by host, or a host port.
-    pub(crate) one_per_node: bool,
-    /// It has other required constraints on its neighbours, which the model does not play.
-    pub(crate) unmodelled: bool,
+    pub(crate) priority_class: Option<String>,
+    pub(crate) has_runtime_class: bool,
+    has_deadline: bool,
     /// `terminationGracePeriodSeconds`
     pub(crate) grace: u32,
-    host_ports: Vec<u16>,
-    labels: Vec<Label>,
-    /// The pods with which it shares no host.
-    repelled: Vec<Vec<Requirement>>,
-    pub(crate) node_affinity: Option<Vec<Term>>,
-    tolerations: Vec<Toleration>,
-}
-
-/// A part that is `None` matches everything.
-#[derive(Clone, Debug)]
-struct Toleration {
-    key: Option<String>,
-    value: Option<String>,
-    effect: Option<String>,
-    seconds: Option<u32>,
-}
-
-impl Toleration {
-    fn read(node: &tree::Node<'_>) -> Toleration {
-        let part = |key| node.text_at(&[key]).map(String::from);
-        let any_value = node.text_at(&["operator"]) == Some("Exists");
-        Toleration {
-            key: part("key"),
-            value: (!any_value).then(|| part("value").unwrap_or_default()),
-            effect: part("effect"),
-            seconds: node.parsed_at(&["tolerationSeconds"]),
-        }
-    }
-
-    fn matches(&self, taint: [&str; 3]) -> bool {
-        let mut parts = [&self.key, &self.value, &self.effect].into_iter().zip(taint);
-        parts.all(|(ours, theirs)| ours.as_ref().is_none_or(|ours| ours == theirs))
-    }
+    pub(crate) has_empty_dir: bool,
+    /// Whether a `hostPath` volume is written to or must already exist, which ties the pod to its node.
+    pub(crate) depends_on_host_path: bool,
+    /// The drivers of its inline CSI volumes.
+    pub(crate) inline_drivers: Vec<String>,
+    /// The paths of the fields that the simulator does not model.
+    pub(crate) unmodelled: Vec<String>,
 }
 
 impl Constraints {
-    /// Of a pod, or of a template of pods.
-    pub(crate) fn read(pod: &tree::Node<'_>) -> Constraints {
-        let required = |kind| pod.list_at(&["spec", "affinity", kind, REQUIRED]);
-        let own = labels(pod.at(&["metadata", "labels"]));
-        let one_per_node = |term: &tree::Node<'_>| {
-            let selects = |one| selector(one).iter().all(|wanted| wanted.holds(&own));
-            term.text_at(&["topologyKey"]) == Some(HOSTNAME)
-                && term.at(&["labelSelector"]).is_some_and(selects)
-        };
-        let by_host = |term: &tree::Node<'_>| term.text_at(&["topologyKey"]) == Some(HOSTNAME);
-        let ports = pod.list_at(&["spec", "containers"]).iter().flat_map(|one| one.list_at(&["ports"]));
-        let host_ports: Vec<u16> = ports.filter_map(|port| port.parsed_at(&["hostPort"])).collect();
-        let mut spread = pod.list_at(&["spec", "topologySpreadConstraints"]).iter();
+    /// Reads a pod or pod template. `extra_label` is one that the controller adds to the template's.
+    pub(crate) fn read(pod: &tree::Node<'_>, namespace: &str, extra_label: Option<Label>) -> Constraints {
+        let Some(spec) = pod.at(&["spec"]) else { return Constraints::default() };
+        let (resources, volumes) = (PodResources::read(spec), spec.list_at(&["volumes"]));
+        let mut unmodelled = allowlist::unmodelled(Kind::Pod, pod);
+        let labels = labels(pod.at(&["metadata", "labels"])).into_iter().chain(extra_label).collect();
+        let reader =
+            SchedulingReader { namespace: Name::new(namespace).ok(), labels, unmodelled: &mut unmodelled };
         Constraints {
-            priority: pod.parsed_at(&["spec", "priority"]).unwrap_or(0),
-            requests: requests(pod),
-            one_per_node: required("podAntiAffinity").iter().any(one_per_node) || !host_ports.is_empty(),
-            host_ports,
-            grace: pod.parsed_at(&["spec", "terminationGracePeriodSeconds"]).unwrap_or(30),
-            unmodelled: !required("podAffinity").is_empty()
-                || !required("podAntiAffinity").iter().all(by_host)
-                || spread.any(|one| one.text_at(&["whenUnsatisfiable"]) == Some("DoNotSchedule")),
-            node_affinity: pod
-                .at(&["spec", "affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"])
-                .map(|all| all.list().iter().map(with_fields).collect()),
-            tolerations: pod.list_at(&["spec", "tolerations"]).iter().map(Toleration::read).collect(),
-            repelled: required("podAntiAffinity")
+            from_manifest: true,
+            scheduling: Scheduling { requests: resources.node_requests(), ..reader.read(spec) }.into(),
+            resources,
+            priority: spec.parsed_at(&["priority"]).unwrap_or(0),
+            priority_class: spec.text_at(&["priorityClassName"]).map(Into::into),
+            has_runtime_class: spec.text_at(&["runtimeClassName"]).is_some(),
+            has_deadline: spec.at(&["activeDeadlineSeconds"]).is_some(),
+            grace: spec.parsed_at(&["terminationGracePeriodSeconds"]).unwrap_or(30),
+            has_empty_dir: volumes.iter().any(|volume| volume.at(&["emptyDir"]).is_some()),
+            depends_on_host_path: volumes.iter().any(|volume| depends_on_host_path(spec, volume)),
+            inline_drivers: volumes
                 .iter()
-                .filter(|term| by_host(term))
-                .filter_map(|term| term.at(&["labelSelector"]))
-                .map(selector)
+                .filter_map(|volume| volume.text_at(&["csi", "driver"]))
+                .map(Into::into)
                 .collect(),
-            labels: own,
+            unmodelled,
         }
     }
 
-    /// Whether the pod's node affinity and tolerations allow a node with these labels.
-    pub(crate) fn allow(&self, node: &Node, labels: &[Label]) -> bool {
-        let tolerated = |taint: &str| {
-            let (pair, effect) = taint.rsplit_once(':').unwrap_or((taint, ""));
-            let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
-            MODELLED.contains(&key)
-                || effect == "PreferNoSchedule"
-                || self.tolerations.iter().any(|one| one.matches([key, value, effect]))
-        };
-        !node.unfit
-            && node.taints.iter().flatten().all(|taint| tolerated(&taint.value))
-            && self.node_affinity.as_ref().is_none_or(|terms| {
-                let labels = [labels, &[Label::new("metadata.name", &node.meta.name)]].concat();
-                terms.iter().any(|term| term.holds(&labels))
-            })
+    /// Drops the affinity and spread constraints, which cannot be evaluated without node labels.
+    pub(crate) fn clear_label_constraints(&mut self) {
+        let scheduling = Arc::make_mut(&mut self.scheduling);
+        scheduling.node_affinity = None;
+        scheduling.pod_affinity.clear();
+        scheduling.spread.clear();
     }
 
-    /// Whether two pods cannot share a node.
-    pub(crate) fn clash(&self, other: &Constraints, same_namespace: bool) -> bool {
-        let repels = |one: &Constraints, other: &Constraints| {
-            one.repelled.iter().any(|selector| selector.iter().all(|wanted| wanted.holds(&other.labels)))
-        };
-        self.host_ports.iter().any(|port| other.host_ports.contains(port))
-            || same_namespace && (repels(self, other) || repels(other, self))
+    pub(crate) fn clear_node_affinity(&mut self) {
+        Arc::make_mut(&mut self.scheduling).node_affinity = None;
     }
 
-    /// How long the pod stays on a node that does not answer.
+    /// How long the pod stays on an unreachable node.
     pub(crate) fn tolerates(&self) -> Tolerates {
-        match self.tolerations.iter().find(|one| one.matches([UNREACHABLE, "", "NoExecute"])) {
-            Some(Toleration { seconds: Some(seconds), .. }) => {
-                Tolerates::For(Millis::secs((*seconds).into()))
-            }
-            Some(_)
-                if self
-                    .tolerations
-                    .iter()
-                    .any(|one| one.matches([OUT_OF_SERVICE, "nodeshutdown", "NoExecute"])) =>
-            {
-                Tolerates::Forever
-            }
-            // The model's `Forever` holds against that taint as well.
-            Some(_) => Tolerates::For(Millis::secs(u32::MAX.into())),
+        let toleration = |key, value| self.scheduling.toleration(key, value, Effect::NoExecute);
+        match toleration(UNREACHABLE, "").map(|toleration| toleration.seconds) {
             None => Tolerates::default(),
+            // The model's `Forever` includes the out-of-service taint.
+            Some(None) if toleration(OUT_OF_SERVICE, "nodeshutdown").is_some() => Tolerates::Forever,
+            Some(seconds) => Tolerates::For(Millis::secs(seconds.unwrap_or(u32::MAX).into())),
+        }
+    }
+
+    /// Source: Kubernetes v1.36, `pkg/quota/v1/evaluator/core/pods.go`.
+    pub(crate) fn quota_usage(&self) -> QuotaUsage {
+        let Requirements { requests, limits } = self.resources.total();
+        let requests = requests.iter().map(|(name, amount)| (format!("requests.{name}"), amount));
+        let limits = limits.iter().map(|(name, amount)| (format!("limits.{name}"), amount));
+        let counts = ["pods", "count/pods"].map(|name| (name.into(), ResourceList::UNIT));
+        let mut scopes = vec![
+            Label::new(if self.resources.is_best_effort() { "BestEffort" } else { "NotBestEffort" }, ""),
+            Label::new(if self.has_deadline { "Terminating" } else { "NotTerminating" }, ""),
+        ];
+        scopes.extend(self.priority_class.as_ref().map(|class| Label::new("PriorityClass", class)));
+        QuotaUsage {
+            amounts: requests.chain(limits).chain(counts).collect(),
+            unspecified: self.resources.unspecified(),
+            scopes,
         }
     }
 }
 
-/// What runs side by side is added up; an init container that ends needs its share only before.
-fn requests(pod: &tree::Node<'_>) -> Resources {
-    let init = pod.list_at(&["spec", "initContainers"]);
-    let sidecars = init.iter().filter(|one| one.text_at(&["restartPolicy"]) == Some("Always"));
-    let running = pod.list_at(&["spec", "containers"]).iter().chain(sidecars);
-    [0, 1].map(|which| {
-        let of =
-            |one: &tree::Node<'_>| one.at(&["resources", "requests"]).map_or(0, |all| resources(all)[which]);
-        init.iter().map(of).fold(running.clone().map(of).sum(), u64::max)
-    })
+fn depends_on_host_path(spec: &tree::Node<'_>, volume: &tree::Node<'_>) -> bool {
+    let Some(host_path) = volume.at(&["hostPath"]) else { return false };
+    let containers = ["initContainers", "containers"].into_iter().flat_map(|key| spec.list_at(&[key]));
+    let mut mounts = containers.flat_map(|container| container.list_at(&["volumeMounts"]));
+    host_path.text_at(&["type"]).is_some_and(|kind| !kind.ends_with("OrCreate"))
+        || mounts.any(|mount| {
+            mount.text_at(&["name"]) == volume.text_at(&["name"])
+                && mount.text_at(&["readOnly"]) != Some("true")
+        })
 }
 
-/// `{cpu: 500m, memory: 1Gi}`
-pub(crate) fn resources(node: &tree::Node<'_>) -> Resources {
-    let cpu = node.text_at(&["cpu"]).and_then(|text| match text.strip_suffix('m') {
-        Some(millis) => millis.parse().ok(),
-        None => text.parse::<f64>().ok().map(|cores| (cores * 1000.0).round() as u32),
-    });
-    let bytes = node.text_at(&["memory"]).and_then(|text| Quantity::parse(text).ok()?.value());
-    [cpu, bytes.and_then(|bytes| u32::try_from(bytes >> 20).ok())].map(|one| one.unwrap_or(0).into())
+impl Pod {
+    /// Whether the pod's nodeSelector, node affinity and tolerations allow a node. Unknown labels match the selector.
+    pub(crate) fn allows(&self, node: &Node) -> bool {
+        let scheduling = &self.constraints.scheduling;
+        (node.labels.is_empty() || self.selector.iter().all(|wanted| node.labels.contains(&wanted.value)))
+            && node.custom_taints().all(|taint| scheduling.tolerates(&taint))
+            && (scheduling.node_affinity.is_none()
+                || scheduling.matches_node(&node.meta.name, &crate::world::labels(node)))
+    }
 }
 
-/// A term of a pod, in which a field counts as one more label.
-fn with_fields(term: &tree::Node<'_>) -> Term {
-    let all = ["matchExpressions", "matchFields"].into_iter().flat_map(|key| term.list_at(&[key]));
-    Term { expressions: all.filter_map(requirement).collect(), fields: false }
+impl Node {
+    /// The taints that prevent scheduling, except those that the model derives from the node's state.
+    pub(crate) fn custom_taints(&self) -> impl Iterator<Item = Taint> {
+        let taints = self.taints.iter().flatten().filter_map(|taint| {
+            let (pair, effect) = taint.value.rsplit_once(':').unwrap_or((&taint.value, ""));
+            let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
+            Some(Taint { key: key.into(), value: value.into(), effect: scheduling::effect(effect)? })
+        });
+        taints.filter(|taint| {
+            ![UNREACHABLE, NOT_READY, OUT_OF_SERVICE, Taint::UNSCHEDULABLE].contains(&&*taint.key)
+        })
+    }
+
+    /// Whether its CSINode is in the input and does not list a driver.
+    pub(crate) fn lacks_driver(&self, driver: &str) -> bool {
+        self.drivers.as_ref().is_some_and(|all| all.value.iter().all(|(name, _)| name != driver))
+    }
 }
 
 /// The `nodeSelectorTerms` of a volume.
@@ -181,7 +162,7 @@ pub(crate) fn terms(node: &tree::Node<'_>) -> Vec<Term> {
 
 /// `matchLabels` and `matchExpressions`
 pub(crate) fn selector(node: &tree::Node<'_>) -> Vec<Requirement> {
-    let expressions = node.list_at(&["matchExpressions"]).iter().filter_map(requirement);
+    let expressions = node.list_at(&["matchExpressions"]).iter().filter_map(|one| requirement(one, "key"));
     labels(node.at(&["matchLabels"])).into_iter().map(Requirement::is).chain(expressions).collect()
 }
 
@@ -190,10 +171,11 @@ pub(crate) fn labels(node: Option<&tree::Node<'_>>) -> Vec<Label> {
     pairs.iter().map(|(key, value)| Label::new(key, value.text().unwrap_or_default())).collect()
 }
 
-fn requirement(one: &tree::Node<'_>) -> Option<Requirement> {
+/// Reads a match expression whose key is in `key_field`.
+pub(crate) fn requirement(one: &tree::Node<'_>, key_field: &str) -> Option<Requirement> {
     let operator = one.text_at(&["operator"])?;
     Some(Requirement {
-        key: one.text_at(&["key"])?.into(),
+        key: one.text_at(&[key_field])?.into(),
         operator: Operator::ALL.into_iter().find(|known| known.as_str() == operator)?,
         values: one.list_at(&["values"]).iter().filter_map(tree::Node::text).map(Into::into).collect(),
     })

@@ -1,6 +1,8 @@
 //! Text that people paste when a pod waits for its volume, and the answer.
+mod allowlist;
 mod answer;
 mod constraints;
+mod coverage;
 mod data_loss;
 mod describe;
 mod diagnosis;
@@ -19,6 +21,7 @@ mod next_step;
 mod overview;
 mod phrases;
 mod picture;
+mod policy;
 mod question;
 mod reader;
 mod redact;
@@ -47,7 +50,7 @@ pub use redact::redact;
 pub use reduced::{Names, reduced};
 pub use resource::Resource;
 pub use situation::Situation;
-pub use what_if::{Action, PodOutcome, Runs, WhatIf, what_if};
+pub use what_if::{Action, DrainOptions, PodOutcome, Runs, Verdict, WhatIf, what_if};
 
 pub use answer::{
     Answers, Cause, Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause, LocalizedRemedy, ManualStep,

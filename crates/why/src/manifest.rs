@@ -1,17 +1,20 @@
 //! Objects in YAML and JSON.
 
-use crate::constraints::{Constraints, labels, resources, selector, terms};
+use crate::allowlist::unmodelled;
+use crate::constraints::{Constraints, labels, resource_list, selector, terms};
 use crate::event::about;
 use crate::message::Message;
 use crate::situation::{Claim, Fact, Kind, Meta, Pod, Situation, TextFact, When, Workload, fact, filled};
+use crate::situation::{JobPolicy, Object, Table};
 use crate::time::date;
 use crate::tree::Node;
-use tsunagu_model::cluster::WorkloadKind;
+use crate::world::REVISION_LABEL;
+use tsunagu_model::cluster::{Label, ResourceList, StatefulSetPolicy, WorkloadKind};
 
 /// Takes one object over and says its kind: `List` for one whose beginning and end were seen.
 pub(crate) fn take<'n>(node: &'n Node<'_>, seen: &mut Situation) -> &'n str {
     let Some(word) = node.text_at(&["kind"]) else { return "" };
-    object(node, Kind::named(word), seen);
+    object(node, built_in_kind(node), seen);
     if word.ends_with("List") && node.at(&["items"]).is_none() { "" } else { word }
 }
 
@@ -27,16 +30,19 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
     match kind {
         Kind::Pod => {
             let found = seen.pods.entry(namespace, name, line);
-            pod_spec(node, found);
+            pod_spec(node, found, None);
             pod_status(node, found);
             for one in containers(node) {
                 seen.saw_date(one.text_at(&["state", "running", "startedAt"]).and_then(date));
             }
         }
         Kind::Pvc => claim(node, seen.claims.entry(namespace, name, line)),
-        Kind::Deployment => workload(node, kind, seen.deployments.entry(namespace, name, line)),
-        Kind::StatefulSet => workload(node, kind, seen.stateful_sets.entry(namespace, name, line)),
-        Kind::ReplicaSet => workload(node, kind, seen.replica_sets.entry(namespace, name, line)),
+        _ if Kind::WORKLOADS.contains(&kind) => {
+            workload(node, kind, seen.workloads_mut(kind).entry(namespace, name, line))
+        }
+        Kind::DisruptionBudget => checked_entry(&mut seen.budgets, node, namespace, name).read(node),
+        Kind::ResourceQuota => checked_entry(&mut seen.quotas, node, namespace, name).read(node),
+        Kind::LimitRange => checked_entry(&mut seen.limit_ranges, node, namespace, name).read(node),
         Kind::Pv => volume(node, seen, name),
         Kind::Node => machine(node, seen, name),
         Kind::StorageClass => {
@@ -81,12 +87,24 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
             seen.nodes.entry("", name, line).drivers = Some(Fact { value: drivers, line });
         }
         Kind::CsiDriver => {
-            seen.drivers.entry("", name, line).attaches =
+            checked_entry(&mut seen.drivers, node, "", name).attaches =
                 Some(node.text_at(&["spec", "attachRequired"]) != Some("false"));
         }
         Kind::Event => event(node, seen),
         _ => {}
     }
+}
+
+/// The table entry for a manifest, with the fields that are not on the allowlist recorded.
+fn checked_entry<'s, T: Object>(
+    table: &'s mut Table<T>,
+    node: &Node<'_>,
+    namespace: &str,
+    name: &str,
+) -> &'s mut T {
+    let object = table.entry(namespace, name, node.line);
+    object.meta_mut().unmodelled = unmodelled(T::KIND, node);
+    object
 }
 
 fn said(node: &Node<'_>, keys: &[&str]) -> TextFact {
@@ -110,9 +128,25 @@ fn meta(node: &Node<'_>, meta: &mut Meta) {
 
 /// The first of the `ownerReferences`, as `kind/name`.
 fn owner(node: &Node<'_>) -> TextFact {
-    let first = node.list_at(&["metadata", "ownerReferences"]).first()?;
-    let kind = Kind::named(first.text_at(&["kind"])?).short();
-    fact(format!("{kind}/{}", first.text_at(&["name"])?), first.line)
+    owner_reference(node.list_at(&["metadata", "ownerReferences"]).first()?)
+}
+
+/// The owner with `controller: true`. A reference without a `uid` was trimmed, and may have lost that field too.
+fn controller(node: &Node<'_>) -> TextFact {
+    let controls =
+        |owner: &&Node<'_>| owner.parsed_at(&["controller"]).unwrap_or(owner.at(&["uid"]).is_none());
+    owner_reference(node.list_at(&["metadata", "ownerReferences"]).iter().find(controls)?)
+}
+
+fn owner_reference(owner: &Node<'_>) -> TextFact {
+    fact(format!("{}/{}", built_in_kind(owner).short(), owner.text_at(&["name"])?), owner.line)
+}
+
+/// The kind of an object or reference. Custom resources reuse names such as `Node` and `StatefulSet`.
+fn built_in_kind(node: &Node<'_>) -> Kind {
+    let group = node.text_at(&["apiVersion"]).and_then(|version| version.split_once('/')).unzip().0;
+    let custom = group.is_some_and(|group| group.contains('.') && !group.ends_with(".k8s.io"));
+    node.text_at(&["kind"]).filter(|_| !custom).map_or(Kind::Other, Kind::named)
 }
 
 fn texts(node: &Node<'_>, keys: &[&str]) -> Option<Fact<Vec<String>>> {
@@ -179,9 +213,10 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
         value: node.parsed_at(&["status", "readyReplicas"]).unwrap_or(0),
         line: current.line,
     });
-    workload.parallel = node.text_at(&["spec", "podManagementPolicy"]) == Some("Parallel");
     workload.template.meta = workload.meta.clone();
-    pod_spec(template, &mut workload.template);
+    replacement_policy(node, kind, workload);
+    let revision = workload.update_revision.as_ref().map(|hash| Label::new(REVISION_LABEL, hash));
+    pod_spec(template, &mut workload.template, revision);
     let claim_template = |one: &Node<'_>| {
         let mut found = Claim::default();
         found.meta.namespace.clone_from(&workload.meta.namespace);
@@ -193,8 +228,35 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
         node.list_at(&["spec", "volumeClaimTemplates"]).iter().filter_map(claim_template).collect();
 }
 
+/// Reads the fields that decide whether, when and from which template a pod is replaced.
+fn replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
+    let partition = node.parsed_at(&["spec", "updateStrategy", "rollingUpdate", "partition"]);
+    workload.stateful = StatefulSetPolicy {
+        parallel: node.text_at(&["spec", "podManagementPolicy"]) == Some("Parallel"),
+        on_delete: node.text_at(&["spec", "updateStrategy", "type"]) == Some("OnDelete"),
+        partition: partition.unwrap_or(0),
+    };
+    [workload.current_revision, workload.update_revision] =
+        ["currentRevision", "updateRevision"].map(|key| node.text_at(&["status", key]).map(Into::into));
+    workload.paused = node.text_at(&["spec", "paused"]) == Some("true");
+    workload.min_ready_seconds = node.parsed_at(&["spec", "minReadySeconds"]).unwrap_or(0);
+    workload.job = (kind == Kind::Job).then(|| JobPolicy::read(node));
+    workload.meta.unmodelled = unmodelled(kind, node);
+    // Without a partition, the revision of a recreated pod depends on `status.currentReplicas` at that instant.
+    if workload.current_revision != workload.update_revision
+        && partition.is_none()
+        && !workload.stateful.on_delete
+    {
+        workload.meta.unmodelled.push("spec.updateStrategy".into());
+    }
+    if workload.meta.deleted.is_some() {
+        workload.meta.unmodelled.push("metadata.deletionTimestamp".into());
+    }
+}
+
 fn claim(node: &Node<'_>, claim: &mut Claim) {
     meta(node, &mut claim.meta);
+    claim.meta.unmodelled = unmodelled(Kind::Pvc, node);
     claim.owner = owner(node);
     let spec = node.at(&["spec"]).map_or(node.line, |spec| spec.line);
     claim.status = match &claim.meta.deleted {
@@ -230,7 +292,7 @@ fn claim(node: &Node<'_>, claim: &mut Claim) {
 }
 
 fn volume(node: &Node<'_>, seen: &mut Situation, name: &str) {
-    let volume = seen.volumes.entry("", name, node.line);
+    let volume = checked_entry(&mut seen.volumes, node, "", name);
     meta(node, &mut volume.meta);
     volume.status = match &volume.meta.deleted {
         Some(deleted) => fact("Terminating", deleted.line),
@@ -273,8 +335,12 @@ fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
     meta(node, &mut machine.meta);
     let ready = conditions.iter().find(|one| one.text_at(&["type"]) == Some("Ready"));
     machine.since = When::at(ready.and_then(|one| one.text_at(&["lastTransitionTime"])).and_then(date));
-    machine.most_pods = node.parsed_at(&["status", "allocatable", "pods"]);
-    machine.allocatable = node.at(&["status", "allocatable"]).map(resources);
+    machine.allocatable = node.at(&["status", "allocatable"]).map(|list| {
+        let mut allocatable = resource_list(Some(list));
+        // The kubelet's default `maxPods`, for input that was trimmed.
+        allocatable.default_to(&ResourceList::from_iter([("pods", 110 * ResourceList::UNIT)]));
+        allocatable
+    });
     let closed = node.text_at(&["spec", "unschedulable"]) == Some("true");
     machine.status = ready.and_then(|one| {
         let word = if one.text_at(&["status"]) == Some("True") { "Ready" } else { "NotReady" };
@@ -295,10 +361,10 @@ fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
         node.at(&["status"]).map(|_| in_use.filter_map(|one| fact(one.text()?, one.line)).collect());
 }
 
-fn pod_spec(node: &Node<'_>, pod: &mut Pod) {
+fn pod_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
     meta(node, &mut pod.meta);
     let name = &pod.meta.name;
-    pod.constraints = Constraints::read(node);
+    pod.constraints = Constraints::read(node, pod.meta.namespace_or_default(), extra_label);
     let spec = node.at(&["spec"]).map_or(node.line, |spec| spec.line);
     pod.node = said(node, &["spec", "nodeName"]).or_else(|| fact("", spec));
     let volumes = node.list_at(&["spec", "volumes"]).iter();
@@ -317,8 +383,14 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod) {
         node.list_at(&["spec", "volumes"]).iter().filter(|volume| volume.at(&["ephemeral"]).is_some());
     pod.ephemeral =
         ephemeral.filter_map(|volume| Some(format!("{name}-{}", volume.text_at(&["name"])?))).collect();
+    pod.ephemeral_templates.clear();
+    for volume in node.list_at(&["spec", "volumes"]) {
+        if let Some(template) = volume.at(&["ephemeral", "volumeClaimTemplate"]) {
+            claim(template, pod.ephemeral_templates.push_mut(Claim::default()));
+        }
+    }
     // Where the head of the metadata was seen and the spec behind it, an owner would have been, too.
-    pod.owner = owner(node).or_else(|| node.at(&["spec"]).and_then(|_| fact("", node.line)));
+    pod.owner = controller(node).or_else(|| node.at(&["spec"]).and_then(|_| fact("", node.line)));
     let selector = node.at(&["spec", "nodeSelector"]).map(Node::pairs).unwrap_or_default().iter();
     pod.selector = selector
         .map(|(key, value)| Fact {
@@ -370,6 +442,7 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
     // The STATUS column of kubectl, except that kubectl hides the deletion of a pod that has terminated.
     let phase = said(node, &["status", "phase"]);
     let over = matches!(phase.as_ref().map(|phase| phase.value.as_str()), Some("Succeeded" | "Failed"));
+    pod.phase_running = filled(&phase) == Some("Running");
     pod.terminal = phase.as_ref().map(|_| over);
     pod.status = match (&pod.meta.deleted, waiting.next()) {
         (Some(deleted), _) => fact("Terminating", deleted.line),

@@ -456,6 +456,7 @@ impl List {
     fn whole(self, reader: &mut Reader<'_>) {
         if self.list && !reader.filtered {
             let kinds: Vec<Kind> = self.kinds.into_iter().chain(reader.asked.iter().copied()).collect();
+            reader.seen.request_known |= !reader.asked.is_empty();
             reader.seen.all_followed |= kinds.contains(&Kind::Event);
             reader.seen.listed.retain(|kind| !kinds.contains(kind));
             reader.seen.listed.extend(kinds);

@@ -68,7 +68,14 @@ pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, answer: &
     }
 }
 
-fn rebinding() -> Text {
+/// The command that keeps a PV from being deleted; `None` if the loss is of another kind.
+pub(crate) fn retain_command(input: &crate::Situation, loss: &Loss) -> Option<String> {
+    let claim = action::ObjectRef::of(&crate::situation::Claim::default());
+    let retain = Action::RetainVolume(action::VolumeRef { name: loss.volume.clone(), claim });
+    Script::new(input, &[retain]).text.filter(|_| loss.kind.deletes())
+}
+
+pub(crate) fn rebinding() -> Text {
     say!(
         "残した PV を再バインドするには、その spec.claimRef を消し、spec.volumeName にその PV を指定した PVC を作ります。",
         "To rebind a retained PV, remove its spec.claimRef and create a PVC that names it in spec.volumeName."

@@ -5,7 +5,8 @@ use crate::lines::Line;
 use crate::manifest;
 use crate::message::What;
 use crate::situation::{
-    Attachment, Claim, Class, Driver, Event, Kind, Node, Pod, Situation, Volume, When, Workload, text,
+    Attachment, Claim, Class, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Pod, ResourceQuota,
+    Situation, Volume, When, Workload, text,
 };
 
 /// One object that was read, so that whoever follows a cluster reads only what has changed.
@@ -22,9 +23,10 @@ enum Facts {
     Class(Box<Class>),
     Attachment(Box<Attachment>),
     Driver(Box<Driver>),
-    Deployment(Box<Workload>),
-    StatefulSet(Box<Workload>),
-    ReplicaSet(Box<Workload>),
+    Workload(Kind, Box<Workload>),
+    Budget(Box<DisruptionBudget>),
+    Quota(Box<ResourceQuota>),
+    LimitRange(Box<LimitRange>),
     Event(Box<Event>),
 }
 
@@ -45,9 +47,12 @@ impl Resource {
             Kind::StorageClass => Facts::Class(seen.classes.into_last()?.into()),
             Kind::VolumeAttachment => Facts::Attachment(seen.attachments.into_last()?.into()),
             Kind::CsiDriver => Facts::Driver(seen.drivers.into_last()?.into()),
-            Kind::Deployment => Facts::Deployment(seen.deployments.into_last()?.into()),
-            Kind::StatefulSet => Facts::StatefulSet(seen.stateful_sets.into_last()?.into()),
-            Kind::ReplicaSet => Facts::ReplicaSet(seen.replica_sets.into_last()?.into()),
+            kind if Kind::WORKLOADS.contains(&kind) => {
+                Facts::Workload(kind, std::mem::take(seen.workloads_mut(kind)).into_last()?.into())
+            }
+            Kind::DisruptionBudget => Facts::Budget(seen.budgets.into_last()?.into()),
+            Kind::ResourceQuota => Facts::Quota(seen.quotas.into_last()?.into()),
+            Kind::LimitRange => Facts::LimitRange(seen.limit_ranges.into_last()?.into()),
             Kind::Event => {
                 let relevant = |one: &Event| {
                     one.message.what != What::Other || one.reason.starts_with("VolumeCondition")
@@ -85,6 +90,7 @@ impl Situation {
             all_followed,
             now: Some(now),
             has_clock: true,
+            request_known: true,
             ..Situation::default()
         };
         let mut csi_nodes = Vec::new();
@@ -98,9 +104,10 @@ impl Situation {
                 Facts::Class(one) => _ = seen.classes.insert((**one).clone()),
                 Facts::Attachment(one) => _ = seen.attachments.insert((**one).clone()),
                 Facts::Driver(one) => _ = seen.drivers.insert((**one).clone()),
-                Facts::Deployment(one) => _ = seen.deployments.insert((**one).clone()),
-                Facts::StatefulSet(one) => _ = seen.stateful_sets.insert((**one).clone()),
-                Facts::ReplicaSet(one) => _ = seen.replica_sets.insert((**one).clone()),
+                Facts::Workload(kind, one) => _ = seen.workloads_mut(*kind).insert((**one).clone()),
+                Facts::Budget(one) => _ = seen.budgets.insert((**one).clone()),
+                Facts::Quota(one) => _ = seen.quotas.insert((**one).clone()),
+                Facts::LimitRange(one) => _ = seen.limit_ranges.insert((**one).clone()),
                 Facts::Event(one) => seen.events.push(Event::clone(one)),
             }
         }

@@ -2,12 +2,15 @@
 //!
 //! What was not seen is `None`. That is never the same as healthy.
 
-pub use crate::constraints::{Constraints, Resources};
+pub use crate::constraints::Constraints;
 use crate::lines::Lines;
 use crate::message::{Message, What};
+pub use crate::policy::{JobPolicy, LimitRangeItem};
 use crate::unnamed;
 use std::collections::{HashMap, HashSet};
-use tsunagu_model::cluster::{Label, Requirement, Term, WorkloadKind, ZONE};
+use tsunagu_model::cluster::{
+    Background, Label, Requirement, ResourceList, StatefulSetPolicy, Term, WorkloadKind, ZONE,
+};
 
 /// Something seen, and the line that says it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -110,6 +113,8 @@ pub struct Meta {
     pub(crate) described: bool,
     /// Whether the input has its YAML or JSON as stored by the API server.
     pub(crate) dumped: bool,
+    /// The paths of its fields that the simulator does not model. A pod has them in its constraints.
+    pub unmodelled: Vec<String>,
 }
 
 macro_rules! objects {
@@ -151,6 +156,8 @@ objects! {
         status: TextFact,
         /// Whether its phase is Succeeded or Failed, which that word does not always tell.
         terminal: Option<bool>,
+        /// Whether `status.phase` is Running, as it is even while a container is in CrashLoopBackOff.
+        phase_running: bool,
         /// Whether its containers run and are ready.
         ready: Option<Fact<bool>>,
         /// Its node; an empty text when it has none yet.
@@ -159,6 +166,8 @@ objects! {
         claims: Option<Vec<Fact<String>>>,
         /// Those of them that are made for it and go with it.
         ephemeral: Vec<String>,
+        /// The `volumeClaimTemplate` of each generic ephemeral volume.
+        ephemeral_templates: Vec<Claim>,
         /// What controls it, such as `replicaset/web-5d7`.
         owner: TextFact,
         /// Whether any of its containers runs.
@@ -184,7 +193,7 @@ objects! {
         /// What else it asks of its node.
         constraints: Constraints,
     }
-    /// A Deployment, a StatefulSet or a ReplicaSet.
+    /// A Deployment, StatefulSet, ReplicaSet, DaemonSet or Job.
     Workload: Other {
         /// How many pods it wants.
         replicas: u32,
@@ -192,8 +201,20 @@ objects! {
         ready_replicas: Option<Fact<u32>>,
         /// How it renews them.
         strategy: Option<WorkloadKind>,
-        /// `podManagementPolicy: Parallel`: no pod waits for another.
-        parallel: bool,
+        /// How a StatefulSet orders and updates its pods.
+        stateful: StatefulSetPolicy,
+        /// A StatefulSet's `status.currentRevision`.
+        current_revision: Option<String>,
+        /// A StatefulSet's `status.updateRevision`: the hash of its current template.
+        update_revision: Option<String>,
+        /// A Deployment's `spec.paused`.
+        paused: bool,
+        /// `spec.minReadySeconds`
+        min_ready_seconds: u32,
+        /// How a Job replaces its pods.
+        job: Option<JobPolicy>,
+        /// In a hypothesis: only some of its pods are simulated, each on its own.
+        partial: bool,
         /// What its pods are made from.
         template: Pod,
         /// `volumeClaimTemplates`
@@ -277,10 +298,10 @@ objects! {
         since: When,
         /// In a hypothesis: the scheduler rules it out for the pod that waits, and not because of storage.
         unfit: bool,
-        /// How many pods it takes.
-        most_pods: Option<usize>,
-        /// What its pods may ask for together.
-        allocatable: Option<Resources>,
+        /// `status.allocatable`
+        allocatable: Option<ResourceList>,
+        /// In a hypothesis: the node's pods that the hypothesis leaves out.
+        background: Background,
         /// Its labels.
         labels: Vec<(String, String)>,
         /// The volumes that it still uses.
@@ -318,6 +339,31 @@ objects! {
         /// Why it could not be detached.
         detach_error: TextFact,
     }
+    /// A PodDisruptionBudget.
+    DisruptionBudget: DisruptionBudget {
+        /// `spec.selector`; `None` selects no pod.
+        selector: Option<Vec<Requirement>>,
+        /// `status.desiredHealthy`; `None` if the controller could not compute it.
+        desired_healthy: Option<u32>,
+        /// Whether the status is missing or older than the spec.
+        status_outdated: bool,
+        /// `unhealthyPodEvictionPolicy: AlwaysAllow`
+        always_evicts_unhealthy: bool,
+    }
+    /// A ResourceQuota.
+    ResourceQuota: ResourceQuota {
+        /// `spec.scopes` and `spec.scopeSelector`
+        scopes: Vec<Requirement>,
+        /// `spec.hard`
+        hard: ResourceList,
+        /// `status.used`
+        used: ResourceList,
+    }
+    /// A LimitRange.
+    LimitRange: LimitRange {
+        /// `spec.limits`
+        limits: Vec<LimitRangeItem>,
+    }
     /// A CSIDriver.
     Driver: CsiDriver {
         /// Whether its volumes have to be attached.
@@ -325,10 +371,24 @@ objects! {
     }
 }
 
+impl Workload {
+    /// Whether a PVC's name is that of one of the `volumeClaimTemplates`, for any ordinal.
+    pub(crate) fn creates_claim(&self, claim: &str) -> bool {
+        self.claim_templates.iter().any(|template| {
+            let ordinal = claim.strip_prefix(&format!("{}-{}-", template.meta.name, self.meta.name));
+            ordinal.is_some_and(|ordinal| ordinal.parse::<u32>().is_ok())
+        })
+    }
+}
+
 impl Meta {
     /// Whether it may be in `namespace`. An unknown (empty) namespace matches any.
     pub(crate) fn may_be_in(&self, namespace: &str) -> bool {
         self.namespace.is_empty() || namespace.is_empty() || self.namespace == namespace
+    }
+
+    pub(crate) fn namespace_or_default(&self) -> &str {
+        if self.namespace.is_empty() { "default" } else { &self.namespace }
     }
 
     /// Its finalizers, but for those that Kubernetes itself takes away when nothing uses the object.
@@ -399,6 +459,13 @@ impl Pod {
         ))
     }
 
+    /// Whether it was observed to be Ready and is not Terminating.
+    pub(crate) fn is_ready(&self) -> bool {
+        self.ready.as_ref().is_some_and(|ready| ready.value)
+            && self.cut_off.is_none()
+            && self.meta.deleted.is_none()
+    }
+
     /// Kind and name of what controls it.
     pub(crate) fn controller(&self) -> Option<(Kind, &str)> {
         text(&self.owner)?.split_once('/').map(|(kind, name)| (Kind::named(kind), name))
@@ -467,12 +534,22 @@ pub enum Kind {
     DaemonSet,
     /// A Job.
     Job,
+    /// A PodDisruptionBudget.
+    DisruptionBudget,
+    /// A ResourceQuota.
+    ResourceQuota,
+    /// A LimitRange.
+    LimitRange,
     /// Any other, or not said.
     #[default]
     Other,
 }
 
 impl Kind {
+    /// The kinds that are read as a [`Workload`].
+    pub(crate) const WORKLOADS: [Kind; 5] =
+        [Kind::Deployment, Kind::StatefulSet, Kind::ReplicaSet, Kind::DaemonSet, Kind::Job];
+
     /// From any name that kubectl knows it by.
     #[must_use]
     pub fn named(name: &str) -> Kind {
@@ -492,6 +569,9 @@ impl Kind {
             "statefulset" | "statefulsets" | "sts" => Kind::StatefulSet,
             "daemonset" | "daemonsets" | "ds" => Kind::DaemonSet,
             "job" | "jobs" => Kind::Job,
+            "poddisruptionbudget" | "poddisruptionbudgets" | "pdb" => Kind::DisruptionBudget,
+            "resourcequota" | "resourcequotas" | "quota" => Kind::ResourceQuota,
+            "limitrange" | "limitranges" | "limits" => Kind::LimitRange,
             _ => Kind::Other,
         }
     }
@@ -519,6 +599,9 @@ impl Kind {
             Kind::StatefulSet => "statefulset",
             Kind::DaemonSet => "daemonset",
             Kind::Job => "job",
+            Kind::DisruptionBudget => "pdb",
+            Kind::ResourceQuota => "resourcequota",
+            Kind::LimitRange => "limitrange",
             Kind::Other => "object",
         }
     }
@@ -597,6 +680,10 @@ impl<T: Object> Table<T> {
     /// All, in the order in which they were seen.
     pub(crate) fn iter(&self) -> std::slice::Iter<'_, T> {
         self.all.iter()
+    }
+
+    pub(crate) fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &T> {
+        self.all.iter().filter(move |object| object.meta().namespace == namespace)
     }
 
     /// Whether none was seen.
@@ -704,6 +791,19 @@ pub struct Situation {
     pub(crate) commands: Vec<String>,
     /// ReplicaSets.
     pub replica_sets: Table<Workload>,
+    /// DaemonSets.
+    pub daemon_sets: Table<Workload>,
+    /// Jobs.
+    pub jobs: Table<Workload>,
+    /// PodDisruptionBudgets.
+    pub budgets: Table<DisruptionBudget>,
+    /// ResourceQuotas.
+    pub quotas: Table<ResourceQuota>,
+    /// LimitRanges.
+    pub limit_ranges: Table<LimitRange>,
+    /// Whether the input says which kinds were requested. If so, a kind missing from `listed` was not
+    /// read. Otherwise it may simply have no objects.
+    pub(crate) request_known: bool,
     /// When the last pod with a volume left a node, by both names. No object says that: only who
     /// watched knows it.
     pub(crate) released: HashMap<(String, String), When>,
@@ -760,9 +860,25 @@ impl Situation {
         self.classes.iter().find(|class| class.default == Some(true))
     }
 
-    /// The StatefulSets, or else the Deployments.
+    /// The workloads of a kind in [`Kind::WORKLOADS`]; the Deployments for any other kind.
     pub(crate) fn workloads(&self, kind: Kind) -> &Table<Workload> {
-        if kind == Kind::StatefulSet { &self.stateful_sets } else { &self.deployments }
+        match kind {
+            Kind::StatefulSet => &self.stateful_sets,
+            Kind::ReplicaSet => &self.replica_sets,
+            Kind::DaemonSet => &self.daemon_sets,
+            Kind::Job => &self.jobs,
+            _ => &self.deployments,
+        }
+    }
+
+    pub(crate) fn workloads_mut(&mut self, kind: Kind) -> &mut Table<Workload> {
+        match kind {
+            Kind::StatefulSet => &mut self.stateful_sets,
+            Kind::ReplicaSet => &mut self.replica_sets,
+            Kind::DaemonSet => &mut self.daemon_sets,
+            Kind::Job => &mut self.jobs,
+            _ => &mut self.deployments,
+        }
     }
 
     /// Whether a list of this kind was seen.

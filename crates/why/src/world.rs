@@ -6,15 +6,17 @@
 mod index;
 mod objects;
 mod placement;
+mod replacement;
 mod workloads;
 
 pub(crate) use index::{Index, Slice};
-pub(crate) use objects::{affinity, labels, name, reaches};
-pub(crate) use workloads::{key as workload_key, ordinal, stand_in};
+pub(crate) use objects::{affinity, labels, name, namespace, reaches};
+pub(crate) use placement::Neighbourhood;
+pub(crate) use replacement::REVISION_LABEL;
+pub(crate) use workloads::{key as workload_key, ordinal};
 
 use crate::situation::{self, Situation, text};
-use objects::{NOW, at, driver_name, namespace};
-use placement::Placement;
+use objects::{NOW, at, driver_name};
 use tsunagu_model::cluster::seen::{Attachment, Claim, Node, Pod, Seen};
 use tsunagu_model::cluster::{ClaimName, Driver, Forecast, ManyNodes, PodId, PodPhase, VolumePhase};
 use tsunagu_model::place::Name;
@@ -27,7 +29,6 @@ pub(crate) fn world(situation: &Situation) -> Option<Seen> {
         claims: situation.claims.iter().collect(),
         volumes: situation.volumes.iter().collect(),
         nodes: situation.nodes.iter().collect(),
-        stand_ins: true,
         ..Slice::default()
     };
     Index::new(situation).world(&slice)
@@ -38,18 +39,18 @@ impl<'s> Index<'s> {
     pub(crate) fn world(&self, slice: &Slice<'s>) -> Option<Seen> {
         let mut world = Seen::at(NOW);
         self.storage(slice, &mut world)?;
-        let mut placement = Placement::new(self, slice);
-        let owners = workloads::add(self, slice, &mut placement, &mut world.workloads)?;
+        let owners = workloads::add(self, slice, &mut world.workloads)?;
         for (pod, owner) in slice.pods.iter().zip(owners) {
             let answers =
                 pod.on().and_then(|node| self.seen.nodes.get("", node)).is_some_and(situation::Node::ready);
-            world.pods.push(Pod { owner, ..objects::pod(pod, placement.spec(pod)?, answers)? });
+            world.pods.push(Pod { owner, ..objects::pod(pod, self.spec(pod)?, answers)? });
         }
         for one in slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name)) {
             let found = self.attachment(one, &world)?;
             world.attachments.push(found);
         }
-        world.nodes = placement.into_nodes();
+        world.nodes = self.nodes(slice, &world);
+        world.quotas = self.quotas(&world);
         let of_pods = world.pods.iter().filter_map(|pod| Some(&pod.node.as_ref()?.0));
         for node in of_pods.chain(world.attachments.iter().map(|one| &one.node)) {
             if !world.nodes.iter().any(|known| known.spec.name == *node) {

@@ -1,10 +1,9 @@
-//! What of a manifest decides where a pod can go. `crates/cli/tests/cluster_live` holds each verb
-//! against a real control plane.
+//! Verdicts of `what-if`, on dumps from a real control plane and on variations of a two-node cluster.
 #![allow(clippy::unwrap_used)]
 
 use serde_json::{Value, json};
 use tsunagu_why::situation::Kind;
-use tsunagu_why::{Action, Ends, Runs, Situation, read, waits, what_if};
+use tsunagu_why::{Action, DrainOptions, Ends, Runs, Situation, Verdict, WhatIf, read, waits, what_if};
 use tsunagu_words::Lang;
 
 fn node(name: &str) -> Value {
@@ -16,7 +15,7 @@ fn node(name: &str) -> Value {
 fn db(namespace: &str, node: &str) -> [Value; 4] {
     let pod = json!({
         "kind": "Pod",
-        "metadata": {"namespace": namespace, "name": "db-0", "ownerReferences": [{"kind": "StatefulSet", "name": "db"}]},
+        "metadata": {"namespace": namespace, "name": "db-0", "labels": {"app": "db"}, "ownerReferences": [{"kind": "StatefulSet", "name": "db"}]},
         "spec": {
             "nodeName": node,
             "containers": [{"resources": {"requests": {"cpu": "500m", "memory": "1Gi"}}}],
@@ -49,20 +48,92 @@ const OTHER_POD: usize = 2;
 const POD: usize = 6;
 const VOLUME: usize = 8;
 
-/// `shop/db-0` on `a` and `other/db-0` on `b`, but for a change.
-fn cluster(change: impl FnOnce(&mut Vec<Value>)) -> Situation {
+const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+
+/// The controller of a pod, with a template that matches the pod.
+fn controller(pod: &Value) -> Value {
+    let (metadata, mut spec) = (&pod["metadata"], pod["spec"].clone());
+    let owner = &metadata["ownerReferences"][0];
+    spec["nodeName"] = Value::Null;
+    let template = json!({"metadata": {"labels": metadata["labels"]}, "spec": spec});
+    json!({"kind": owner["kind"], "metadata": {"namespace": metadata["namespace"], "name": owner["name"]}, "spec": {"template": template}})
+}
+
+/// `shop/db-0` on `a` and `other/db-0` on `b`, after a change. Missing controllers and CSINodes are added.
+fn objects(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Value> {
     let mut items = [&[node("a"), node("b")][..], &db("other", "b"), &db("shop", "a")].concat();
     change(&mut items);
-    read(&format!("{:#}\n", json!({"items": items, "kind": "List"})))
+    let implied = items.iter().filter_map(|item| match item["kind"].as_str()? {
+        "Pod" => Some(controller(item)),
+        "Node" => Some(
+            json!({"kind": "CSINode", "metadata": item["metadata"], "spec": {"drivers": [{"name": "disk"}]}}),
+        ),
+        _ => None,
+    });
+    // A later object replaces an earlier one of the same name.
+    [implied.collect(), items].concat()
+}
+
+fn dump(items: &[Value]) -> String {
+    format!("{:#}\n", json!({"items": items, "kind": "List"}))
+}
+
+fn cluster(change: impl FnOnce(&mut Vec<Value>)) -> Situation {
+    read(&dump(&objects(change)))
+}
+
+fn drain_of(node: &str) -> Action {
+    Action::Drain(node.into(), DrainOptions::default())
+}
+
+fn scale(namespace: &str, replicas: u32) -> Action {
+    Action::Scale { namespace: namespace.into(), kind: Kind::StatefulSet, name: "db".into(), replicas }
+}
+
+fn predict(action: &Action, change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
+    what_if(&cluster(change), action, Lang::En).unwrap()
+}
+
+fn drain(change: impl FnOnce(&mut Vec<Value>)) -> WhatIf {
+    predict(&drain_of("a"), change)
 }
 
 fn drained(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Runs> {
-    what_if(&cluster(change), &Action::Drain("a".into()), Lang::En)
-        .unwrap()
-        .pods
-        .iter()
-        .map(|pod| pod.runs)
-        .collect()
+    drain(change).pods.iter().map(|pod| pod.runs).collect()
+}
+
+/// Asserts the verdict, and that `reason` appears outside the assumptions.
+#[track_caller]
+fn assert_verdict(found: WhatIf, verdict: Verdict, reason: &str) {
+    let text = format!("{:#}", json!(WhatIf { assumes: Vec::new(), ..found }));
+    assert!(
+        found.verdict == verdict && text.contains(reason),
+        "expected {verdict:?} with {reason:?}: {text}"
+    );
+}
+
+/// Asserts that the action is safe if `allowed`, and otherwise unsafe for `reason`.
+#[track_caller]
+fn assert_allowed(found: WhatIf, allowed: bool, reason: &str) {
+    let (verdict, reason) = if allowed { (Verdict::Safe, "Safe") } else { (Verdict::Unsafe, reason) };
+    assert_verdict(found, verdict, reason);
+}
+
+/// A running pod in `shop` without volumes, labelled `app: db` and owned by a ReplicaSet of its own.
+fn stateless(name: &str, node: &str) -> Value {
+    let [mut pod, ..] = db("shop", node);
+    pod["metadata"]["name"] = name.into();
+    pod["metadata"]["ownerReferences"] = json!([{"kind": "ReplicaSet", "name": name}]);
+    pod["spec"] = json!({"nodeName": node, "containers": [{"name": "app"}]});
+    pod
+}
+
+fn policy(kind: &str, spec: Value, status: Value) -> Value {
+    json!({"kind": kind, "metadata": {"namespace": "shop", "name": "team"}, "spec": spec, "status": status})
+}
+
+fn budget(desired: u32) -> Value {
+    policy("PodDisruptionBudget", json!({"selector": {}}), json!({"desiredHealthy": desired}))
 }
 
 fn racks(terms: &[&str]) -> Value {
@@ -114,7 +185,12 @@ fn pods_that_are_not_played_take_room_and_places_for_disks() {
 fn the_owner_decides_whether_a_pod_is_made_again() {
     let owned = |owners: Value| drained(|all| all[POD]["metadata"]["ownerReferences"] = owners);
     assert_eq!(owned(json!([])), [Runs::Never]);
-    assert_eq!(owned(json!([{"kind": "Cluster", "name": "db"}])), [Runs::Yes]);
+    assert_eq!(owned(json!([{"kind": "Cluster", "name": "db"}])), [Runs::Unknown]);
+    assert_eq!(
+        owned(json!([{"apiVersion": "apps.kruise.io/v1", "kind": "StatefulSet", "name": "db"}])),
+        [Runs::Unknown]
+    );
+    assert_eq!(owned(json!([{"kind": "StatefulSet", "name": "db", "uid": "1"}])), [Runs::Never]);
     assert_eq!(owned(json!([{"kind": "DaemonSet", "name": "db"}])), []);
 }
 
@@ -127,14 +203,10 @@ fn a_pod_that_is_scaled_away_is_not_missed() {
 }
 
 #[test]
-fn what_is_missing_or_ambiguous_is_an_error_and_not_a_yes() {
+fn an_ambiguous_target_is_an_error() {
     let delete = Action::Delete { namespace: String::new(), pod: "db-0".into() };
-    let error = |seen, action| what_if(&seen, action, Lang::En).unwrap_err();
-    assert_eq!(error(cluster(|_| ()), &delete), "several namespaces have pod/db-0: choose one with -n");
-    assert_eq!(
-        error(cluster(|all| all.retain(|one| one["kind"] != "Node")), &delete),
-        "this needs the whole list of: node"
-    );
+    let error = what_if(&cluster(|_| ()), &delete, Lang::En).unwrap_err();
+    assert_eq!(error, "several namespaces have pod/db-0: choose one with -n");
 }
 
 #[test]
@@ -152,13 +224,12 @@ fn pods_compete_for_memory_as_for_cpu() {
             all.extend(db("third", "a"));
             all[POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into();
         });
-        assert_eq!(found, [Runs::Never, Runs::Yes], "{resource}");
+        assert_eq!(found, [Runs::Perhaps, Runs::Unknown], "{resource}");
     }
 }
 
 #[test]
 fn the_pods_of_an_operator_keep_apart_and_a_pod_pinned_by_name_stays() {
-    const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
     let apart = drained(|all| {
         all[OTHER_POD]["metadata"] = json!({"namespace": "shop", "name": "db-1", "labels": {"app": "db"}});
         all[OTHER_POD]["spec"]["volumes"] = json!([]);
@@ -175,9 +246,12 @@ fn the_pods_of_an_operator_keep_apart_and_a_pod_pinned_by_name_stays() {
 }
 
 #[test]
-fn an_ephemeral_volume_holds_nobody_back_and_a_crash_ends_no_pod() {
+fn an_ephemeral_volume_does_not_pin_its_pod_and_a_crashing_pod_may_crash_again() {
     let ephemeral = drained(|all| {
-        all[POD]["spec"]["volumes"] = json!([{"name": "tmp", "ephemeral": {}}]);
+        let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
+        all[POD]["spec"]["volumes"] =
+            json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
+        all.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
         all[POD + 1]["metadata"]["name"] = "db-0-tmp".into();
         all[VOLUME]["spec"]["claimRef"]["name"] = "db-0-tmp".into();
         all[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a"]);
@@ -185,7 +259,7 @@ fn an_ephemeral_volume_holds_nobody_back_and_a_crash_ends_no_pod() {
     let crashed = drained(|all| {
         all[POD]["status"]["containerStatuses"] = json!([{"state": {"terminated": {"reason": "Error"}}}])
     });
-    assert_eq!([ephemeral, crashed], [[Runs::Yes]; 2]);
+    assert_eq!([ephemeral, crashed], [[Runs::Yes], [Runs::Unknown]]);
 }
 
 #[test]
@@ -206,4 +280,272 @@ fn nothing_that_keeps_a_pod_from_the_only_other_node_is_overlooked() {
         },
     ];
     assert_eq!(changes.map(drained), [[Runs::Never]; 5]);
+}
+
+fn recorded(case: &str) -> String {
+    std::fs::read_to_string(format!("{}/tests/live/{case}.yaml", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+#[test]
+fn verdicts_match_what_happened_on_a_real_control_plane() {
+    let ask =
+        |case: &str, action| what_if(&read(&recorded(&format!("whatif-{case}"))), &action, Lang::En).unwrap();
+    for (case, reason) in [
+        ("bare-pod-no-claim", "no controller: shop10/tool"),
+        ("claim-terminating", "pv/pvc-9d7053cd"),
+        ("claim-terminating", "new, empty volume"),
+        ("emptydir", "--delete-emptydir-data"),
+        ("pdb-blocks", "PodDisruptionBudget db blocks"),
+        ("pod-affinity", "pod affinity"),
+        ("priority-preempts-db", "is preempted"),
+        ("quota-refuses-replacement", "ResourceQuota team"),
+        ("spread-host", "topology spread"),
+        ("stateless-no-room", "insufficient resources"),
+    ] {
+        assert_verdict(ask(case, drain_of("node-a")), Verdict::Unsafe, reason);
+    }
+    let scaled = ask("scale-down-deletes-claim", scale("shop24", 1));
+    assert_eq!(scaled.deletes, ["pv/pvc-7d922eee-1a37-4ec2-81bf-8aa19ac3512e"]);
+    assert!(
+        scaled.protect[0].starts_with("kubectl patch pv pvc-7d922eee")
+            && scaled.protect[0].contains("Retain")
+    );
+    assert_verdict(scaled, Verdict::Unsafe, "data would be lost");
+    assert_verdict(ask("scale-down-deletes-claim", scale("shop24", 3)), Verdict::Safe, "db-2");
+    assert_verdict(ask("safe-lose-share", Action::LoseNode("node-a".into())), Verdict::Safe, "web");
+    assert_verdict(ask("safe-pdb-allows", drain_of("node-a")), Verdict::Safe, "web");
+    assert_verdict(ask("safe-statefulset-daemonset", drain_of("node-a")), Verdict::Safe, "db-0");
+    assert_eq!(ask("one-namespace-dump", drain_of("node-a")).namespaces, ["shop7"]);
+}
+
+#[test]
+fn a_missing_kind_is_named() {
+    for kind in [
+        "Pod",
+        "Node",
+        "PersistentVolumeClaim",
+        "PersistentVolume",
+        "VolumeAttachment",
+        "StatefulSet",
+        "CSINode",
+    ] {
+        let mut items = objects(|_| ());
+        items.retain(|item| item["kind"] != kind);
+        let found = what_if(&read(&dump(&items)), &drain_of("a"), Lang::En).unwrap();
+        assert_verdict(found, Verdict::Unknown, &format!("kind {}.", Kind::named(kind).short()));
+    }
+    let requested = format!("$ kubectl get po,no,quota,limits -A -o json\n{}", dump(&objects(|_| ())));
+    assert_verdict(
+        what_if(&read(&requested), &drain_of("a"), Lang::En).unwrap(),
+        Verdict::Unknown,
+        "kind pdb",
+    );
+    let one_namespace = drain(|all| all.retain(|item| item["metadata"]["namespace"] != "other"));
+    assert_verdict(one_namespace, Verdict::Unknown, "only namespace shop");
+}
+
+#[test]
+fn a_field_outside_the_allowlist_is_named() {
+    let by_namespace_label =
+        json!([{"topologyKey": "rack", "namespaceSelector": {"matchLabels": {"a": "b"}}}]);
+    for (field, value) in [
+        ("schedulerName", json!("volcano")),
+        ("schedulingGates", json!([{"name": "kueue"}])),
+        ("resourceClaims", json!([{"name": "gpu"}])),
+        ("fieldOfAFutureVersion", json!({})),
+        ("tolerations", json!([{"key": "sla", "operator": "Gt", "value": "9"}])),
+        ("volumes", json!([{"name": "data", "iscsi": {}}])),
+        ("volumes", json!([{"name": "data", "hostPath": {"type": "Directory"}}])),
+        ("affinity", json!({"podAntiAffinity": {REQUIRED: by_namespace_label}})),
+    ] {
+        assert_verdict(
+            drain(|all| all[POD]["spec"][field] = value.clone()),
+            Verdict::Unknown,
+            &format!("spec.{field}"),
+        );
+        assert_verdict(drain(|all| all[OTHER_POD]["spec"][field] = value), Verdict::Safe, "db-0");
+    }
+    let finalizer = drain(|all| all[POD]["metadata"]["finalizers"] = json!(["example.com/hold"]));
+    assert_verdict(finalizer, Verdict::Unknown, "metadata.finalizers");
+}
+
+#[test]
+fn a_budget_lets_pods_go_one_at_a_time_while_their_replacements_start() {
+    for (desired, allowed) in [(1, true), (2, false)] {
+        for node in ["a", "b"] {
+            assert_allowed(
+                drain(|all| all.extend([stateless("web", node), budget(desired)])),
+                allowed,
+                "team blocks",
+            );
+        }
+    }
+    let stuck = drain(|all| {
+        all.extend([stateless("web", "a"), budget(1)]);
+        all[B]["spec"]["unschedulable"] = true.into();
+    });
+    assert_verdict(stuck, Verdict::Unsafe, "team blocks the eviction of shop/web");
+    let twice = drain(|all| {
+        all.push(budget(0));
+        all.push_mut(budget(0))["metadata"]["name"] = "second".into();
+    });
+    assert_verdict(twice, Verdict::Unsafe, "more than one");
+    let crashing = drain(|all| {
+        all.push(budget(1));
+        all.push_mut(stateless("web", "b"))["status"]["containerStatuses"][0]["ready"] = false.into();
+    });
+    assert_verdict(crashing, Verdict::Unsafe, "team blocks");
+    assert_verdict(drain(|all| all.push_mut(budget(0))["status"] = json!({})), Verdict::Unknown, "pdb/team");
+}
+
+#[test]
+fn drain_flags_lift_the_matching_refusals() {
+    let all_flags = DrainOptions { force: true, delete_emptydir_data: true, disable_eviction: true };
+    let found = predict(&Action::Drain("a".into(), all_flags), |all| {
+        all[POD]["spec"]["volumes"] = json!([{"name": "tmp", "emptyDir": {}}]);
+        all.push(budget(1));
+    });
+    assert_verdict(found, Verdict::Safe, "db-0");
+    let bare = predict(&Action::Drain("a".into(), all_flags), |all| {
+        all[POD]["metadata"]["ownerReferences"] = json!([])
+    });
+    assert_eq!((bare.verdict, bare.blockers.len()), (Verdict::Unsafe, 0));
+}
+
+#[test]
+fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
+    let quota = |resource: &str, hard, used| {
+        policy("ResourceQuota", json!({"hard": {resource: hard}}), json!({"used": {resource: used}}))
+    };
+    for (resource, hard, used, allowed) in [
+        ("cpu", "1", "1", true),
+        ("cpu", "1", "1001m", false),
+        ("pods", "1", "2", false),
+        ("limits.cpu", "8", "0", false),
+    ] {
+        assert_allowed(drain(|all| all.push(quota(resource, hard, used))), allowed, "ResourceQuota team");
+    }
+    for (scope, allowed) in [("BestEffort", true), ("NotBestEffort", false)] {
+        let found = drain(|all| all.push_mut(quota("pods", "0", "1"))["spec"]["scopes"] = json!([scope]));
+        assert_allowed(found, allowed, "ResourceQuota team");
+    }
+    let range = |field: &str| {
+        policy("LimitRange", json!({"limits": [{"type": "Container", field: {"cpu": "1"}}]}), json!({}))
+    };
+    assert_verdict(
+        drain(|all| all.extend([quota("limits.cpu", "8", "0"), range("default")])),
+        Verdict::Safe,
+        "db-0",
+    );
+    assert_verdict(drain(|all| all.push(range("min"))), Verdict::Unknown, "limitrange/team");
+    assert_verdict(
+        predict(&scale("shop", 2), |all| all.push(quota("pods", "1", "1"))),
+        Verdict::Unsafe,
+        "ResourceQuota team",
+    );
+}
+
+#[test]
+fn affinity_works_on_any_topology_key_and_across_namespaces() {
+    for (kind, namespace, allowed) in [
+        ("podAntiAffinity", "other", false),
+        ("podAntiAffinity", "shop", true),
+        ("podAffinity", "other", true),
+        ("podAffinity", "empty", false),
+    ] {
+        let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaces": [namespace]});
+        assert_allowed(
+            drain(|all| all[POD]["spec"]["affinity"][kind][REQUIRED] = json!([term])),
+            allowed,
+            "affinity",
+        );
+    }
+    let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaceSelector": {}});
+    let repelled =
+        drain(|all| all[OTHER_POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term]));
+    assert_verdict(repelled, Verdict::Unsafe, "anti-affinity");
+}
+
+#[test]
+fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
+    for (max_skew, taints, min_domains, allowed) in
+        [(1, "Ignore", 1, false), (2, "Ignore", 1, true), (1, "Honor", 1, true), (1, "Honor", 2, false)]
+    {
+        let found = drain(|all| {
+            all.push(stateless("web", "b"));
+            all[POD]["spec"]["topologySpreadConstraints"] = json!([{
+                "topologyKey": "rack", "labelSelector": {"matchLabels": {"app": "db"}},
+                "maxSkew": max_skew, "nodeTaintsPolicy": taints, "minDomains": min_domains,
+            }]);
+        });
+        assert_allowed(found, allowed, "topology spread");
+    }
+}
+
+#[test]
+fn requests_include_extended_resources_and_sidecars() {
+    let gpu = json!({"resources": {"limits": {"example.com/gpu": "1"}}});
+    for (restart_policy, allowed) in [("Never", true), ("Always", false)] {
+        let found = drain(|all| {
+            all[B]["status"]["allocatable"]["example.com/gpu"] = "1".into();
+            all[POD]["spec"]["initContainers"] = json!([gpu, gpu]);
+            all[POD]["spec"]["initContainers"][0]["restartPolicy"] = restart_policy.into();
+        });
+        assert_allowed(found, allowed, "insufficient resources");
+    }
+}
+
+#[test]
+fn the_replacement_comes_from_the_current_template() {
+    for (strategy, allowed) in
+        [(json!({"type": "OnDelete"}), false), (json!({"rollingUpdate": {"partition": 1}}), true)]
+    {
+        let found = drain(|all| {
+            let mut set = controller(&all[POD]);
+            set["spec"]["template"]["spec"]["nodeSelector"] = json!({"rack": "gone"});
+            set["spec"]["updateStrategy"] = strategy;
+            set["status"] = json!({"currentRevision": "old", "updateRevision": "new"});
+            all[POD]["metadata"]["labels"]["controller-revision-hash"] = "old".into();
+            all.push(set);
+        });
+        assert_allowed(found, allowed, "nodeSelector");
+    }
+}
+
+#[test]
+fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
+    for (policy, allowed) in [("OrderedReady", false), ("Parallel", true)] {
+        let found = drain(|all| {
+            let (mut set, mut first) = (controller(&all[POD]), stateless("db-0", "b"));
+            (set["spec"]["replicas"], set["spec"]["podManagementPolicy"]) = (2.into(), policy.into());
+            first["metadata"] = all[POD]["metadata"].clone();
+            first["status"]["containerStatuses"] =
+                json!([{"state": {"waiting": {"reason": "CrashLoopBackOff"}}}]);
+            all[POD]["metadata"]["name"] = "db-1".into();
+            all.extend([set, first]);
+        });
+        assert_allowed(found, allowed, "until db-0 is Ready");
+    }
+}
+
+#[test]
+fn an_eviction_uses_up_a_retry_of_a_job() {
+    for (failed, allowed) in [(5, true), (6, false)] {
+        let found = drain(|all| {
+            all[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
+            all.push_mut(controller(&all[POD]))["status"]["failed"] = failed.into();
+        });
+        assert_allowed(found, allowed, "backoffLimit");
+    }
+}
+
+#[test]
+fn a_result_that_depends_on_scoring_is_not_safe() {
+    // `web` prefers `c`, but if it took the last slot on `b`, `db-0` would have no node.
+    let found = drain(|all| {
+        all.extend([node("c"), stateless("web", "a")]);
+        all[B]["status"]["allocatable"]["pods"] = "2".into();
+        all[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a", "b"]);
+    });
+    assert_verdict(found, Verdict::Unknown, "scheduler picks other nodes");
 }

@@ -36,7 +36,13 @@ texts! {
         Before: "その直前へ", "Just before";
         RunsNever: "動かない", "never";
         RunsPerhaps: "場合による", "perhaps";
-        Stranded: "動き続けますが、止まると行き場がない Pod", "These keep running, but would have nowhere to go if they stopped";
+        RunsUnknown: "判定不能", "cannot tell";
+        RunsEventually: "起動する", "would run";
+        DataLoss: "データ損失", "data loss";
+        Blocked: "完了しない", "blocked";
+        Protect: "データを残すには、先に次を実行", "To keep the data, run this first";
+        NotChecked: "判定できない点", "Could not be checked";
+        Stranded: "動き続けますが、停止すると再スケジュールできないおそれがある Pod", "These keep running, but might not be rescheduled if they stopped";
         Assumes: "前提", "Assuming";
     }
 }
@@ -109,12 +115,17 @@ pub fn forbidden(resources: &[String], lang: Lang) -> String {
     }
 }
 
-/// Other namespaces were not looked at.
+/// The namespaces on which a verdict from a file rests.
 #[must_use]
-pub fn only(namespace: &str, lang: Lang) -> String {
+pub fn namespaces_in_input(namespaces: &[String], lang: Lang) -> String {
+    let names = namespaces.join(", ");
     match lang {
-        Lang::Ja => format!("数えたのは Namespace {namespace} の Pod だけです。"),
-        Lang::En => format!("Only the pods of the namespace {namespace} count."),
+        Lang::Ja => {
+            format!("入力に含まれる Namespace: {names}。ほかの Namespace の Pod は考慮していません。")
+        }
+        Lang::En => {
+            format!("Namespaces in the input: {names}. Pods in any other namespace were not considered.")
+        }
     }
 }
 

@@ -118,7 +118,7 @@ fn dock(disk: &DiskOverview, lang: Lang) -> Html {
 fn what_if(view: &View, node: &NodeOverview, trial: Trial) -> Html {
     let lang = view.lang;
     let action = match trial {
-        Trial::Drain => Action::Drain(node.name.clone()),
+        Trial::Drain => Action::Drain(node.name.clone(), Default::default()),
         Trial::Lose => Action::LoseNode(node.name.clone()),
         Trial::LoseZone => Action::LoseZone(node.zone.clone().unwrap_or_default()),
     };
@@ -127,20 +127,35 @@ fn what_if(view: &View, node: &NodeOverview, trial: Trial) -> Html {
         Err(why) => return html! { <p class="notice">{ why }</p> },
     };
     let row = |pod: &PodOutcome| {
+        let ends = match pod.runs {
+            Runs::Yes => "itself",
+            Runs::Unknown => "unknown",
+            Runs::Perhaps | Runs::Never => "never",
+        };
         html! {
-            <li data-ends={if pod.runs == Runs::Yes { "itself" } else { "never" }}>
+            <li data-ends={ends}>
                 <strong>{ pod.when(lang) }</strong>
                 <span><b>{ &pod.namespace }{ "/" }{ &pod.pod }</b>{ " " }{ pod.because.join(" ") }</span>
             </li>
         }
     };
-    let scope = view.source.namespace.as_ref().map(|namespace| words::only(namespace, lang));
-    let notes: Vec<String> =
-        [Label::Untouched.text(lang).into()].into_iter().chain(scope).chain(found.assumes.clone()).collect();
+    let finding = |ends: &'static str, label: Label, sentences: &[String]| {
+        html! {
+            for sentence in sentences.iter().take(LISTED) {
+                <li data-ends={ends}><strong>{ label.text(lang) }</strong><span>{ sentence }</span></li>
+            }
+        }
+    };
+    let notes = [vec![Label::Untouched.text(lang).into()], found.assumes.clone()].concat();
     html! {
         <div class="outcome" data-role="what-if">
             <h3>{ &found.sentence }</h3>
-            <ul>{ for found.pods.iter().take(LISTED).map(row) }</ul>
+            <ul>
+                { finding("never", Label::DataLoss, &found.data_loss) }
+                { finding("never", Label::Blocked, &found.blockers) }
+                { for found.pods.iter().take(LISTED).map(row) }
+                { finding("unknown", Label::RunsUnknown, &found.unknown) }
+            </ul>
             if found.pods.len() > LISTED {
                 <p>{ words::more(found.pods.len() - LISTED, lang) }</p>
             }

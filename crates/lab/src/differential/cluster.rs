@@ -118,11 +118,11 @@ impl<'a> Cluster<'a> {
             let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
             let labels = node.rack.iter().map(|rack| Label::new(RACK, rack)).collect();
             let spec = NodeSpec {
-                name: named(&node.name)?,
                 zone: Zone::new(node.zone).ok(),
                 labels,
                 room: node.size,
                 limits,
+                ..NodeSpec::new(named(&node.name)?)
             };
             self.lab.block_on(self.lab.player().add_node(spec, drivers))?;
         }

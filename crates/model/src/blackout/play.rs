@@ -337,11 +337,9 @@ fn note<T: PartialEq>(course: &mut Course<T>, now: Millis, what: T) {
 /// The cluster with everything running.
 fn settled(layout: &Layout, pace: Pace) -> cluster::World {
     let node = |at: usize| NodeSpec {
-        name: layout.machines()[at].name.clone(),
         zone: layout.zone(at),
-        labels: Vec::new(),
         room: u32::MAX / 2,
-        limits: Vec::new(),
+        ..NodeSpec::new(layout.machines()[at].name.clone())
     };
     let given = Given {
         drivers: [cluster::Driver::disk(Name::made("disk"))].into(),
@@ -365,6 +363,7 @@ fn settled(layout: &Layout, pace: Pace) -> cluster::World {
             template: PodSpec::new(work.name.clone(), mounted),
             claims: if work.stateful && work.disk { vec![small::claim("data")] } else { Vec::new() },
             when_deleted: Reclaim::Retain,
+            stateful: Default::default(),
             when_scaled: Reclaim::Retain,
         };
         let _ = world.apply(&Command::CreateWorkload(spec));

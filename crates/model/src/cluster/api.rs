@@ -98,7 +98,7 @@ impl World {
         self.node(id).map_or_else(|| refuse(Rule::UnknownNode, About::node(id)), |_| Ok(()))
     }
 
-    fn living_pod(&self, id: PodId) -> Answer {
+    pub(super) fn living_pod(&self, id: PodId) -> Answer {
         match self.pod(id) {
             Some(pod) if !pod.gone => Ok(()),
             _ => refuse(Rule::UnknownPod, About::pod(id)),
@@ -198,6 +198,7 @@ impl World {
             template,
             revision: 0,
             sets: Vec::new(),
+            old_templates: Vec::new(),
             made: 0,
             pods: Default::default(),
             gone: false,
@@ -235,7 +236,8 @@ impl World {
         let workload = &self.workloads[id.index()];
         let others = self.revisions(workload).filter(|&other| other != workload.revision);
         let Some(other) = others.max() else { return self.nothing(log, About::workload(id)) };
-        self.workloads[id.index()].revision = other;
+        let template = workload.template_of(other).clone();
+        self.workloads[id.index()].switch_to(other, template);
         self.tell(log, Actor::Person, What::TemplateRestored, About::workload(id));
         Ok(())
     }

@@ -1,35 +1,66 @@
-//! What an act does to the pods of a cluster, before anybody does it.
+//! Predicts what an action does to the pods and volumes of a cluster.
 
 use super::command::Command;
+use super::data_loss::DataLoss;
+use super::drain::{DisruptionBudget, DrainBlocker};
+use super::event::What;
 use super::forecast::{Forecast, HORIZON, When};
 use super::id::{PodId, WorkloadId};
 use super::object::Pod;
-use super::rule::Refusal;
+use super::rule::{Refusal, Rule};
 use super::terms::WorkloadKind;
 use super::why::Link;
 use super::world::{Log, World};
 use crate::Model;
 use crate::time::Millis;
-use alloc::collections::BTreeMap;
+use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A pod that an act stops, or asks for.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// An action whose impact is predicted.
+#[derive(Clone, Debug, Default)]
+pub struct Disruption {
+    /// Applied first, in order.
+    pub commands: Vec<Command>,
+    /// Pods that are then evicted as by `kubectl drain`.
+    pub evictions: Vec<PodId>,
+    /// The PodDisruptionBudgets that apply to those evictions.
+    pub budgets: Vec<DisruptionBudget>,
+}
+
+/// The results of a [`Disruption`], merged over all simulation runs.
+#[derive(Clone, Debug, Default)]
 pub struct Impact {
-    /// The cluster when nothing moves any more, in the course that is worst for this pod.
+    /// The pods that stop or are added, except those that their workload no longer needs.
+    pub pods: Vec<PodImpact>,
+    /// Evictions that do not complete in at least one run.
+    pub blocked: BTreeMap<PodId, DrainBlocker>,
+    /// A scaled workload that misses its replica count in some run: that run's final state, and the reason.
+    pub incomplete_scale: Option<(Arc<World>, Vec<Link>)>,
+    /// Data that is lost in at least one run.
+    pub data_loss: BTreeSet<DataLoss>,
+    /// The highest priority of a new pod that, at some point, found no node and was allowed to preempt.
+    pub preemptor_priority: Option<i32>,
+    /// Simulated pods that are preempted in at least one run.
+    pub preempted: BTreeSet<PodId>,
+}
+
+/// What happens to one pod that stops or is added.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PodImpact {
+    /// The final state of the run that is worst for this pod.
     pub end: Arc<World>,
-    /// The pod, in that cluster.
+    /// The pod, in that state.
     pub pod: PodId,
-    /// The pod that its workload makes in its place; itself, if it is new.
+    /// Its replacement, or the pod itself if it is new.
     pub successor: Option<PodId>,
-    /// When that one is Ready, counted from the act.
+    /// When the successor is Ready, counted from the action.
     pub ready: When,
-    /// Why it is not; empty if it is, or if nobody makes another.
+    /// Why it is not Ready. Empty if it is, or if the pod has no controller.
     pub why: Vec<Link>,
 }
 
-/// What tells the same pod in different courses, whose new pods get different ids.
+/// Identifies a pod across runs, in which new pods get different ids.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Key {
     Existing(PodId),
@@ -37,52 +68,110 @@ enum Key {
 }
 
 impl Forecast {
-    /// The pods that these commands stop or add, and when each runs. Not among them: those that go
-    /// on as before, waiting or running, and those that their workload no longer wants.
+    /// The same cluster with `count` different schedulers, each of which takes pods and feasible nodes in
+    /// an arbitrary but reproducible order. Shows whether a result depends on scoring. At least two are used.
+    #[must_use]
+    pub fn with_arbitrary_placement(&self, count: u32) -> Forecast {
+        let worlds = (0..count.max(2)).zip(self.worlds.iter().cycle());
+        Forecast {
+            worlds: worlds
+                .map(|(seed, world)| World { placement_seed: Some(seed), ..world.clone() })
+                .collect(),
+        }
+    }
+
+    /// Simulates a disruption until nothing changes any more.
     ///
     /// # Errors
-    /// When the cluster refuses one of the commands.
-    pub fn impact(&self, commands: &[Command]) -> Result<Vec<Impact>, Refusal> {
-        let mut found: BTreeMap<Key, (Impact, Vec<Option<Millis>>)> = BTreeMap::new();
+    /// If a command is rejected, or a pod to evict does not exist.
+    pub fn impact(&self, disruption: &Disruption) -> Result<Impact, Refusal> {
+        let mut impact = Impact::default();
+        let mut pods: BTreeMap<Key, (PodImpact, Vec<Option<Millis>>)> = BTreeMap::new();
         for before in &self.worlds {
-            let mut end = before.clone();
-            commands.iter().try_for_each(|command| end.apply(command).map(drop))?;
-            end.run(before.now + HORIZON, &mut Log::new());
+            let (end, log) = before.disrupted(disruption)?;
             let end = Arc::new(end);
-            for (key, pod, successor) in end.successors(before, commands) {
-                let runs = successor.map(|id| &end.pods[id.index()]).filter(|pod| pod.ready);
-                let after = runs.and_then(|pod| pod.running_since).map(|since| since - before.now);
+            impact.record_run(before, &end, disruption);
+            impact.record_preemption(before, &end, &log);
+            for (key, pod, successor) in end.successors(before, disruption) {
+                let running = successor.map(|id| &end.pods[id.index()]).filter(|pod| pod.ready);
+                let after = running.and_then(|pod| pod.running_since).map(|since| since - before.now);
                 let why = if after.is_some() { Vec::new() } else { end.why_not_back(pod, successor) };
-                let impact = Impact { end: Arc::clone(&end), pod, successor, ready: When::Never, why };
-                let (worst, times) = found.entry(key).or_insert_with(|| (impact.clone(), Vec::new()));
+                let result = PodImpact { end: Arc::clone(&end), pod, successor, ready: When::Never, why };
+                let (worst, times) = pods.entry(key).or_insert_with(|| (result.clone(), Vec::new()));
                 if after.is_none() {
-                    *worst = impact;
+                    *worst = result;
                 }
                 times.push(after);
             }
         }
-        Ok(found.into_values().map(|(worst, times)| Impact { ready: When::of(&times), ..worst }).collect())
+        impact.pods =
+            pods.into_values().map(|(worst, times)| PodImpact { ready: When::of(&times), ..worst }).collect();
+        Ok(impact)
+    }
+}
+
+impl Impact {
+    fn record_run(&mut self, before: &World, end: &Arc<World>, disruption: &Disruption) {
+        self.data_loss.extend(end.data_loss_since(before));
+        let blocked = |&id: &PodId| Some((id, end.drain_blocker(id, &disruption.budgets)?));
+        self.blocked.extend(disruption.evictions.iter().filter_map(blocked));
+        for command in &disruption.commands {
+            let Command::Scale(id, replicas) = *command else { continue };
+            let workload = &end.workloads[id.index()];
+            let active = workload.pods.iter().filter(|pod| end.pods[pod.index()].active()).count() as u32;
+            if active < replicas || active > replicas && workload.spec.kind == WorkloadKind::StatefulSet {
+                self.incomplete_scale = Some((Arc::clone(end), end.why_workload(id)));
+            }
+        }
+    }
+
+    fn record_preemption(&mut self, before: &World, end: &World, log: &Log) {
+        for event in log {
+            let Some(id) = event.about.pod else { continue };
+            let (spec, is_new) = (&end.pods[id.index()].spec, before.pod(id).is_none());
+            // Preemption does not help a pod that is rejected in PreFilter.
+            let filtered = event.about.rule >= Some(Rule::NodeUnavailable);
+            match event.what {
+                What::Unschedulable if is_new && filtered && !spec.scheduling.never_preempts => {
+                    self.preemptor_priority = self.preemptor_priority.max(Some(spec.priority));
+                }
+                What::Preempted if !is_new => _ = self.preempted.insert(id),
+                _ => {}
+            }
+        }
     }
 }
 
 impl World {
-    /// Each pod that has stopped since an earlier moment with the one in its place, and each other new one.
-    fn successors(&self, before: &World, commands: &[Command]) -> Vec<(Key, PodId, Option<PodId>)> {
+    fn disrupted(&self, disruption: &Disruption) -> Result<(World, Log), Refusal> {
+        let (mut world, mut log, deadline) = (self.clone(), Log::new(), self.now + HORIZON);
+        disruption.evictions.iter().try_for_each(|id| self.living_pod(*id))?;
+        disruption.commands.iter().try_for_each(|command| world.apply(command).map(drop))?;
+        world.evict_all(&disruption.evictions, &disruption.budgets, deadline, &mut log);
+        world.run(deadline, &mut log);
+        Ok((world, log))
+    }
+
+    /// Pairs each pod that has stopped since `before` with its replacement, and lists the other new pods.
+    fn successors(&self, before: &World, disruption: &Disruption) -> Vec<(Key, PodId, Option<PodId>)> {
         let mut new: Vec<(PodId, &Pod)> =
             self.pods().skip(before.pods.len()).filter(|(_, pod)| pod.active()).collect();
-        let answers =
+        let reachable =
             |world: &World, pod: &Pod| pod.on().is_none_or(|on| world.nodes[on.index()].answering());
-        let named = |id| commands.contains(&Command::DeletePod(id));
+        let targeted =
+            |id| disruption.evictions.contains(&id) || disruption.commands.contains(&Command::DeletePod(id));
         let mut pairs = Vec::new();
-        for (id, was) in before.pods().filter(|(id, pod)| (pod.active() || named(*id)) && !pod.finished()) {
+        for (id, was) in before.pods().filter(|(_, pod)| !pod.finished()) {
             let is = &self.pods[id.index()];
-            if is.active() && answers(self, is) {
+            let loses_node = reachable(before, was) && !reachable(self, is);
+            if is.active() && reachable(self, is) || !(was.active() || targeted(id) || loses_node) {
                 continue;
             }
             let successor =
                 new.iter().position(|(_, pod)| self.replaces(pod, was)).map(|at| new.remove(at).0);
-            // What was lost already is not lost by this, unless somebody counts on its coming back.
-            if (answers(before, was) || named(id)) && (successor.is_some() || !self.unwanted(is)) {
+            // A pod on a node that was already down is not a result of this action, unless it is the target.
+            if (reachable(before, was) || targeted(id)) && (successor.is_some() || !self.is_surplus(is, was))
+            {
                 pairs.push((Key::Existing(id), id, successor));
             }
         }
@@ -102,13 +191,14 @@ impl World {
         })
     }
 
-    /// Whether a pod was ended and its workload has enough without it.
-    fn unwanted(&self, pod: &Pod) -> bool {
-        let Some(owner) = pod.owner.filter(|_| !pod.active()) else { return false };
+    /// Whether a pod was deleted and needs no replacement. Only a Ready pod makes up for one that `was` Ready.
+    fn is_surplus(&self, pod: &Pod, was: &Pod) -> bool {
+        let Some(owner) = pod.owner.filter(|_| !pod.active()) else { return !was.active() };
+        let counts = |other: &Pod| other.active() && (other.ready || !was.ready);
         let workload = &self.workloads[owner.workload.index()];
         let others = match workload.spec.kind {
             WorkloadKind::StatefulSet => owner.ordinal,
-            _ => workload.pods.iter().filter(|id| self.pods[id.index()].active()).count() as u32,
+            _ => workload.pods.iter().filter(|id| counts(&self.pods[id.index()])).count() as u32,
         };
         others >= workload.spec.replicas
     }
@@ -117,7 +207,10 @@ impl World {
         match (successor, self.pods[pod.index()].owner) {
             (Some(successor), _) => self.why(successor),
             (None, Some(owner)) if self.pods[pod.index()].gone => self.why_workload(owner.workload),
-            (None, Some(_)) => self.why(pod),
+            (None, Some(owner)) => match self.why_workload(owner.workload) {
+                why if why.iter().any(|link| link.rule == Rule::QuotaExceeded) => why,
+                _ => self.why(pod),
+            },
             (None, None) => Vec::new(),
         }
     }

@@ -15,7 +15,7 @@ use super::run::Plans;
 use super::set::add;
 use super::world::{Log, World};
 use crate::place::NodeId;
-use crate::time::Millis;
+use crate::time::{Millis, Timing};
 use crate::volume::AccessMode;
 use alloc::vec::Vec;
 
@@ -85,7 +85,8 @@ impl World {
     pub(super) fn when_stop(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let asked = self.told_to_end(pod).filter(|_| pod.alive)?;
-        Some(asked + self.takes(|timings| timings.stop))
+        let latest = self.timings.stop.latest.max(pod.spec.termination_grace);
+        Some(asked + self.takes(|timings| Timing { latest, ..timings.stop }))
     }
 
     /// A pod that never ran has nothing to end, and one whose node was off has nothing mounted.

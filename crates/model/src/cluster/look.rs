@@ -44,6 +44,7 @@ impl World {
             pods: self.live.iter().map(|id| self.see_pod(&self.pods[id.index()])).collect(),
             attachments: self.attachments.iter().map(|one| self.see_attachment(one)).collect(),
             snapshots: snapshots.map(|(_, snapshot)| see_snapshot(snapshot, &places)).collect(),
+            quotas: self.quotas.clone(),
             pace: self.pace,
             timings: self.timings.clone(),
             never_force: self.controller.never_forces(),
@@ -166,7 +167,13 @@ impl World {
 fn see_workload(workload: &object::Workload) -> Workload {
     let spec = WorkloadSpec { template: (*workload.template).clone(), ..workload.spec.clone() };
     let object::Workload { revision, made, .. } = *workload;
-    Workload { spec, revision, sets: Some(workload.sets.clone()), made }
+    Workload {
+        spec,
+        revision,
+        sets: Some(workload.sets.clone()),
+        old_templates: workload.old_templates.clone(),
+        made,
+    }
 }
 
 /// Its volume by its place among those that are there; that of one that is gone is nowhere.

@@ -316,6 +316,8 @@ pub struct Workload {
     pub revision: u32,
     /// The ReplicaSets of a Deployment, in the order of their versions.
     pub sets: Vec<ReplicaSet>,
+    /// The templates of other revisions, oldest first. A revision that is not listed uses the current template.
+    pub old_templates: Vec<(u32, Arc<PodSpec>)>,
     /// How many pods it has made, for their names.
     pub made: u32,
     /// Its pods that are not gone, in the order of their numbers.
@@ -334,6 +336,28 @@ pub struct ReplicaSet {
 }
 
 impl Workload {
+    /// The template from which pods of a revision are created.
+    #[must_use]
+    pub fn template_of(&self, revision: u32) -> &Arc<PodSpec> {
+        let old = self.old_templates.iter().find(|(old, _)| *old == revision);
+        old.map_or(&self.template, |(_, template)| template)
+    }
+
+    /// The revision at which a StatefulSet creates the pod with this ordinal.
+    pub(super) fn revision_for(&self, ordinal: u32) -> u32 {
+        let old = self.old_templates.first().filter(|_| ordinal < self.spec.stateful.partition);
+        old.map_or(self.revision, |(revision, _)| *revision)
+    }
+
+    /// Makes `revision` the current one, and keeps the previous template for its remaining pods.
+    pub(super) fn switch_to(&mut self, revision: u32, template: Arc<PodSpec>) {
+        self.old_templates.retain(|(old, _)| *old != revision);
+        self.spec.template = (*template).clone();
+        let previous = core::mem::replace(&mut self.template, template);
+        self.old_templates.push((self.revision, previous));
+        self.revision = revision;
+    }
+
     /// Its name.
     #[must_use]
     pub fn name(&self) -> &Name {

@@ -164,6 +164,16 @@ impl Quantity {
         Some(value)
     }
 
+    /// The amount in thousandths, rounded up. Negative amounts give 0, and overflow gives `u64::MAX`.
+    #[must_use]
+    pub fn milli_value(&self) -> u64 {
+        if self.sign() <= 0 {
+            return 0;
+        }
+        let scaled = Quantity { exponent: self.exponent.saturating_add(3), ..self.clone() };
+        scaled.value().map_or(u64::MAX, i64::unsigned_abs)
+    }
+
     /// The same without parts of a byte.
     #[must_use]
     pub fn whole(&self) -> Quantity {

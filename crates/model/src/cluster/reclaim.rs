@@ -62,8 +62,7 @@ pub fn world(reclaim: Reclaim) -> World {
         default: true,
         allowed: Vec::new(),
     };
-    let node =
-        NodeSpec { name: Name::made("node-a"), zone: None, labels: Vec::new(), room: 10, limits: Vec::new() };
+    let node = NodeSpec { room: 10, ..NodeSpec::new(Name::made("node-a")) };
     let disk = Driver { topology: None, ..Driver::disk(Name::made("disk")) };
     let given =
         Given { drivers: [disk].into(), classes: [class].into(), nodes: [node].into(), ..Given::default() };

@@ -101,6 +101,12 @@ rules! {
     SelectorMismatch "selector-mismatch" "kubernetes" "pkg/scheduler/framework/plugins/nodeaffinity";
     /// The node runs a pod that this one keeps away from.
     PodsApart "pods-apart" "kubernetes" "pkg/scheduler/framework/plugins/interpodaffinity";
+    /// The node's topology domain has no pod that the required pod affinity selects.
+    PodAffinity "pod-affinity" "kubernetes" "pkg/scheduler/framework/plugins/interpodaffinity";
+    /// The node would violate a topology spread constraint.
+    TopologySpread "topology-spread" "kubernetes" "pkg/scheduler/framework/plugins/podtopologyspread";
+    /// A host port of the pod is in use on the node.
+    HostPortConflict "host-port-conflict" "kubernetes" "pkg/scheduler/framework/plugins/nodeports";
     /// The node is full.
     NoRoom "no-room" "kubernetes" "pkg/scheduler/framework/plugins/noderesources";
     /// ReadWriteOncePod, and another pod has it.
@@ -252,6 +258,8 @@ rules! {
     OldPodRemains "old-pod-remains" "kubernetes" "pkg/controller/statefulset/stateful_set_control.go, processReplica";
     /// One name, one claim: the old one is still there, and is to go.
     OldClaimRemains "old-claim-remains" "kubernetes" "pkg/controller/statefulset/stateful_pod_control.go, PodClaimIsStale";
+    /// A ResourceQuota rejects the pod or its PVCs.
+    QuotaExceeded "quota-exceeded" "kubernetes" "staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota";
     /// The old pod stays until the new one is ready.
     RolloutWaits "rollout-waits" "kubernetes" "pkg/controller/deployment/rolling.go";
     /// A pod stays on a lost node for as long as it tolerates it.

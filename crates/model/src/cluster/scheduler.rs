@@ -6,12 +6,14 @@
 //! A pod that waits can miss the event that would let it be placed, by a race between its own try and
 //! the event: seen on a real control plane. Here that is chance ([`Command::MissEvent`](super::Command::MissEvent)).
 //!
-//! Left out: scores beyond "the node with most room"; the queue's back-off (a pod is tried again
+//! Left out: exact scores (see `rank`); the queue's back-off (a pod is tried again
 //! as soon as something changed); CSIStorageCapacity; the 600 s after which a pod whose volumes
 //! are not made goes back to the queue.
 
 mod limits;
+mod node_fit;
 mod restrictions;
+mod topology;
 pub(super) mod zone;
 
 pub use restrictions::SinglePods;
@@ -29,9 +31,12 @@ use super::selector::{Requirement, met};
 use super::set::add;
 use super::terms::{Label, VolumeSpec};
 use super::world::{Log, World};
+use crate::hash::fnv_1a;
 use crate::place::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
+use core::cmp::Reverse;
+use topology::Topology;
 use zone::Named;
 
 /// What a pod asks of every node.
@@ -43,6 +48,7 @@ struct Asked<'w> {
     unbound: Vec<(&'w Quantity, ClaimId, Vec<VolumeId>)>,
     single: SinglePods<'w>,
     zones: VolumeZones<'w>,
+    topology: Topology<'w>,
 }
 
 /// For each claim that is still unbound, the free volume that it would take; `None`: one is made.
@@ -50,9 +56,21 @@ type Choice = Vec<(ClaimId, Option<VolumeId>)>;
 
 impl World {
     pub(super) fn plan_scheduler(&self, plans: &mut Plans) {
+        let order = |id: PodId| (Reverse(self.pods[id.index()].spec.priority), self.draw(id, u32::MAX), id);
+        let mut queue = Vec::new();
         for &id in &self.live {
-            plans.add(self.when_schedule(id), Move::Schedule(id));
+            if let Some(when) = self.when_schedule(id) {
+                add(&mut queue, (order(id), when));
+            }
         }
+        queue.into_iter().for_each(|((.., id), when)| plans.add(Some(when), Move::Schedule(id)));
+    }
+
+    /// A reproducible pseudo-random number for one choice about a pod; `None` without a placement seed.
+    pub(super) fn draw(&self, pod: PodId, choice: u32) -> Option<u32> {
+        let input = [choice, pod.0, self.placement_seed?].map(u32::to_le_bytes);
+        // FNV mixes nearby inputs poorly in one round.
+        Some(fnv_1a(&fnv_1a(input.as_flattened()).to_be_bytes()))
     }
 
     pub(super) fn when_schedule(&self, id: PodId) -> Option<Millis> {
@@ -121,19 +139,18 @@ impl World {
         }
     }
 
-    /// The node with most room of those that fit, or how many nodes each reason excludes.
+    /// The best feasible node, or how many nodes each reason excludes.
     pub(super) fn find_node(&self, id: PodId) -> Result<(NodeId, Choice), Vec<(Rule, u32)>> {
         let here = || self.nodes().filter(|(_, node)| node.gone.is_none());
         let asked = self.asked(id).map_err(|rule| Vec::from([(rule, here().count() as u32)]))?;
-        let mut best: Option<(u32, NodeId, Choice)> = None;
+        let mut best: Option<([u64; 4], NodeId, Choice)> = None;
         let mut reasons: Vec<(Rule, u32)> = Vec::new();
         for (node, _) in here() {
             match self.fit(&asked, node, &[]) {
                 Ok(choice) => {
-                    let used = self.room_used(node, &[]);
-                    let better = |best: &(u32, _, _)| used < best.0 || self.last_first && used == best.0;
-                    if best.as_ref().is_none_or(better) {
-                        best = Some((used, node, choice));
+                    let rank = self.rank(id, node);
+                    if best.as_ref().is_none_or(|best| rank < best.0 || self.last_first && rank == best.0) {
+                        best = Some((rank, node, choice));
                     }
                 }
                 Err(rule) => match reasons.binary_search_by_key(&rule, |reason| reason.0) {
@@ -168,22 +185,20 @@ impl World {
                 _ => return Err(Rule::UnboundImmediate),
             }
         }
-        Ok(Asked { pod, bound, unbound, single, zones: self.volume_zones(pod)? })
+        Ok(Asked {
+            pod,
+            bound,
+            unbound,
+            single,
+            zones: self.volume_zones(pod)?,
+            topology: self.topology(&pod.spec, &[]),
+        })
     }
 
     /// Whether a node takes the pod (Filter); `without` are pods that are taken away.
     fn fit(&self, asked: &Asked, id: NodeId, without: &[PodId]) -> Result<Choice, Rule> {
         let (pod, node) = (asked.pod, &self.nodes[id.index()]);
-        if !node.ready() || node.cordoned || node.out_of_service.is_some() {
-            return Err(Rule::NodeUnavailable);
-        }
-        let has = |want: &Label| Label::find(&node.labels, &want.key) == Some(&*want.value);
-        if !pod.spec.selector.iter().all(has) {
-            return Err(Rule::SelectorMismatch);
-        }
-        if self.room_used(id, without) + pod.spec.room > node.spec.room {
-            return Err(Rule::NoRoom);
-        }
+        self.fit_node(&pod.spec, node, without)?;
         let away = without.iter().map(|id| &self.pods[id.index()]);
         away.fold(asked.single.clone(), |single, victim| single.without(victim)).free()?;
         if !node.spec.limits.is_empty() {
@@ -191,19 +206,16 @@ impl World {
         }
         let choice = self.find_volumes(asked, id)?;
         asked.zones.fit(&node.labels)?;
-        let others = node.pods.iter().filter(|pod| !without.contains(pod));
-        let mut others = others.map(|id| &self.pods[id.index()]).filter(|other| !other.ended());
+        match without {
+            [] => asked.topology.filter(node)?,
+            _ => self.topology(&pod.spec, without).filter(node)?,
+        }
+        let mut others = self.pods_on(node, without);
         let owner = pod.owner.map(|owner| owner.workload);
         if pod.spec.apart && others.any(|other| other.owner.map(|owner| owner.workload) == owner) {
             return Err(Rule::PodsApart);
         }
         Ok(choice)
-    }
-
-    fn room_used(&self, node: NodeId, without: &[PodId]) -> u32 {
-        let pods = self.nodes[node.index()].pods.iter().filter(|pod| !without.contains(pod));
-        let pods = pods.map(|id| &self.pods[id.index()]).filter(|pod| !pod.ended());
-        pods.map(|pod| pod.spec.room).sum()
     }
 
     /// The volumes that an unbound claim could take somewhere: of its class only, and none once a
@@ -294,7 +306,7 @@ impl World {
     }
 
     fn victims(&self, id: PodId) -> Option<(NodeId, Vec<PodId>)> {
-        let asked = self.asked(id).ok()?;
+        let asked = self.asked(id).ok().filter(|asked| !asked.pod.spec.scheduling.never_preempts)?;
         let mut best: Option<(NodeId, Vec<PodId>)> = None;
         for (node, found) in self.nodes().filter(|(_, node)| node.gone.is_none()) {
             let lower = |pod: &&PodId| {

@@ -40,6 +40,7 @@
 use super::modes::Modes;
 use super::object::{Effect, PodPhase, ReplicaSet, VolumePhase, Work};
 use super::quantity::Quantity;
+use super::quota::ResourceQuota;
 use super::rule::Rule;
 use super::snapshot::{Snapshot, SnapshotClass};
 use super::terms::{ClaimName, ClaimSpec, Class, Driver, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec};
@@ -47,6 +48,7 @@ use super::timings::Timings;
 use crate::place::Name;
 use crate::time::{Millis, Pace};
 use crate::volume::{AccessMode, Reclaim};
+use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// A cluster at a moment.
@@ -71,6 +73,8 @@ pub struct Seen {
     pub workloads: Vec<Workload>,
     /// Its pods.
     pub pods: Vec<Pod>,
+    /// Its ResourceQuotas.
+    pub quotas: Vec<ResourceQuota>,
     /// Its VolumeAttachments.
     pub attachments: Vec<Attachment>,
     /// Its VolumeSnapshots. A [`Taken`](super::Taken) names its volume by the place in `volumes`.
@@ -131,7 +135,7 @@ impl Node {
     /// A node that is well, without a zone.
     #[must_use]
     pub fn ready(name: Name) -> Node {
-        let spec = NodeSpec { name, zone: None, labels: Vec::new(), room: u32::MAX, limits: Vec::new() };
+        let spec = NodeSpec::new(name);
         Node {
             spec,
             cordoned: false,
@@ -289,6 +293,8 @@ pub struct Workload {
     /// The ReplicaSets of a Deployment that have pods or should, in the order of their versions;
     /// `None`: not seen. Then each keeps as many pods as it has.
     pub sets: Option<Vec<ReplicaSet>>,
+    /// The templates of other revisions, oldest first. A revision that is not listed uses the current template.
+    pub old_templates: Vec<(u32, Arc<PodSpec>)>,
     /// How many pods it has made; their names go on from there.
     pub made: u32,
 }

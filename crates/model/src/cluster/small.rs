@@ -192,13 +192,7 @@ pub fn written(workload: Workload, pace: Pace, never_force: bool) -> World {
 
 fn with(workload: Workload, shared: bool, pace: Pace, never_force: bool) -> World {
     let driver = if shared { Driver::file } else { Driver::disk };
-    let node = |name: &str| NodeSpec {
-        name: Name::made(name),
-        zone: None,
-        labels: Vec::new(),
-        room: 10,
-        limits: Vec::new(),
-    };
+    let node = |name: &str| NodeSpec { room: 10, ..NodeSpec::new(Name::made(name)) };
     let given = Given {
         drivers: [driver(Name::made("disk"))].into(),
         classes: [class()].into(),
@@ -221,6 +215,7 @@ fn with(workload: Workload, shared: bool, pace: Pace, never_force: bool) -> Worl
             claims: own.into_iter().collect(),
             when_scaled: Reclaim::Retain,
             when_deleted: Reclaim::Retain,
+            stateful: Default::default(),
         })
     };
     let (shared, made) = match workload {

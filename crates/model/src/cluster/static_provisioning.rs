@@ -319,13 +319,7 @@ impl Request {
             default: name == "standard",
             allowed: Vec::new(),
         };
-        let node = |name| NodeSpec {
-            name: Name::made(name),
-            zone: None,
-            labels: Vec::new(),
-            room: 100,
-            limits: Vec::new(),
-        };
+        let node = |name| NodeSpec { room: 100, ..NodeSpec::new(Name::made(name)) };
         // Every node can have a disk that is made.
         let disk = Driver { topology: None, ..Driver::disk(Name::made("disk")) };
         let none = Driver { provisions: false, ..Driver::disk(Name::made(BY_HAND)) };

@@ -2,7 +2,10 @@
 
 use super::modes::Modes;
 use super::quantity::Quantity;
+use super::quota::QuotaUsage;
+use super::resources::ResourceList;
 use super::rule::Rule;
+use super::scheduling::{Background, Scheduling, Taint};
 use super::selector::{Requirement, Term};
 use super::source::Source;
 use crate::place::{Name, Zone};
@@ -211,6 +214,29 @@ pub struct NodeSpec {
     pub room: u32,
     /// What drivers say of it (CSINode).
     pub limits: Vec<Limit>,
+    /// `status.allocatable`; `None` if requests are not checked.
+    pub allocatable: Option<ResourceList>,
+    /// Its taints, except those that follow from being cordoned, NotReady or out of service.
+    pub taints: Vec<Taint>,
+    /// Its pods that are not simulated.
+    pub background: Arc<Background>,
+}
+
+impl NodeSpec {
+    /// An empty node with no zone, taints or limits.
+    #[must_use]
+    pub fn new(name: Name) -> NodeSpec {
+        NodeSpec {
+            name,
+            zone: None,
+            labels: Vec::new(),
+            room: u32::MAX,
+            limits: Vec::new(),
+            allocatable: None,
+            taints: Vec::new(),
+            background: Arc::default(),
+        }
+    }
 }
 
 /// How many volumes of a driver a node takes.
@@ -328,6 +354,12 @@ pub struct PodSpec {
     pub priority: i32,
     /// How long it tolerates a node that is not ready or not reachable (NoExecute).
     pub tolerates: Tolerates,
+    /// `terminationGracePeriodSeconds`. Raises the worst-case time to stop if it exceeds the cluster's timing.
+    pub termination_grace: Millis,
+    /// Its labels, requests and other scheduling constraints.
+    pub scheduling: Arc<Scheduling>,
+    /// What ResourceQuotas charge for it.
+    pub quota_usage: Arc<QuotaUsage>,
 }
 
 /// How long a pod stays on a node with a NoExecute taint.
@@ -360,6 +392,9 @@ impl PodSpec {
             room: 1,
             priority: 0,
             tolerates: Tolerates::default(),
+            termination_grace: Millis::ZERO,
+            scheduling: Arc::default(),
+            quota_usage: Arc::default(),
         }
     }
 }
@@ -379,6 +414,19 @@ pub struct WorkloadSpec {
     pub when_scaled: Reclaim,
     /// What becomes of them when the StatefulSet is deleted.
     pub when_deleted: Reclaim,
+    /// How a StatefulSet orders and updates its pods.
+    pub stateful: StatefulSetPolicy,
+}
+
+/// `podManagementPolicy` and `updateStrategy` of a StatefulSet. The default is `OrderedReady` with `RollingUpdate`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct StatefulSetPolicy {
+    /// `Parallel`: pods are created and scaled down without waiting for each other.
+    pub parallel: bool,
+    /// `OnDelete`: outdated pods are replaced only when someone deletes them.
+    pub on_delete: bool,
+    /// `rollingUpdate.partition`: lower ordinals keep the previous template.
+    pub partition: u32,
 }
 
 /// Who keeps the number of pods, and how it renews them.

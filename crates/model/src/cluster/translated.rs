@@ -97,11 +97,9 @@ fn empty(given: &volume::Given) -> World {
         allowed: Vec::new(),
     };
     let node = |node: &volume::Node| NodeSpec {
-        name: node.name.clone(),
         zone: node.zone.clone(),
-        labels: Vec::new(),
         room: 1000,
-        limits: Vec::new(),
+        ..NodeSpec::new(node.name.clone())
     };
     let given = Given {
         classes: given.classes.iter().map(class).collect(),

@@ -98,6 +98,9 @@ impl World {
         let ending = pods().find(|(_, pod)| pod.deleted.is_some());
         let holds = !matches!(workload.spec.kind, WorkloadKind::RollingUpdate { .. });
         match (waits, ending) {
+            _ if let Some(quota) = self.replica_set_quota(workload) => {
+                chain.link(Rule::QuotaExceeded, About { name: Some(quota.clone()), ..About::workload(id) });
+            }
             (Some((pod, _)), _) => self.why_pod(pod, &mut chain),
             (None, Some((pod, _))) if holds => {
                 chain.link(Rule::OldPodRemains, About::workload(id).held(None, Some(pod)));
@@ -110,7 +113,7 @@ impl World {
 
     /// A StatefulSet that cannot make its next pod.
     fn why_kept_back(&self, id: WorkloadId, workload: &Workload, chain: &mut Chain) {
-        let next = workload.pods.len() as u32;
+        let next = (0..).find(|ordinal| self.replica(workload, *ordinal).is_none()).unwrap_or_default();
         let stateful = workload.spec.kind == WorkloadKind::StatefulSet && !workload.gone;
         if !stateful || next >= workload.spec.replicas {
             return;

@@ -3,7 +3,7 @@
 //! Source: kubernetes v1.36 `pkg/controller/deployment`, `pkg/controller/replicaset` and
 //! `pkg/controller/statefulset`.
 //!
-//! Left out: Parallel pod management; progress deadlines, which change nothing but a condition;
+//! Left out: progress deadlines, which change nothing but a condition;
 //! proportional scaling of a Deployment in the middle of a rollout.
 
 use super::command::{Actor, Move};
@@ -103,7 +103,8 @@ impl World {
         workload.sets.iter().find_map(|set| {
             let count = self.of_set(workload, set.revision).count() as u32;
             if count < set.replicas {
-                return Some(Step::Make(workload.made, set.revision));
+                let admitted = self.rejecting_quota(workload.template_of(set.revision), &[]).is_none();
+                return admitted.then_some(Step::Make(workload.made, set.revision));
             }
             let use_of = |pod: &Pod| (pod.node.is_some(), pod.phase, pod.ready);
             let pods = self.of_set(workload, set.revision).filter(|_| count > set.replicas);
@@ -177,37 +178,53 @@ impl World {
         self.revisions(workload).max().unwrap_or_default().max(workload.revision)
     }
 
-    /// One number after the other. A pod that is deleted holds its name until it is gone.
+    /// The quota that keeps a ReplicaSet of this workload below its replica count.
+    pub(super) fn replica_set_quota(&self, workload: &Workload) -> Option<&Name> {
+        let short = |set: &&ReplicaSet| (self.of_set(workload, set.revision).count() as u32) < set.replicas;
+        let mut templates = workload.sets.iter().filter(short).map(|set| workload.template_of(set.revision));
+        templates.find_map(|template| Some(&self.rejecting_quota(template, &[])?.name))
+    }
+
+    /// The StatefulSet pod with this ordinal.
+    pub(super) fn replica(&self, workload: &Workload, ordinal: u32) -> Option<(PodId, &Pod)> {
+        let ordinal_of = |id: &PodId| self.pods[id.index()].owner.map(|owner| owner.ordinal);
+        let id = workload.pods[workload.pods.binary_search_by_key(&Some(ordinal), ordinal_of).ok()?];
+        Some((id, &self.pods[id.index()]))
+    }
+
+    /// Creates missing pods, then removes surplus ones, then updates outdated ones. With `OrderedReady`,
+    /// each step waits until all lower ordinals are Ready. A Terminating pod holds its name until it is gone.
     fn stateful(&self, workload: &Workload) -> Option<Step> {
-        // In the order of their numbers, of which each stands once.
-        let at = |ordinal: u32| {
-            let pod = workload.pods.get(ordinal as usize).map(|&id| (id, &self.pods[id.index()]));
-            pod.filter(|(_, pod)| pod.owner.is_some_and(|owner| owner.ordinal == ordinal))
-        };
-        for ordinal in 0..workload.spec.replicas {
-            match at(ordinal) {
-                None => {
-                    let adopted = self.orphan(workload, ordinal).map(|pod| Step::Adopt(pod, ordinal));
-                    let made = || {
-                        self.kept_back(workload, ordinal)
-                            .is_none()
-                            .then_some(Step::Make(ordinal, workload.revision))
-                    };
-                    return adopted.or_else(made);
-                }
-                Some((id, pod)) if pod.node.is_none() && self.lacks_claim(pod) => {
-                    return Some(Step::Claims(id));
-                }
-                Some((_, pod)) if !pod.ready || !pod.active() => return None,
-                Some(_) => {}
+        let (policy, replicas) = (workload.spec.stateful, workload.spec.replicas);
+        let healthy = |pod: &Pod| pod.ready && pod.active();
+        for ordinal in 0..replicas {
+            let step = match self.replica(workload, ordinal) {
+                Some((_, pod)) if healthy(pod) => continue,
+                Some((id, pod)) => (pod.node.is_none() && self.lacks_claim(pod)).then_some(Step::Claims(id)),
+                None => self.orphan(workload, ordinal).map(|pod| Step::Adopt(pod, ordinal)).or_else(|| {
+                    let create = Step::Make(ordinal, workload.revision_for(ordinal));
+                    self.kept_back(workload, ordinal).is_none().then_some(create)
+                }),
+            };
+            if step.is_some() || !policy.parallel {
+                return step;
             }
         }
-        let surplus = self.owned(workload).filter(|(id, _)| self.surplus(*id));
-        if let Some((id, pod)) = surplus.max_by_key(|(_, pod)| pod.owner.map(|owner| owner.ordinal)) {
+        let surplus =
+            self.owned(workload).filter(|(id, pod)| self.surplus(*id) && (pod.active() || !policy.parallel));
+        if let Some((id, pod)) = surplus.last() {
             return pod.active().then_some(Step::End(id));
         }
-        let old = (0..workload.spec.replicas).rev().filter_map(at);
-        old.into_iter().find(|(_, pod)| !World::current(workload, pod)).map(|(id, _)| Step::End(id))
+        for ordinal in (policy.partition..replicas).rev().filter(|_| !policy.on_delete) {
+            let (id, pod) = self.replica(workload, ordinal)?;
+            if pod.active() && !World::current(workload, pod) {
+                return Some(Step::End(id));
+            }
+            if !healthy(pod) {
+                break;
+            }
+        }
+        None
     }
 
     /// Whether a pod's number is beyond those that its StatefulSet is to have.
@@ -219,15 +236,19 @@ impl World {
         })
     }
 
-    /// What keeps a StatefulSet from making a pod: one of its name, or a claim that is to go.
+    /// What keeps a StatefulSet from creating a pod: an old pod or PVC of the same name, or a quota.
     pub(super) fn kept_back(&self, workload: &Workload, ordinal: u32) -> Option<(Rule, About)> {
         let name = Name::numbered(&(String::from(workload.name().as_str()) + "-"), ordinal as usize);
         let about = About::default();
         if let Some(pod) = self.pod_named(&workload.spec.template.namespace, &name) {
             return Some((Rule::OldPodRemains, about.held(None, Some(pod))));
         }
-        let claim = self.stale_claim(workload, &name)?;
-        Some((Rule::OldClaimRemains, About { claim: Some(claim), ..about }))
+        if let Some(claim) = self.stale_claim(workload, &name) {
+            return Some((Rule::OldClaimRemains, About { claim: Some(claim), ..about }));
+        }
+        let template = workload.template_of(workload.revision_for(ordinal));
+        let quota = self.rejecting_quota(template, &self.missing_claims(workload, &name))?;
+        Some((Rule::QuotaExceeded, About { name: Some(quota.name.clone()), ..about }))
     }
 
     fn make_pod(&mut self, id: WorkloadId, ordinal: u32, revision: u32, log: &mut Log) {
@@ -244,7 +265,7 @@ impl World {
             Name::free(&stem, made, |name| self.pod_named(namespace, name).is_some())
         };
         let owner = Owner { workload: id, revision, ordinal };
-        let mut spec = workload.template.clone();
+        let mut spec = workload.template_of(revision).clone();
         let templates = &workload.spec.claims;
         if !templates.is_empty() {
             let own = templates.iter().map(|template| own_claim(template, &name));
@@ -267,20 +288,25 @@ impl World {
     }
 
     fn lacks_claim(&self, pod: &Pod) -> bool {
-        let Some(owner) = pod.owner else { return false };
-        let templates = &self.workloads[owner.workload.index()].spec.claims;
-        let missing = |name: &Name| self.claim_named(&pod.spec.namespace, name).is_none();
-        templates.iter().any(|template| missing(&own_claim(template, &pod.name)))
+        pod.owner.is_some_and(|owner| {
+            !self.missing_claims(&self.workloads[owner.workload.index()], &pod.name).is_empty()
+        })
     }
 
-    /// The claims of a pod from the templates, unless they are there already.
+    /// The PVCs from the `volumeClaimTemplates` that do not exist yet for the pod of this name.
+    fn missing_claims(&self, workload: &Workload, pod: &Name) -> Vec<ClaimSpec> {
+        let namespace = &workload.spec.template.namespace;
+        let claims = workload.spec.claims.iter().map(|template| ClaimSpec {
+            name: own_claim(template, pod),
+            namespace: namespace.clone(),
+            ..template.clone()
+        });
+        claims.filter(|claim| self.claim_named(namespace, &claim.name).is_none()).collect()
+    }
+
     fn make_claims(&mut self, id: WorkloadId, pod: PodId, log: &mut Log) {
-        for template in self.workloads[id.index()].spec.claims.clone() {
-            let pod = &self.pods[pod.index()];
-            let (namespace, name) = (pod.spec.namespace.clone(), own_claim(&template, &pod.name));
-            if self.claim_named(&namespace, &name).is_none() {
-                self.add_claim(ClaimSpec { name, namespace, ..template }, Actor::Workloads, log);
-            }
+        for claim in self.missing_claims(&self.workloads[id.index()], &self.pods[pod.index()].name) {
+            self.add_claim(claim, Actor::Workloads, log);
         }
     }
 

@@ -5,6 +5,7 @@ use super::bytes::Platter;
 use super::event::{About, Event, What};
 use super::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
 use super::object::{Attachment, Claim, Node, Pod, Volume, VolumePhase, Workload};
+use super::quota::ResourceQuota;
 use super::rule::{Refusal, Rule};
 use super::set::add;
 use super::snapshot::{Snapshot, SnapshotClass};
@@ -90,6 +91,9 @@ pub struct World {
     /// Of nodes that are alike, and of nodes that want one volume, the last comes first. Real
     /// clusters leave the order open.
     pub(super) last_first: bool,
+    /// If set, the scheduler ignores scores and derives its choices from this seed.
+    pub(super) placement_seed: Option<u32>,
+    pub(super) quotas: Vec<ResourceQuota>,
     /// Changes of what the scheduler looks at.
     pub(super) epoch: u64,
 }
@@ -199,6 +203,8 @@ impl World {
             lead: None,
             counted: Millis::ZERO,
             last_first: false,
+            placement_seed: None,
+            quotas: Vec::new(),
             epoch: 1,
         }
     }

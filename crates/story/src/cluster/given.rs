@@ -163,11 +163,11 @@ pub(super) fn node(item: &Item) -> Result<NodeSpec, Fault> {
         Ok(Limit { driver: item.name("driver")?, told, real })
     };
     Ok(NodeSpec {
-        name: item.name("name")?,
         zone: item.zone("zone"),
         labels: labels(item, "labels"),
         room: small(item, "room").unwrap_or(10),
         limits: list(item, "volumeLimits", limit)?,
+        ..NodeSpec::new(item.name("name")?)
     })
 }
 
@@ -287,5 +287,13 @@ fn workload(item: &Item, kind: WorkloadKind, claims: Vec<ClaimSpec>) -> Result<W
         if goes { Reclaim::Delete } else { Reclaim::Retain }
     };
     let (when_scaled, when_deleted) = (when("whenScaled"), when("whenDeleted"));
-    Ok(WorkloadSpec { kind, replicas, template: pod(item)?, claims, when_scaled, when_deleted })
+    Ok(WorkloadSpec {
+        kind,
+        replicas,
+        template: pod(item)?,
+        claims,
+        when_scaled,
+        when_deleted,
+        stateful: Default::default(),
+    })
 }

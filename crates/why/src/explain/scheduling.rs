@@ -18,6 +18,9 @@ impl<'a> Teller<'a> {
             Rule::NodeUnavailable
             | Rule::SelectorMismatch
             | Rule::PodsApart
+            | Rule::PodAffinity
+            | Rule::TopologySpread
+            | Rule::HostPortConflict
             | Rule::NoRoom
             | Rule::VolumeAffinity
             | Rule::VolumeZone => self.no_node(link, pod),

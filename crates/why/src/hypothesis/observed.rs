@@ -63,7 +63,6 @@ impl Hypothesis {
             input.claims.iter().filter(|claim| ends_with_pod(claim)).flat_map(users).filter(unreachable);
         let wanted = pods.iter().copied().chain(claims.iter().copied().flat_map(users)).chain(bystanders);
         let mut slice = index.slice(wanted.collect(), None);
-        slice.stand_ins = true;
         if slice.pods.len() > MAX_PODS {
             return None;
         }

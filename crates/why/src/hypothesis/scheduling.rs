@@ -266,7 +266,10 @@ impl Draft<'_> {
             drivers.map(|driver| (filled(driver).unwrap_or(unnamed::DRIVER).to_owned(), Some(0))).collect();
         for node in cluster.nodes.iter_mut() {
             // Of room and limits the scheduler has seen more than any paste shows.
-            (node.allocatable, node.drivers) = (None, assumed(none_more.clone()).filter(|_| full));
+            node.drivers = assumed(none_more.clone()).filter(|_| full);
+            if node.open() {
+                node.allocatable = None;
+            }
             let near = |volume| reaches(volume, node) || node.labels.is_empty() && !has(Reason::VolumePlace);
             let storage_allows = match has(Reason::NoVolume) {
                 true => cluster
@@ -287,7 +290,7 @@ impl Draft<'_> {
         if !self.so_far.cluster.nodes.iter().any(|node| !node.labels.is_empty()) || !unfit {
             let pod = self.pod(id);
             pod.selector.retain(|one| unfit && one.value.0 != HOSTNAME);
-            pod.constraints.node_affinity = None;
+            pod.constraints.clear_node_affinity();
         }
         if !self.so_far.cluster.nodes.iter().any(Node::open)
             && reasons.iter().all(|one| !matches!(one, Reason::Dead | Reason::Cordoned | Reason::Taint))

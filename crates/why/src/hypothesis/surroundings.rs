@@ -5,7 +5,7 @@ use super::{Draft, MOST_NEIGHBOURS};
 use crate::evidence::{Life, NodeLife};
 use crate::situation::{Kind, Node, Pod, Volume, Workload, fact, many_nodes, text};
 use crate::unnamed;
-use crate::world::{affinity, labels, ordinal, reaches, workload_key};
+use crate::world::{Neighbourhood, affinity, ordinal, reaches, workload_key};
 use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 
 /// How many nodes of each sort.
@@ -23,11 +23,41 @@ impl Draft<'_> {
             // Those for a pod without a node are there, as its scheduler described them.
             if self.pod(first).on().is_some() {
                 self.add_nodes_for(first);
-                self.leave_room_for_the_rest();
+                self.reserve_attachments();
             }
             self.label_nodes(first);
         }
         self.so_far.cluster.drivers = self.seen.drivers.clone();
+        self.add_templates_and_policies();
+        self.add_background_pods();
+    }
+
+    /// Adds what determines a replacement pod and whether it is admitted.
+    fn add_templates_and_policies(&mut self) {
+        let (cluster, seen) = (&mut self.so_far.cluster, self.seen);
+        let owners =
+            cluster.pods.iter().filter_map(|pod| Some((pod.controller()?.0, seen.controller_of(pod)?)));
+        for (kind, owner) in Vec::from_iter(owners.filter(|(kind, _)| *kind != Kind::StatefulSet)) {
+            cluster.workloads_mut(kind).insert(owner.clone());
+        }
+        seen.quotas.in_namespace(self.namespace).for_each(|quota| _ = cluster.quotas.insert(quota.clone()));
+        seen.limit_ranges
+            .in_namespace(self.namespace)
+            .for_each(|range| _ = cluster.limit_ranges.insert(range.clone()));
+    }
+
+    /// Pods outside the hypothesis still take resources, and count for affinity and topology spread.
+    fn add_background_pods(&mut self) {
+        let (cluster, index) = (&mut self.so_far.cluster, &self.evidence.index);
+        let templates = cluster.pods.iter().filter_map(|pod| Some(&self.seen.controller_of(pod)?.template));
+        let pods = cluster.pods.iter().chain(templates);
+        let neighbourhood = Neighbourhood::new(
+            pods.map(|pod| (pod.meta.namespace_or_default(), &*pod.constraints.scheduling)).collect(),
+        );
+        let simulated = |pod: &Pod| cluster.pods.get(&pod.meta.namespace, pod.name()).is_some();
+        for node in cluster.nodes.iter_mut() {
+            node.background = index.background(node, simulated, &neighbourhood);
+        }
     }
 
     fn pod_ids(&self) -> impl Iterator<Item = PodId> + use<> {
@@ -67,7 +97,7 @@ impl Draft<'_> {
         }
         match key {
             Some((Kind::StatefulSet, _, name)) => {
-                self.add_stateful_set(&pod, name, first && manifest.is_none_or(|one| !one.parallel))
+                self.add_stateful_set(&pod, name, first && manifest.is_none_or(|one| !one.stateful.parallel))
             }
             // The nodes for a pod that has none are as the scheduler described them: no neighbour may bring another.
             Some((kind, _, name)) if self.so_far.cluster.pods[0].on().is_some() => {
@@ -104,14 +134,19 @@ impl Draft<'_> {
                 .map(|at| self.seen.pods.get(self.namespace, &format!("{name}-{at}")))
                 .collect::<Option<Vec<_>>>()
         });
-        match before {
-            Some(before) => before
-                .into_iter()
-                .for_each(|other| _ = self.add_neighbour(&Pod { owner: pod.owner.clone(), ..other.clone() })),
-            None => {
-                let set = self.so_far.cluster.stateful_sets.entry(self.namespace, name, 0);
-                (set.strategy, set.parallel) = (Some(WorkloadKind::StatefulSet), true);
-            }
+        let manifest = self.seen.manifest(Kind::StatefulSet, self.namespace, name).cloned();
+        let sets = &mut self.so_far.cluster.stateful_sets;
+        let Some(before) = before else {
+            manifest.into_iter().for_each(|set| _ = sets.insert(set));
+            let set = sets.entry(self.namespace, name, 0);
+            (set.strategy, set.partial) = (Some(WorkloadKind::StatefulSet), true);
+            return;
+        };
+        if let Some(set) = manifest {
+            sets.insert(Workload { replicas: set.replicas.min(before.len() as u32 + 1), ..set });
+        }
+        for other in before {
+            self.add_neighbour(&Pod { owner: pod.owner.clone(), ..other.clone() });
         }
     }
 
@@ -141,12 +176,19 @@ impl Draft<'_> {
         let (pod, seen, index) = (self.pod(id).clone(), self.seen, &self.evidence.index);
         let near =
             |node: &&Node| node.labels.is_empty() || volumes.iter().all(|volume| reaches(volume, node));
-        let takes = |node: &&Node| {
-            index.free(node).is_none_or(|free| (0..2).all(|at| pod.constraints.requests[at] <= free[at]))
-                && (node.labels.is_empty()
-                    || pod.selector.iter().all(|wanted| node.labels.contains(&wanted.value)))
-                && pod.constraints.allow(node, &labels(node))
-        };
+        let next = if pod.on().is_some() { index.replacement(&pod) } else { pod };
+        let takes = |node: &&Node| next.allows(node) && index.has_room(node, &next);
+        // Topology domains cannot be sampled: any node may change the result.
+        let neighbourhood =
+            Neighbourhood::new(vec![(next.meta.namespace_or_default(), &next.constraints.scheduling)]);
+        if next.constraints.scheduling.depends_on_other_pods()
+            || next.constraints.from_manifest && seen.pods.iter().any(|other| neighbourhood.includes(other))
+        {
+            seen.nodes
+                .iter()
+                .filter(|node| node.status.is_some())
+                .for_each(|node| _ = self.add_node(&node.meta.name));
+        }
         let open = || seen.nodes.iter().filter(|node| node.open());
         let closed = seen.nodes.iter().filter(|node| node.status.is_some() && !node.open());
         let nodes = open()
@@ -164,15 +206,11 @@ impl Draft<'_> {
         }
     }
 
-    /// Pods and disks that are not played still take their share of a node.
-    fn leave_room_for_the_rest(&mut self) {
+    /// Volumes outside the hypothesis still count towards the attach limit of a node.
+    fn reserve_attachments(&mut self) {
         let (cluster, index) = (&mut self.so_far.cluster, &self.evidence.index);
         for node in cluster.nodes.iter_mut() {
             let here = Some(node.meta.name.as_str());
-            let played = || cluster.pods.iter().filter(|pod| pod.on() == here && !pod.finished());
-            node.allocatable = index.free(node).map(|free| {
-                [0, 1].map(|at| free[at] + played().map(|pod| pod.constraints.requests[at]).sum::<u64>())
-            });
             for (driver, limit) in node.drivers.iter_mut().flat_map(|drivers| &mut drivers.value) {
                 let played = cluster
                     .attachments
@@ -199,7 +237,7 @@ impl Draft<'_> {
         for node in cluster.nodes.iter_mut().filter(|node| node.labels.is_empty()) {
             let own = cluster.pods[id.index()].on() == Some(&node.meta.name);
             node.labels = wanted.iter().filter(|(key, _)| own || key != HOSTNAME).cloned().collect();
-            cluster.pods.iter_mut().for_each(|pod| pod.constraints.node_affinity = None);
+            cluster.pods.iter_mut().for_each(|pod| pod.constraints.clear_label_constraints());
             // What these labels do not meet was cut off, or is more than they can say.
             for volume in cluster.volumes.iter_mut().filter(|volume| own && !reaches(volume, node)) {
                 if self

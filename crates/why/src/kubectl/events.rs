@@ -386,6 +386,9 @@ const fn of_nodes(rule: Rule) -> &'static str {
     match rule {
         Rule::NodeUnavailable => "node(s) had untolerated taint(s)",
         Rule::SelectorMismatch => "node(s) didn't match Pod's node affinity/selector",
+        Rule::PodAffinity => "node(s) didn't match pod affinity rules",
+        Rule::TopologySpread => "node(s) didn't match pod topology spread constraints",
+        Rule::HostPortConflict => "node(s) didn't have free ports for the requested pod ports",
         Rule::PodsApart => "node(s) didn't match pod anti-affinity rules",
         Rule::SinglePodOnly => {
             "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod"

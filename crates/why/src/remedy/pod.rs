@@ -33,6 +33,9 @@ impl Context<'_> {
             Rule::NodeUnavailable
             | Rule::SelectorMismatch
             | Rule::PodsApart
+            | Rule::PodAffinity
+            | Rule::TopologySpread
+            | Rule::HostPortConflict
             | Rule::NoRoom
             | Rule::VolumeAffinity
             | Rule::VolumeZone => self.no_node(link, plans)?,

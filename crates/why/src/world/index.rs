@@ -1,9 +1,8 @@
 //! Who uses what in a situation, and the part of it that some pods depend on.
 
 use super::workloads::{WorkloadKey, key};
-use crate::constraints::Resources;
 use crate::message::What;
-use crate::situation::{Attachment, Claim, Node, Pod, Situation, Volume, When, Workload, text};
+use crate::situation::{Attachment, Claim, Kind, Node, Pod, Situation, Volume, When, Workload, text};
 use std::collections::{HashMap, HashSet};
 use std::ptr;
 
@@ -15,10 +14,10 @@ pub(crate) struct Index<'s> {
     replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
     /// By the name of a volume.
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
-    /// What the pods of each node ask for together.
-    pub(super) requested: HashMap<&'s str, Resources>,
-    /// How many they are.
-    pub(super) pods_on: HashMap<&'s str, usize>,
+    /// The pods that have not terminated, by node.
+    pods_on: HashMap<&'s str, Vec<&'s Pod>>,
+    /// The ReplicaSet with the highest revision, by the namespace and name of its Deployment.
+    newest_sets: HashMap<(&'s str, &'s str), &'s Workload>,
     /// How many volumes are attached, by node and driver.
     attached: HashMap<(&'s str, &'s str), u32>,
     /// When an event last said that a node does not answer.
@@ -34,10 +33,14 @@ pub(crate) struct Slice<'s> {
     pub(crate) nodes: Vec<&'s Node>,
     /// One that is to make more pods than it has, which may be none.
     pub(crate) scaled: Option<&'s Workload>,
-    /// Whether a pod is made again whose controller the model does not have.
-    pub(crate) stand_ins: bool,
-    /// Whether its pods compete for memory, and not for CPU.
-    pub(crate) by_memory: bool,
+}
+
+impl Slice<'_> {
+    /// A predicate that tells whether a pod of the same situation is in the slice.
+    pub(crate) fn membership(&self) -> impl Fn(&Pod) -> bool + use<> {
+        let pods: HashSet<*const Pod> = self.pods.iter().map(|pod| ptr::from_ref(*pod)).collect();
+        move |pod| pods.contains(&ptr::from_ref(pod))
+    }
 }
 
 impl<'s> Index<'s> {
@@ -47,7 +50,7 @@ impl<'s> Index<'s> {
             users: HashMap::new(),
             replicas: HashMap::new(),
             attachments: HashMap::new(),
-            requested: HashMap::new(),
+            newest_sets: HashMap::new(),
             attached: HashMap::new(),
             pods_on: HashMap::new(),
             lost: HashMap::new(),
@@ -58,9 +61,13 @@ impl<'s> Index<'s> {
                 index.replicas.entry(key).or_default().push(pod);
             }
             if let Some(node) = pod.on().filter(|_| !pod.finished()) {
-                *index.pods_on.entry(node).or_default() += 1;
-                let sum = index.requested.entry(node).or_default();
-                *sum = [0, 1].map(|which| sum[which] + pod.constraints.requests[which]);
+                index.pods_on.entry(node).or_default().push(pod);
+            }
+        }
+        for set in seen.replica_sets.iter().filter(|set| set.revision.is_some()) {
+            if let Some(deployment) = set.deployment() {
+                let newest = index.newest_sets.entry((&set.meta.namespace, deployment)).or_insert(set);
+                *newest = std::cmp::max_by_key(*newest, set, |set| set.revision);
             }
         }
         for claim in seen.claims.iter() {
@@ -99,10 +106,33 @@ impl<'s> Index<'s> {
         })
     }
 
-    /// What its pods leave of a node.
-    pub(crate) fn free(&self, node: &Node) -> Option<Resources> {
-        let requested = self.requested.get(node.meta.name.as_str()).copied().unwrap_or_default();
-        node.allocatable.map(|all| [0, 1].map(|at| all[at].saturating_sub(requested[at])))
+    /// The pods on a node that have not terminated.
+    pub(crate) fn pods_on(&self, node: &str) -> &[&'s Pod] {
+        self.pods_on.get(node).map_or(&[], Vec::as_slice)
+    }
+
+    /// Whether a pod's requests fit next to the other pods on a node. True if the capacity is unknown.
+    pub(crate) fn has_room(&self, node: &Node, pod: &Pod) -> bool {
+        let Some(mut free) = node.allocatable.clone() else { return true };
+        self.pods_on(&node.meta.name)
+            .iter()
+            .for_each(|other| free.subtract(&other.constraints.scheduling.requests));
+        pod.constraints.scheduling.requests.iter().all(|(name, amount)| amount <= free.amount(name))
+    }
+
+    /// The ReplicaSet of a Deployment's latest revision. `None` for other kinds.
+    pub(crate) fn newest_set(&self, (kind, namespace, name): WorkloadKey<'_>) -> Option<&'s Workload> {
+        self.newest_sets.get(&(namespace, name)).copied().filter(|_| kind == Kind::Deployment)
+    }
+
+    /// The PVCs that a new pod of a workload could mount. Those of a StatefulSet outlive its pods.
+    fn claims_for(&self, workload: &'s Workload) -> impl Iterator<Item = (&'s str, &'s str)> + use<'s> {
+        let namespace = workload.meta.namespace.as_str();
+        let candidates =
+            (!workload.claim_templates.is_empty()).then(|| self.seen.claims.in_namespace(namespace));
+        let own =
+            candidates.into_iter().flatten().map(Claim::name).filter(|name| workload.creates_claim(name));
+        workload.template.claim_names().chain(own).map(move |name| (namespace, name))
     }
 
     /// How many volumes of a driver a node has.
@@ -133,15 +163,8 @@ impl<'s> Index<'s> {
         let mut slice = Slice { nodes: self.seen.nodes.iter().collect(), scaled, ..Slice::default() };
         let mut names: Vec<(&str, &str)> = Vec::new();
         if let Some(workload) = scaled {
-            let namespace = workload.meta.namespace.as_str();
             wanted.extend(self.replicas(workload.key()));
-            names.extend(workload.template.claim_names().map(|name| (namespace, name)));
-            // Claims outlive the pods that a StatefulSet once had.
-            for template in &workload.claim_templates {
-                let stem = format!("{}-{}-", template.meta.name, workload.meta.name);
-                let all = self.seen.claims.iter().map(|claim| claim.meta.name.as_str());
-                names.extend(all.filter(|name| name.starts_with(&stem)).map(|name| (namespace, name)));
-            }
+            names.extend(self.claims_for(workload));
         }
         let (mut pods, mut claims, mut workloads) = (HashSet::new(), HashSet::new(), HashSet::new());
         while !wanted.is_empty() || !names.is_empty() {
@@ -151,14 +174,29 @@ impl<'s> Index<'s> {
                 names.extend(pod.claim_names().map(|name| (pod.meta.namespace.as_str(), name)));
                 if let Some(key) = key(pod).filter(|key| workloads.insert(*key)) {
                     wanted.extend(self.replicas(key));
+                    let templates = self.newest_set(key).into_iter().chain(self.seen.controller_of(pod));
+                    names.extend(templates.flat_map(|workload| self.claims_for(workload)));
+                } else if let Some(owner) = self.seen.controller_of(pod) {
+                    names
+                        .extend(owner.template.claim_names().map(|name| (pod.meta.namespace.as_str(), name)));
                 }
             }
             let found = names.drain(..).filter_map(|(namespace, name)| self.seen.claims.get(namespace, name));
             for claim in found.filter(|claim| claims.insert(ptr::from_ref(*claim))) {
                 slice.claims.push(claim);
-                wanted.extend(
-                    self.users(&claim.meta.namespace, &claim.meta.name).filter(|pod| !pod.finished()),
-                );
+                // A terminated pod still keeps a deleted PVC from going away.
+                let users = self.users(&claim.meta.namespace, &claim.meta.name);
+                wanted.extend(users.filter(|pod| !pod.finished() || claim.meta.deleted.is_some()));
+            }
+        }
+        // A PVC is garbage-collected with the pod that owns it, even if that pod does not mount it.
+        for claim in self.seen.claims.iter() {
+            let owner = text(&claim.owner)
+                .and_then(|owner| self.seen.pods.get(&claim.meta.namespace, owner.strip_prefix("pod/")?));
+            if owner.is_some_and(|pod| pods.contains(&ptr::from_ref(pod)))
+                && claims.insert(ptr::from_ref(claim))
+            {
+                slice.claims.push(claim);
             }
         }
         slice.volumes.extend(slice.claims.iter().filter_map(|claim| self.volume_of(claim)));

@@ -27,9 +27,8 @@ pub(crate) fn name(text: &str) -> Option<Name> {
     Name::new(text).or_else(hashed).ok().filter(|_| !text.is_empty())
 }
 
-pub(super) fn namespace(object: &impl Object) -> Option<Name> {
-    let text = &object.meta().namespace;
-    name(if text.is_empty() { "default" } else { text })
+pub(crate) fn namespace(object: &impl Object) -> Option<Name> {
+    name(object.meta().namespace_or_default())
 }
 
 /// Provisioners may have names such as `rancher.io/local-path`.

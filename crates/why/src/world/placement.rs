@@ -1,132 +1,145 @@
-//! Where the pods of a slice may run. The model's scheduler knows a node selector and one measure of
-//! room; taints, node affinity, CPU and memory are said in these terms.
+//! Converts nodes, pod specs and quotas, with the share that pods outside the slice take of each.
 
 use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
-use crate::constraints::Resources;
-use crate::situation::{self, text};
-use std::collections::HashSet;
-use tsunagu_model::cluster::seen::Node;
-use tsunagu_model::cluster::{Label, Limit, PodSpec};
+use crate::situation::{Node, Pod, text};
+use std::sync::Arc;
+use tsunagu_model::cluster::seen::{self, Seen};
+use tsunagu_model::cluster::{
+    Background, BackgroundPod, Label, Limit, PodPhase, PodSelector, PodSpec, ResourceQuota, Scheduling,
+};
+use tsunagu_model::time::Millis;
 
-/// Room is counted in fractions so fine that a pod without requests can take one, and the
-/// scheduler spreads it, without filling a node before its 110 pods do.
-const FRACTIONS: u64 = 111;
-
-pub(super) struct Placement<'s> {
-    /// Each with what the pods outside the slice leave free.
-    nodes: Vec<(&'s situation::Node, Node, Option<Resources>)>,
-    /// The resource for which pods compete in the model. Of the other each pod only has to fit by itself.
-    scarce: usize,
-    /// The sets of nodes that have got a label, for a selector to ask for.
-    labelled: Vec<Vec<bool>>,
+/// Decides which pods outside a simulation can affect where the simulated ones are scheduled.
+pub(crate) struct Neighbourhood<'a> {
+    /// The namespace and constraints of each simulated pod and template.
+    pods: Vec<(&'a str, &'a Scheduling)>,
+    selectors: Vec<&'a PodSelector>,
 }
 
-impl<'s> Placement<'s> {
-    pub(super) fn new(index: &Index<'s>, slice: &Slice<'s>) -> Placement<'s> {
-        let scarce = usize::from(slice.by_memory);
-        let ours: Vec<_> =
-            slice.volumes.iter().flat_map(|volume| index.attachments(&volume.meta.name)).collect();
-        let node = |&node: &&'s situation::Node| {
-            let here = node.meta.name.as_str();
-            let mut found = objects::node(node, index.lost.get(here).copied().unwrap_or_default())?;
-            let requested = index.requested.get(here).copied().unwrap_or_default();
-            let pods = slice.pods.iter().filter(|pod| pod.on() == Some(here) && !pod.finished());
-            let free = node.allocatable.map(|all| {
-                [0, 1].map(|which| {
-                    let played: u64 = pods.clone().map(|pod| pod.constraints.requests[which]).sum();
-                    (all[which] + played).saturating_sub(requested[which])
-                })
-            });
-            found.spec.room = free.map_or(u32::MAX, |free| room(free[scarce] + 1) - 1);
-            for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
-                let played = ours
-                    .iter()
-                    .filter(|one| text(&one.node) == Some(here) && text(&one.driver) == Some(driver));
-                let all = index.attached(here, driver);
-                let told = count.map(|count| count.saturating_sub(all.saturating_sub(played.count() as u32)));
-                let limit = driver_name(driver).map(|driver| Limit { driver, told, real: None });
-                found.spec.limits.extend(limit.filter(|_| told.is_some()));
-            }
-            Some((node, found, free))
-        };
-        Placement { nodes: slice.nodes.iter().filter_map(node).collect(), scarce, labelled: Vec::new() }
+impl<'a> Neighbourhood<'a> {
+    pub(crate) fn new(pods: Vec<(&'a str, &'a Scheduling)>) -> Neighbourhood<'a> {
+        let mut selectors = std::collections::HashSet::new();
+        for (_, pod) in &pods {
+            selectors.extend(pod.pod_affinity.iter().chain(&pod.pod_anti_affinity).map(|term| &term.pods));
+            selectors.extend(pod.spread.iter().map(|constraint| &constraint.pods));
+        }
+        Neighbourhood { pods, selectors: selectors.into_iter().collect() }
     }
 
-    pub(super) fn spec(&mut self, pod: &situation::Pod) -> Option<PodSpec> {
-        let asks = &pod.constraints;
+    pub(crate) fn includes(&self, pod: &Pod) -> bool {
+        let other = &pod.constraints.scheduling;
+        let repels = |(namespace, ours): &(&str, &Scheduling)| {
+            other.has_port_conflict(ours)
+                || other.pod_anti_affinity.iter().any(|term| term.pods.matches(namespace, &ours.labels))
+        };
+        self.selectors.iter().any(|selector| selector.matches(pod.meta.namespace_or_default(), &other.labels))
+            || other.depends_on_other_pods() && self.pods.iter().any(repels)
+    }
+}
+
+impl<'s> Index<'s> {
+    /// The pods of a node for which `simulated` is false, added to the node's existing background.
+    pub(crate) fn background(
+        &self,
+        node: &Node,
+        simulated: impl Fn(&Pod) -> bool,
+        neighbourhood: &Neighbourhood<'_>,
+    ) -> Background {
+        let mut background = node.background.clone();
+        for pod in self.pods_on(&node.meta.name).iter().filter(|pod| !simulated(pod)) {
+            let scheduling = pod.constraints.scheduling.clone();
+            background.requests.add(&scheduling.requests);
+            if neighbourhood.includes(pod)
+                && let Some(namespace) = namespace(*pod)
+            {
+                background.pods.push(BackgroundPod {
+                    namespace,
+                    terminating: pod.meta.deleted.is_some(),
+                    scheduling,
+                });
+            }
+        }
+        background
+    }
+
+    /// The nodes of a slice whose pods and workloads are already in `world`.
+    pub(super) fn nodes(&self, slice: &Slice<'s>, world: &Seen) -> Vec<seen::Node> {
+        let templates = world.workloads.iter().map(|workload| &workload.spec.template);
+        let specs = world.pods.iter().map(|pod| &pod.spec).chain(templates);
+        let neighbourhood =
+            Neighbourhood::new(specs.map(|spec| (spec.namespace.as_str(), &*spec.scheduling)).collect());
+        let simulated = slice.membership();
+        let attachments: Vec<_> =
+            slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name)).collect();
+        let convert = |node: &&Node| {
+            let here = node.meta.name.as_str();
+            let mut converted = objects::node(node, self.lost.get(here).copied().unwrap_or_default())?;
+            let spec = &mut converted.spec;
+            spec.allocatable.clone_from(&node.allocatable);
+            spec.taints = node.custom_taints().collect();
+            spec.background = self.background(node, &simulated, &neighbourhood).into();
+            for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
+                let ours = attachments
+                    .iter()
+                    .filter(|one| text(&one.node) == Some(here) && text(&one.driver) == Some(driver));
+                let others = self.attached(here, driver).saturating_sub(ours.count() as u32);
+                let told = count.map(|count| count.saturating_sub(others));
+                let limit = driver_name(driver).map(|driver| Limit { driver, told, real: None });
+                spec.limits.extend(limit.filter(|_| told.is_some()));
+            }
+            Some(converted)
+        };
+        slice.nodes.iter().filter_map(convert).collect()
+    }
+
+    /// The quotas for a `world` that already has its pods and PVCs.
+    pub(super) fn quotas(&self, world: &Seen) -> Vec<ResourceQuota> {
+        let convert = |quota: &crate::situation::ResourceQuota| {
+            let mut converted = ResourceQuota {
+                namespace: namespace(quota)?,
+                name: name(&quota.meta.name)?,
+                scopes: quota.scopes.clone(),
+                hard: quota.hard.clone(),
+                background: quota.used.clone(),
+            };
+            let pods =
+                world.pods.iter().filter(|pod| !matches!(pod.phase, PodPhase::Succeeded | PodPhase::Failed));
+            let simulated =
+                converted.usage(pods.map(|pod| &pod.spec), world.claims.iter().map(|claim| &claim.spec));
+            converted.background.subtract(&simulated);
+            Some(converted)
+        };
+        self.seen.quotas.iter().filter_map(convert).collect()
+    }
+
+    /// The spec of an existing pod.
+    pub(super) fn spec(&self, pod: &Pod) -> Option<PodSpec> {
+        let constraints = &pod.constraints;
         let mut spec = PodSpec {
             namespace: namespace(pod)?,
             selector: pod.selector.iter().map(|fact| Label::new(&fact.value.0, &fact.value.1)).collect(),
-            apart: asks.one_per_node,
-            room: room(asks.requests[self.scarce]) + 1,
-            priority: asks.priority,
-            tolerates: asks.tolerates(),
+            priority: constraints.priority,
+            tolerates: constraints.tolerates(),
+            termination_grace: Millis::secs(constraints.grace.into()),
+            scheduling: constraints.scheduling.clone(),
+            quota_usage: constraints.quota_usage().into(),
             ..PodSpec::new(name(&pod.meta.name)?, pod.claim_names().map(name).collect::<Option<_>>()?)
         };
-        let other = 1 - self.scarce;
-        let allowed = self.nodes.iter().map(|(node, found, free)| {
-            asks.allow(node, &found.spec.labels)
-                && free.is_none_or(|free| asks.requests[other] <= free[other])
-        });
-        self.restrict(&mut spec, allowed.collect());
+        self.exclude_nodes(&mut spec, |node| node.unfit);
         Some(spec)
     }
 
-    /// For pods like this one, of which the model itself keeps the `replicas` apart.
-    pub(super) fn template(
-        &mut self,
-        index: &Index<'s>,
-        pod: &situation::Pod,
-        replicas: &[&situation::Pod],
-    ) -> Option<PodSpec> {
-        let mut spec = self.spec(pod)?;
-        // Each gets ephemeral volumes of its own, wherever it runs.
-        spec.claims.retain(|claim| !pod.ephemeral.iter().any(|name| name == claim.as_str()));
-        let clashes = |other: &&situation::Pod| {
-            pod.constraints.clash(&other.constraints, other.meta.namespace == pod.meta.namespace)
-                && !other.finished()
-                && !replicas.iter().any(|one| std::ptr::eq(*one, *other))
-        };
-        let taken: HashSet<&str> =
-            index.seen.pods.iter().filter(clashes).filter_map(situation::Pod::on).collect();
-        let claims = pod.claim_names().filter_map(|name| index.seen.claims.get(&pod.meta.namespace, name));
-        let drivers: Vec<&str> = claims.filter_map(|claim| text(&index.volume_of(claim)?.driver)).collect();
-        let allowed = self.nodes.iter().map(|(node, ..)| {
-            let name = node.meta.name.as_str();
-            let has = |driver: &&str| {
-                node.drivers.as_ref().is_none_or(|all| all.value.iter().any(|(one, _)| one == driver))
-            };
-            let full = node
-                .most_pods
-                .is_some_and(|most| index.pods_on.get(name).is_some_and(|count| *count >= most));
-            pod.on() == Some(name) || !taken.contains(name) && !full && drivers.iter().all(has)
-        });
-        self.restrict(&mut spec, allowed.collect());
+    /// The spec of a pod that has yet to be created. It cannot start on a node that lacks one of `drivers`.
+    pub(super) fn template(&self, pod: &Pod, drivers: &[&str]) -> Option<PodSpec> {
+        let mut spec = PodSpec { node_name: pod.on().and_then(name), ..self.spec(pod)? };
+        self.exclude_nodes(&mut spec, |node| drivers.iter().any(|driver| node.lacks_driver(driver)));
         Some(spec)
     }
 
-    fn restrict(&mut self, spec: &mut PodSpec, allowed: Vec<bool>) {
-        if !allowed.contains(&false) {
-            return;
+    fn exclude_nodes(&self, spec: &mut PodSpec, excluded: impl Fn(&Node) -> bool) {
+        for node in self.seen.nodes.iter().filter(|node| excluded(node)) {
+            Arc::make_mut(&mut spec.scheduling).excluded_nodes.extend(name(&node.meta.name));
         }
-        let known = self.labelled.iter().position(|set| *set == allowed);
-        let label = Label::new(&format!("tsunagu/allowed-{}", known.unwrap_or(self.labelled.len())), "true");
-        if known.is_none() {
-            for ((_, node, _), _) in self.nodes.iter_mut().zip(&allowed).filter(|(_, allowed)| **allowed) {
-                node.spec.labels.push(label.clone());
-            }
-            self.labelled.push(allowed);
-        }
-        spec.selector.push(label);
     }
-
-    pub(super) fn into_nodes(self) -> Vec<Node> {
-        self.nodes.into_iter().map(|(_, node, _)| node).collect()
-    }
-}
-
-/// Bounded at 4 TiB, so that the model can add some up.
-fn room(amount: u64) -> u32 {
-    (amount.min(1 << 22) * FRACTIONS) as u32
 }

@@ -1,17 +1,17 @@
-//! Who makes pods again: as Deployments and StatefulSets say it, or else as their pods show it.
+//! Converts the controllers of a slice's pods, from their manifests or else from what the pods reveal.
 
 use super::objects::{self, name};
-use super::placement::Placement;
 use super::{Index, Slice};
-use crate::situation::{self, Kind, Situation};
+use crate::situation::{self, Kind, Pod, text};
 use std::cmp::Reverse;
 use std::collections::HashMap;
 use tsunagu_model::cluster::seen::{Claim, Owner, Workload};
 use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
+use tsunagu_model::place::Name;
 use tsunagu_model::volume::Reclaim;
 
-/// More replicas than this are a slip of the pen, which the model would play to the last pod.
-const MOST: u32 = 5000;
+/// Larger workloads are not simulated.
+const MAX_REPLICAS: u32 = 5000;
 
 /// Kind, namespace and name.
 pub(crate) type WorkloadKey<'s> = (Kind, &'s str, &'s str);
@@ -26,118 +26,215 @@ pub(crate) fn key(pod: &situation::Pod) -> Option<WorkloadKey<'_>> {
 }
 
 impl situation::Workload {
-    pub(super) fn key(&self) -> WorkloadKey<'_> {
+    /// The name of the Deployment that owns this ReplicaSet.
+    pub(crate) fn deployment(&self) -> Option<&str> {
+        text(&self.owner)?.strip_prefix("deployment/")
+    }
+
+    pub(crate) fn key(&self) -> WorkloadKey<'_> {
         let stateful = self.strategy == Some(WorkloadKind::StatefulSet);
         (if stateful { Kind::StatefulSet } else { Kind::Deployment }, &self.meta.namespace, &self.meta.name)
     }
 }
 
-fn manifest<'s>(
-    seen: &'s Situation,
-    (kind, namespace, name): WorkloadKey<'_>,
-) -> Option<&'s situation::Workload> {
-    seen.workloads(kind).get(namespace, name).filter(|one| one.strategy.is_some())
-}
+impl<'s> Index<'s> {
+    fn workload(&self, (kind, namespace, name): WorkloadKey<'_>) -> Option<&'s situation::Workload> {
+        self.seen.workloads(kind).get(namespace, name).filter(|one| one.strategy.is_some())
+    }
 
-/// Whether a pod's controller is none of the model's: a Job, an operator, a StatefulSet whose pods do
-/// not wait for each other. A StatefulSet of this one pod can stand in for it.
-pub(crate) fn stand_in(seen: &Situation, pod: &situation::Pod) -> bool {
-    match key(pod) {
-        Some(key) => manifest(seen, key).is_some_and(|one| one.parallel),
-        None => pod.controller().is_some(),
+    /// Whether a Deployment has pods of more than one revision, or none of its latest.
+    pub(crate) fn is_rolling_out(&self, key: WorkloadKey<'s>) -> bool {
+        key.0 == Kind::Deployment && self.revisions(key).len() > 1
+    }
+
+    /// Whether a pod is replaced without regard to any other: one of a Job, a DaemonSet, an operator, or a
+    /// ReplicaSet that no Deployment is resizing. It is simulated as a workload with one replica.
+    fn is_independent(&self, pod: &'s Pod) -> bool {
+        let Some(key) = key(pod) else { return pod.controller().is_some() };
+        let standalone = |set: &situation::Workload| key.0 == Kind::Deployment && set.deployment().is_none();
+        self.seen.controller_of(pod).is_some_and(standalone)
+            || self.workload(key).is_some_and(|one| one.partial || one.paused && self.is_rolling_out(key))
+    }
+
+    fn independent_workload(&self, pod: &Pod) -> Option<Workload> {
+        let waits_for_termination = match pod.controller()?.0 {
+            Kind::ReplicaSet => false,
+            _ => self
+                .seen
+                .controller_of(pod)
+                .and_then(|owner| owner.job)
+                .is_none_or(|job| job.waits_for_termination),
+        };
+        let kind = if waits_for_termination {
+            WorkloadKind::StatefulSet
+        } else {
+            WorkloadKind::RollingUpdate { surge: 1, unavailable: 0 }
+        };
+        let template = self.template(&self.replacement(pod), &Vec::from_iter(self.drivers_of(pod)))?;
+        Some(new(kind, 1, template, Vec::new()))
+    }
+
+    /// Identifies a pod's template: its ReplicaSet, or the revision hash if its StatefulSet's is known.
+    fn revision(&self, pod: &'s Pod) -> &'s str {
+        let latest = self.seen.controller_of(pod).and_then(|owner| owner.update_revision.as_deref());
+        latest
+            .map(|latest| pod.revision_hash().unwrap_or(latest))
+            .or(pod.controller().unzip().1)
+            .unwrap_or_default()
+    }
+
+    /// The revisions that have pods, and the latest, oldest first. Without manifests, the latest is the
+    /// youngest that still has an active pod.
+    pub(crate) fn revisions(&self, key: WorkloadKey<'s>) -> Vec<&'s str> {
+        let (pods, manifest) = (self.replicas(key), self.workload(key));
+        let latest = self
+            .newest_set(key)
+            .map(|set| set.meta.name.as_str())
+            .or_else(|| manifest?.update_revision.as_deref());
+        let base = manifest.and_then(|one| one.current_revision.as_deref());
+        let mut all: Vec<&str> = pods.iter().map(|pod| self.revision(pod)).chain(latest).collect();
+        all.sort_unstable();
+        all.dedup();
+        all.sort_by_cached_key(|&revision| {
+            let pods = || pods.iter().filter(|pod| self.revision(pod) == revision);
+            let (active, age) =
+                (pods().any(|pod| pod.meta.deleted.is_none()), pods().map(|pod| pod.meta.made.ago).max());
+            (Some(revision) == latest, Some(revision) != base, active, Reverse(age))
+        });
+        all
+    }
+
+    /// A new pod of a workload's latest revision.
+    pub(crate) fn latest_pod(&self, key: WorkloadKey<'s>) -> Option<Pod> {
+        self.pod_of_revision(key, self.revisions(key).last().copied().unwrap_or_default(), true)
+    }
+
+    fn pod_of_revision(&self, key: WorkloadKey<'s>, revision: &str, latest: bool) -> Option<Pod> {
+        let (kind, namespace, name) = key;
+        let existing = self.replicas(key).iter().copied().find(|pod| self.revision(pod) == revision);
+        let manifest = self.seen.manifest(kind, namespace, name).filter(|_| latest);
+        let owner = match kind {
+            Kind::StatefulSet => manifest,
+            _ => self
+                .seen
+                .manifest(Kind::ReplicaSet, namespace, revision)
+                .or(manifest.filter(|_| existing.is_none())),
+        };
+        if let Some(owner) = owner {
+            return Some(self.new_pod(owner, existing.or(self.replicas(key).first().copied())));
+        }
+        let mut copy = self.copy_of(existing?);
+        copy.node = manifest.and_then(|one| one.template.node.clone());
+        let suffix = format!("-{}", copy.meta.name);
+        copy.claims
+            .get_or_insert_default()
+            .retain(|claim| kind != Kind::StatefulSet || !claim.value.ends_with(&suffix));
+        Some(copy)
+    }
+
+    /// The `volumeClaimTemplates`. Without a manifest, they are inferred from PVCs named after a pod.
+    fn claim_templates(&self, key: WorkloadKey<'s>) -> Vec<ClaimSpec> {
+        if let Some(manifest) = self.seen.manifest(key.0, key.1, key.2) {
+            return manifest
+                .claim_templates
+                .iter()
+                .filter_map(|one| Some(objects::claim(one, None)?.spec))
+                .collect();
+        }
+        let Some(&pod) = self.replicas(key).first().filter(|_| key.0 == Kind::StatefulSet) else {
+            return Vec::new();
+        };
+        let suffix = format!("-{}", pod.meta.name);
+        let infer = |claim: &str| {
+            Some(Claim::pending(objects::namespace(pod)?, name(claim.strip_suffix(&suffix)?)?).spec)
+        };
+        pod.claim_names().filter_map(infer).collect()
+    }
+
+    /// The strategy and replica count. Without a manifest, they are inferred from the pods.
+    fn strategy(&self, key: WorkloadKey<'s>, revisions: &[&str]) -> Option<(WorkloadKind, u32)> {
+        let pods = self.replicas(key);
+        Some(match self.workload(key) {
+            Some(manifest) => (manifest.strategy?, manifest.replicas),
+            None if key.0 == Kind::StatefulSet => {
+                (WorkloadKind::StatefulSet, pods.iter().filter_map(|pod| ordinal(pod)).max().unwrap_or(0) + 1)
+            }
+            None => {
+                let count = |of: &&str| {
+                    pods.iter().filter(|pod| self.revision(pod) == *of && pod.meta.deleted.is_none()).count()
+                };
+                let replicas = revisions.iter().map(count).max().unwrap_or(1).max(1) as u32;
+                (
+                    WorkloadKind::RollingUpdate { surge: replicas.div_ceil(4), unavailable: replicas / 4 },
+                    replicas,
+                )
+            }
+        })
+    }
+
+    /// Converts a Deployment or StatefulSet, which the model will know as `model_name`.
+    fn convert(&self, key: WorkloadKey<'s>, revisions: &[&str], model_name: &Name) -> Option<Workload> {
+        let drivers = Vec::from_iter(self.replicas(key).iter().take(1).flat_map(|pod| self.drivers_of(pod)));
+        let template = |revision: &str, latest| {
+            Some(PodSpec {
+                name: model_name.clone(),
+                ..self.template(&self.pod_of_revision(key, revision, latest)?, &drivers)?
+            })
+        };
+        let (latest, older) = revisions.split_last().unwrap_or((&"", &[]));
+        let (kind, replicas) =
+            self.strategy(key, revisions).filter(|(_, replicas)| *replicas <= MAX_REPLICAS)?;
+        let mut workload = new(kind, replicas, template(latest, true)?, self.claim_templates(key));
+        workload.revision = older.len() as u32;
+        for (number, revision) in (0..).zip(older) {
+            workload.old_templates.push((number, template(revision, false)?.into()));
+        }
+        let manifest = self.workload(key);
+        workload.spec.stateful = manifest.map(|one| one.stateful).unwrap_or_default();
+        workload.spec.when_scaled = objects::policy(manifest.and_then(|one| text(&one.when_scaled)));
+        workload.spec.when_deleted = objects::policy(manifest.and_then(|one| text(&one.when_deleted)));
+        Some(workload)
     }
 }
 
-/// Adds the workloads of a slice, and says the owner of each of its pods.
+/// Appends the workloads of a slice, the scaled one first, and returns the owner of each of its pods.
 pub(super) fn add<'s>(
     index: &Index<'s>,
     slice: &Slice<'s>,
-    placement: &mut Placement<'s>,
     workloads: &mut Vec<Workload>,
 ) -> Option<Vec<Option<Owner>>> {
-    let alone = |pod| slice.stand_ins && stand_in(index.seen, pod);
     let mut added = HashMap::new();
-    let keys = slice.pods.iter().filter(|pod| !alone(pod) && !pod.finished()).filter_map(|pod| key(pod));
-    for key in slice.scaled.map(situation::Workload::key).into_iter().chain(keys) {
+    let managed = slice.pods.iter().filter(|pod| !index.is_independent(pod) && !pod.finished());
+    for key in
+        slice.scaled.map(situation::Workload::key).into_iter().chain(managed.filter_map(|pod| key(pod)))
+    {
         if added.contains_key(&key) {
             continue;
         }
-        let revisions = revisions(index.replicas(key));
-        let mut found = workload(index, key, &revisions, placement)?;
-        // In the model a Deployment and a StatefulSet cannot have one name.
-        if [Kind::Deployment, Kind::StatefulSet].iter().any(|kind| added.contains_key(&(*kind, key.1, key.2)))
-        {
-            found.spec.template.name = name(&format!("{}.{}", key.2, key.0.short()))?;
-        }
-        added.insert(key, (found.spec.template.name.clone(), revisions));
-        workloads.push(found);
+        // In the model a Deployment and a StatefulSet cannot share a name.
+        let taken = key.0 == Kind::Deployment
+            && (index.workload((Kind::StatefulSet, key.1, key.2)).is_some()
+                || !index.replicas((Kind::StatefulSet, key.1, key.2)).is_empty());
+        let model_name = if taken { name(&format!("{}.deployment", key.2)) } else { name(key.2) }?;
+        let revisions = index.revisions(key);
+        workloads.push(index.convert(key, &revisions, &model_name)?);
+        added.insert(key, (model_name, revisions));
     }
-    let owner = |pod: &&'s situation::Pod| {
+    let owner = |&pod: &&'s Pod| {
         if pod.finished() {
             return None;
         }
-        if alone(pod) {
-            let mut template = placement.template(index, pod, &[pod])?;
-            if let Some((Kind::DaemonSet | Kind::Node, _)) = pod.controller() {
-                template.node_name = pod.on().and_then(name);
-            }
-            let workload = template.name.clone();
-            workloads.push(new(WorkloadKind::StatefulSet, 1, template, Vec::new()));
-            return Some(Owner { workload, revision: 0, ordinal: 0 });
+        if index.is_independent(pod) {
+            let workload = workloads.push_mut(index.independent_workload(pod)?);
+            return Some(Owner { workload: workload.spec.template.name.clone(), revision: 0, ordinal: 0 });
         }
         let key = key(pod)?;
         let (workload, revisions) = added.get(&key)?;
-        let revision = revisions.iter().position(|one| *one == revision(pod))? as u32;
+        let revision = revisions.iter().position(|one| *one == index.revision(pod))? as u32;
         let ordinal = ordinal(pod).filter(|_| key.0 == Kind::StatefulSet).unwrap_or(0);
         Some(Owner { workload: workload.clone(), revision, ordinal })
     };
     Some(slice.pods.iter().map(owner).collect())
-}
-
-fn workload<'s>(
-    index: &Index<'s>,
-    key: WorkloadKey<'s>,
-    revisions: &[&str],
-    placement: &mut Placement<'s>,
-) -> Option<Workload> {
-    let (pods, manifest) = (index.replicas(key), manifest(index.seen, key));
-    let stateful = key.0 == Kind::StatefulSet;
-    // A pod has what admission added to the template: priority, tolerations, sidecars.
-    let newest = pods.iter().copied().find(|pod| Some(&revision(pod)) == revisions.last());
-    let like = newest.or(manifest.map(|one| &one.template))?;
-    let mut template = PodSpec { name: name(key.2)?, ..placement.template(index, like, pods)? };
-    template.node_name = manifest.and_then(|one| name(one.template.on()?));
-    let declared = manifest.iter().flat_map(|one| &one.claim_templates);
-    let mut claims: Vec<ClaimSpec> =
-        declared.filter_map(|one| Some(objects::claim(one, None)?.spec)).collect();
-    if stateful && newest.is_some() {
-        // Claims that end in the pod's name are its own, each from a template.
-        let end = format!("-{}", like.meta.name);
-        let own = |claim: &str| claim.strip_suffix(&end).and_then(name);
-        template.claims.retain(|claim| own(claim.as_str()).is_none());
-        if claims.is_empty() {
-            let names = like.claim_names().filter_map(own);
-            claims.extend(names.map(|name| Claim::pending(template.namespace.clone(), name).spec));
-        }
-    }
-    let (kind, replicas) = match manifest {
-        Some(one) => (one.strategy?, one.replicas),
-        None if stateful => {
-            (WorkloadKind::StatefulSet, pods.iter().filter_map(|pod| ordinal(pod)).max().unwrap_or(0) + 1)
-        }
-        None => {
-            let count = |of: &&str| {
-                pods.iter().filter(|pod| revision(pod) == *of && pod.meta.deleted.is_none()).count()
-            };
-            let replicas = revisions.iter().map(count).max().unwrap_or(1).max(1) as u32;
-            (WorkloadKind::RollingUpdate { surge: replicas.div_ceil(4), unavailable: replicas / 4 }, replicas)
-        }
-    };
-    let revision = revisions.len().saturating_sub(1) as u32;
-    let mut found = Workload { revision, ..new(kind, replicas, template, claims) };
-    found.spec.when_scaled = objects::policy(manifest.and_then(|one| situation::text(&one.when_scaled)));
-    found.spec.when_deleted = objects::policy(manifest.and_then(|one| situation::text(&one.when_deleted)));
-    (replicas <= MOST).then_some(found)
 }
 
 fn new(kind: WorkloadKind, replicas: u32, template: PodSpec, claims: Vec<ClaimSpec>) -> Workload {
@@ -148,25 +245,9 @@ fn new(kind: WorkloadKind, replicas: u32, template: PodSpec, claims: Vec<ClaimSp
         claims,
         when_scaled: Reclaim::Retain,
         when_deleted: Reclaim::Retain,
+        stateful: Default::default(),
     };
-    Workload { spec, revision: 0, sets: None, made: 0 }
-}
-
-/// What tells the templates of a Deployment apart: the ReplicaSet.
-fn revision(pod: &situation::Pod) -> &str {
-    pod.controller().map_or("", |(_, name)| name)
-}
-
-/// The present one last: it is the youngest of those that keep a pod.
-fn revisions<'s>(pods: &[&'s situation::Pod]) -> Vec<&'s str> {
-    let mut all: Vec<&str> = pods.iter().map(|pod| revision(pod)).collect();
-    all.sort_unstable();
-    all.dedup();
-    all.sort_by_cached_key(|of| {
-        let pods = || pods.iter().filter(|pod| revision(pod) == *of);
-        (pods().any(|pod| pod.meta.deleted.is_none()), Reverse(pods().map(|pod| pod.meta.made.ago).max()))
-    });
-    all
+    Workload { spec, revision: 0, sets: None, old_templates: Vec::new(), made: 0 }
 }
 
 /// The number at the end of a pod's name.

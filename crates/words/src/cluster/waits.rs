@@ -33,15 +33,22 @@ texts! {
         UnboundImmediate: "{pod} の要求が、まだ結びついていない。", "A claim of {pod} is not bound yet.";
         VolumeLost: "要求の実体がない。", "The claim's volume does not exist.";
         NodeUnavailable:
-            "{count} 台のノードは Ready でないか、使えないと印が付いている。",
+            "cordon 中、NotReady、または許容されないテイントがあるノード: {count} 台。",
             "Nodes that are cordoned, tainted or not Ready: {count}.";
         SelectorMismatch:
-            "{count} 台のノードには、{pod} が求めるラベルがない。",
-            "Nodes without the labels that {pod} asks for: {count}.";
+            "nodeSelector またはノードアフィニティに一致しないノード: {count} 台。",
+            "Nodes that do not match the nodeSelector or node affinity: {count}.";
         PodsApart:
-            "{count} 台のノードには、{pod} が避ける Pod がいる。",
-            "Nodes with a pod from which {pod} keeps away: {count}.";
-        NoRoom: "{count} 台のノードには空きがない。", "Nodes without room: {count}.";
+            "Pod アンチアフィニティに違反するノード: {count} 台。",
+            "Nodes ruled out by pod anti-affinity: {count}.";
+        PodAffinity:
+            "Pod アフィニティを満たさないノード: {count} 台。",
+            "Nodes that do not satisfy the pod affinity: {count}.";
+        TopologySpread:
+            "トポロジー分散制約に違反するノード: {count} 台。",
+            "Nodes ruled out by topology spread constraints: {count}.";
+        HostPortConflict: "hostPort が使用中のノード: {count} 台。", "Nodes where the hostPort is in use: {count}.";
+        NoRoom: "リソースが不足しているノード: {count} 台。", "Nodes with insufficient resources: {count}.";
         SinglePodOnly:
             "{pod} の要求は ReadWriteOncePod で、ほかの Pod が使っている。",
             "A claim of {pod} is ReadWriteOncePod, and another pod has it.";
@@ -198,6 +205,9 @@ texts! {
         OldClaimRemains:
             "前の要求 {claim} が消えるまで、{workload} は次を作らない。",
             "{workload} makes no pod while its old claim {claim} is still there.";
+        QuotaExceeded:
+            "ResourceQuota {name} が新しい Pod を拒否する（上限の超過、または必須の requests や limits の未指定）。",
+            "ResourceQuota {name} rejects the new pod: it exceeds the quota, or omits a required request or limit.";
         RolloutWaits:
             "{workload} は新しい Pod が Ready になるまで {other} を残す。",
             "{workload} keeps {other} until the new pod is Ready.";
@@ -255,6 +265,13 @@ texts! {
         NodeUnavailable: "taint を許さない Pod は、そのノードに置かれない。", "A pod is not placed on a node whose taint it does not tolerate.";
         SelectorMismatch: "nodeSelector のラベルは全部そろっていなければならない。", "A node must have every label of the nodeSelector.";
         PodsApart: "podAntiAffinity は、同じ仲間を一台に集めない。", "Anti-affinity keeps pods of one kind on different nodes.";
+        PodAffinity:
+            "podAffinity は、対象の Pod と同じトポロジードメインを要求する。",
+            "Required pod affinity needs a matching pod in the same topology domain.";
+        TopologySpread:
+            "ドメイン間の Pod 数の差は maxSkew まで。デフォルトでは cordon 中や NotReady のノードも数える。",
+            "Pod counts may differ between domains by at most maxSkew. By default, cordoned and NotReady nodes count too.";
+        HostPortConflict: "同じ hostPort を使える Pod は、ノードごとに 1 つ。", "Only one pod per node can use a hostPort.";
         NoRoom: "要求された資源が空いているノードにだけ置かれる。", "A node must have what the pod requests.";
         SinglePodOnly:
             "ReadWriteOncePod はクラスタ全体で Pod 1 個。消される途中の Pod も数える。",
@@ -407,6 +424,9 @@ texts! {
         OldClaimRemains:
             "whenScaled が Delete なら、要求は Pod のあとに消える。増やすときは、それを待って空の実体から始める。",
             "With whenScaled: Delete a claim goes after its pod; scaling up waits for that and begins with an empty volume.";
+        QuotaExceeded:
+            "ResourceQuota は作成時にだけ検査される。実行中の Pod でも、再作成は拒否されることがある。",
+            "Quotas are checked only on creation, so the replacement of a running pod can be rejected.";
         RolloutWaits:
             "RollingUpdate は新しい Pod を待ってから古い Pod を消す。一つの実体を取り合うと、どちらも進まない。古い Pod を消しても、古い版が実体を取り返すことがある。",
             "A RollingUpdate waits for the new pod before it ends the old one; over one volume neither gets on. If the old pod is deleted, its version may take the volume back.";

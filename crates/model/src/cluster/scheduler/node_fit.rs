@@ -1,0 +1,89 @@
+//! The filters that look at one node (taints, node affinity, ports, resources), and scoring.
+//!
+//! Source: Kubernetes v1.36, `pkg/scheduler/framework/plugins`.
+
+use crate::cluster::{Effect, Label, Node, Pod, PodId, PodSpec, Rule, Taint, World};
+use crate::place::NodeId;
+
+impl PodSpec {
+    /// Whether a node matches the `nodeSelector` and the required node affinity.
+    pub(super) fn selects(&self, node: &Node) -> bool {
+        self.selector.iter().all(|label| Label::find(&node.labels, &label.key) == Some(&*label.value))
+            && self.scheduling.matches_node(node.spec.name.as_str(), &node.labels)
+    }
+
+    /// Whether the pod tolerates a node's own taints and those that follow from its state.
+    pub(super) fn tolerates_taints(&self, node: &Node) -> bool {
+        let state = [
+            node.cordoned.then_some((Taint::UNSCHEDULABLE, "", Effect::NoSchedule)),
+            node.not_ready.map(|_| (Taint::UNREACHABLE, "", Effect::NoSchedule)),
+            node.out_of_service.map(|(effect, _)| (Taint::OUT_OF_SERVICE, "nodeshutdown", effect)),
+        ];
+        let tolerated = |(key, value, effect)| self.scheduling.toleration(key, value, effect).is_some();
+        state.into_iter().flatten().all(tolerated)
+            && node.spec.taints.iter().all(|taint| self.scheduling.tolerates(taint))
+    }
+}
+
+impl World {
+    /// The simulated pods that hold resources on a node, except for the preemption victims in `without`.
+    pub(super) fn pods_on<'w>(&'w self, node: &'w Node, without: &[PodId]) -> impl Iterator<Item = &'w Pod> {
+        let ids = node.pods.iter().filter(|id| !without.contains(id));
+        ids.map(|id| &self.pods[id.index()]).filter(|pod| !pod.ended())
+    }
+
+    pub(super) fn fit_node(&self, pod: &PodSpec, node: &Node, without: &[PodId]) -> Result<(), Rule> {
+        let own = &pod.scheduling;
+        if !pod.tolerates_taints(node) {
+            return Err(Rule::NodeUnavailable);
+        }
+        if !pod.selects(node) || own.excluded_nodes.contains(&node.spec.name) {
+            return Err(Rule::SelectorMismatch);
+        }
+        if self.residents(node, without).any(|other| own.has_port_conflict(other.scheduling)) {
+            return Err(Rule::HostPortConflict);
+        }
+        let insufficient = node.spec.allocatable.as_ref().is_some_and(|allocatable| {
+            let free = |name| allocatable.amount(name).saturating_sub(self.requested(node, name, without));
+            own.requests.iter().any(|(name, amount)| amount > free(name))
+        });
+        if insufficient || self.room_used(node, without) + pod.room > node.spec.room {
+            return Err(Rule::NoRoom);
+        }
+        Ok(())
+    }
+
+    fn requested(&self, node: &Node, resource: &str, without: &[PodId]) -> u64 {
+        let amounts = self.pods_on(node, without).map(|pod| pod.spec.scheduling.requests.amount(resource));
+        amounts.fold(node.spec.background.requests.amount(resource), u64::saturating_add)
+    }
+
+    fn room_used(&self, node: &Node, without: &[PodId]) -> u32 {
+        self.pods_on(node, without).map(|pod| pod.spec.room).sum()
+    }
+
+    /// Ranks a feasible node; the lowest rank wins. This approximates the default scores with, in order:
+    /// preferred node affinity, fewest pods of the same workload, and least allocated.
+    pub(super) fn rank(&self, id: PodId, on: NodeId) -> [u64; 4] {
+        if let Some(draw) = self.draw(id, on.0) {
+            return [draw.into(), 0, 0, 0];
+        }
+        let (pod, node) = (&self.pods[id.index()], &self.nodes[on.index()]);
+        let own = &pod.spec.scheduling;
+        let unmet = own.preferred_nodes.iter().filter(|(_, term)| !term.holds(&node.labels));
+        // Default spreading finds the pods of a workload by their labels.
+        let workload = |pod: &Pod| pod.owner.filter(|_| !own.labels.is_empty()).map(|owner| owner.workload);
+        let sibling =
+            |other: &&Pod| other.active() && workload(pod).is_some() && workload(other) == workload(pod);
+        let percent_used = |resource| {
+            let requested = self.requested(node, resource, &[]).saturating_add(own.requests.amount(resource));
+            requested.checked_div(node.spec.allocatable.as_ref()?.amount(resource) / 100)
+        };
+        [
+            unmet.map(|(weight, _)| u64::from(*weight)).sum(),
+            self.pods_on(node, &[]).filter(sibling).count() as u64,
+            ["cpu", "memory"].into_iter().filter_map(percent_used).fold(0, u64::saturating_add),
+            self.room_used(node, &[]).into(),
+        ]
+    }
+}

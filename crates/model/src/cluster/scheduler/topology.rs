@@ -1,0 +1,148 @@
+//! The filters that depend on where other pods run: InterPodAffinity and PodTopologySpread.
+//!
+//! Source: Kubernetes v1.36, `filtering.go` of both plugins in `pkg/scheduler/framework/plugins`.
+
+use crate::cluster::set::add;
+use crate::cluster::{
+    Label, Node, PodAffinityTerm, PodId, PodSpec, Rule, Scheduling, SpreadConstraint, World,
+};
+use alloc::vec::Vec;
+
+/// A topology key and one of its values.
+type Domain<'w> = (&'w str, &'w str);
+
+/// A pod on a node, whether simulated or not.
+pub(super) struct Resident<'w> {
+    namespace: &'w str,
+    terminating: bool,
+    pub(super) scheduling: &'w Scheduling,
+}
+
+/// The PreFilter state of both plugins for one pod.
+pub(super) struct Topology<'w> {
+    pod: &'w PodSpec,
+    /// Sorted domains that hold a pod matching all affinity terms.
+    attracting: Vec<Domain<'w>>,
+    /// Sorted domains that anti-affinity rules out, in either direction.
+    repelling: Vec<Domain<'w>>,
+    /// Sorted domains in which one more pod would exceed a `maxSkew`.
+    skewed: Vec<Domain<'w>>,
+}
+
+fn domain<'w>(node: &'w Node, key: &'w str) -> Option<Domain<'w>> {
+    Some((key, Label::find(&node.labels, key)?))
+}
+
+impl World {
+    /// The pods that the scheduler counts on a node, except for the preemption victims in `without`.
+    pub(super) fn residents<'w>(
+        &'w self,
+        node: &'w Node,
+        without: &[PodId],
+    ) -> impl Iterator<Item = Resident<'w>> {
+        let simulated = self.pods_on(node, without).map(|pod| Resident {
+            namespace: pod.spec.namespace.as_str(),
+            terminating: pod.deleted.is_some(),
+            scheduling: &pod.spec.scheduling,
+        });
+        simulated.chain(node.spec.background.pods.iter().map(|pod| Resident {
+            namespace: pod.namespace.as_str(),
+            terminating: pod.terminating,
+            scheduling: &pod.scheduling,
+        }))
+    }
+
+    pub(super) fn topology<'w>(&'w self, pod: &'w PodSpec, without: &[PodId]) -> Topology<'w> {
+        let own = &pod.scheduling;
+        let mut state = Topology { pod, attracting: Vec::new(), repelling: Vec::new(), skewed: Vec::new() };
+        for node in self.nodes.iter().filter(|node| node.gone.is_none()) {
+            self.residents(node, without).for_each(|other| state.add_resident(node, &other));
+        }
+        for constraint in &own.spread {
+            let counts = self.spread_counts(pod, constraint, without);
+            let minimum = counts.iter().map(|(_, count)| *count).min();
+            let minimum = minimum.filter(|_| counts.len() >= constraint.min_domains as usize).unwrap_or(0);
+            let itself = usize::from(constraint.pods.matches(pod.namespace.as_str(), &own.labels));
+            for (domain, count) in counts {
+                if count + itself - minimum > constraint.max_skew as usize {
+                    add(&mut state.skewed, domain);
+                }
+            }
+        }
+        state
+    }
+
+    /// The number of matching pods in each eligible domain. Terminating pods do not count.
+    fn spread_counts<'w>(
+        &'w self,
+        pod: &PodSpec,
+        constraint: &'w SpreadConstraint,
+        without: &[PodId],
+    ) -> Vec<(Domain<'w>, usize)> {
+        let eligible = |node: &&Node| {
+            node.gone.is_none()
+                && pod.scheduling.spread.iter().all(|one| domain(node, &one.topology_key).is_some())
+                && (!constraint.honor_node_affinity || pod.selects(node))
+                && (!constraint.honor_taints || pod.tolerates_taints(node))
+        };
+        // Unlike everywhere else, an empty selector matches nothing here (`countPodsMatchSelector`).
+        let selective = constraint.pods.labels.as_ref().is_some_and(|labels| !labels.is_empty());
+        let counted = |other: &Resident| {
+            selective
+                && !other.terminating
+                && constraint.pods.matches(other.namespace, &other.scheduling.labels)
+        };
+        let mut counts: Vec<(Domain, usize)> = Vec::new();
+        for node in self.nodes.iter().filter(eligible) {
+            let Some(domain) = domain(node, &constraint.topology_key) else { continue };
+            let count = self.residents(node, without).filter(counted).count();
+            match counts.binary_search_by_key(&domain, |(domain, _)| *domain) {
+                Ok(at) => counts[at].1 += count,
+                Err(at) => counts.insert(at, (domain, count)),
+            }
+        }
+        counts
+    }
+}
+
+impl<'w> Topology<'w> {
+    fn add_resident(&mut self, node: &'w Node, other: &Resident<'w>) {
+        let (pod, own) = (self.pod, &self.pod.scheduling);
+        let selects_other =
+            |term: &PodAffinityTerm| term.pods.matches(other.namespace, &other.scheduling.labels);
+        let domain_of = |term: &'w PodAffinityTerm| domain(node, &term.topology_key);
+        if own.pod_affinity.iter().all(selects_other) {
+            for domain in own.pod_affinity.iter().filter_map(domain_of) {
+                add(&mut self.attracting, domain);
+            }
+        }
+        let ours = own.pod_anti_affinity.iter().filter(|term| selects_other(term));
+        let theirs = other.scheduling.pod_anti_affinity.iter().filter(|term| selects(term, pod));
+        for domain in ours.chain(theirs).filter_map(domain_of) {
+            add(&mut self.repelling, domain);
+        }
+    }
+
+    /// Runs both filters on a node.
+    pub(super) fn filter(&self, node: &Node) -> Result<(), Rule> {
+        let own = &self.pod.scheduling;
+        let mut spread = own.spread.iter().map(|constraint| domain(node, &constraint.topology_key));
+        if spread.any(|domain| domain.is_none_or(|domain| self.skewed.binary_search(&domain).is_ok())) {
+            return Err(Rule::TopologySpread);
+        }
+        // The first pod of a group that has affinity to itself may go to any domain.
+        let first = self.attracting.is_empty() && own.pod_affinity.iter().all(|term| selects(term, self.pod));
+        let attracts = |domain: Domain| first || self.attracting.binary_search(&domain).is_ok();
+        if !own.pod_affinity.iter().all(|term| domain(node, &term.topology_key).is_some_and(attracts)) {
+            return Err(Rule::PodAffinity);
+        }
+        if node.labels.iter().any(|label| self.repelling.binary_search(&(&label.key, &label.value)).is_ok()) {
+            return Err(Rule::PodsApart);
+        }
+        Ok(())
+    }
+}
+
+fn selects(term: &PodAffinityTerm, pod: &PodSpec) -> bool {
+    term.pods.matches(pod.namespace.as_str(), &pod.scheduling.labels)
+}

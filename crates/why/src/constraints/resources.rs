@@ -1,0 +1,133 @@
+//! The requests and limits of a pod's containers, and what they add up to.
+//!
+//! Source: Kubernetes v1.36, `component-helpers/resource/helpers.go`.
+
+use crate::tree::Node;
+use tsunagu_model::cluster::{Quantity, ResourceList};
+
+/// A `resources` field.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Requirements {
+    pub(crate) requests: ResourceList,
+    pub(crate) limits: ResourceList,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum ContainerType {
+    Init,
+    Sidecar,
+    Regular,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Container {
+    pub(crate) name: String,
+    kind: ContainerType,
+    pub(crate) resources: Requirements,
+}
+
+/// Everything that contributes to the requests and limits of a pod.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct PodResources {
+    /// In start order.
+    pub(crate) containers: Vec<Container>,
+    /// `spec.resources`, which overrides the sum of the containers.
+    pod_level: Requirements,
+    pub(crate) overhead: ResourceList,
+}
+
+/// Reads `{cpu: 500m, memory: 1Gi}`. Invalid quantities, which the API server rejects, are skipped.
+pub(crate) fn resource_list(node: Option<&Node<'_>>) -> ResourceList {
+    let pairs = node.map(Node::pairs).unwrap_or_default().iter();
+    pairs
+        .filter_map(|(name, amount)| Some((name, Quantity::parse(amount.text()?).ok()?.milli_value())))
+        .collect()
+}
+
+impl Requirements {
+    /// A missing request defaults to its limit, as it does when the pod is created.
+    fn read(parent: &Node<'_>) -> Requirements {
+        let [mut requests, limits] =
+            ["requests", "limits"].map(|key| resource_list(parent.at(&["resources", key])));
+        requests.default_to(&limits);
+        Requirements { requests, limits }
+    }
+
+    pub(crate) fn default_to(&mut self, defaults: &Requirements) {
+        self.requests.default_to(&defaults.requests);
+        self.limits.default_to(&defaults.limits);
+    }
+
+    /// The CPU and memory amounts, by their names in a ResourceQuota.
+    fn compute(&self) -> [(&'static str, Option<u64>); 4] {
+        [
+            ("requests.cpu", self.requests.get("cpu")),
+            ("requests.memory", self.requests.get("memory")),
+            ("limits.cpu", self.limits.get("cpu")),
+            ("limits.memory", self.limits.get("memory")),
+        ]
+    }
+}
+
+impl PodResources {
+    pub(super) fn read(spec: &Node<'_>) -> PodResources {
+        let container = |node: &Node<'_>, kind| Container {
+            name: node.text_at(&["name"]).unwrap_or_default().into(),
+            kind,
+            resources: Requirements::read(node),
+        };
+        let init =
+            spec.list_at(&["initContainers"]).iter().map(|node| match node.text_at(&["restartPolicy"]) {
+                Some("Always") => container(node, ContainerType::Sidecar),
+                _ => container(node, ContainerType::Init),
+            });
+        let regular =
+            spec.list_at(&["containers"]).iter().map(|node| container(node, ContainerType::Regular));
+        PodResources {
+            containers: init.chain(regular).collect(),
+            pod_level: Requirements::read(spec),
+            overhead: resource_list(spec.at(&["overhead"])),
+        }
+    }
+
+    /// The effective requests and limits of the whole pod.
+    pub(crate) fn total(&self) -> Requirements {
+        Requirements { requests: self.sum(|one| &one.requests), limits: self.sum(|one| &one.limits) }
+    }
+
+    /// What the pod takes from a node's `allocatable`.
+    pub(crate) fn node_requests(&self) -> ResourceList {
+        let mut requests = self.sum(|one| &one.requests);
+        requests.set("pods", ResourceList::UNIT);
+        requests
+    }
+
+    /// An init container runs alongside only the sidecars that started before it.
+    fn sum(&self, select: fn(&Requirements) -> &ResourceList) -> ResourceList {
+        let (mut running, mut peak) = (ResourceList::default(), ResourceList::default());
+        for container in &self.containers {
+            let mut combined = running.clone();
+            combined.add(select(&container.resources));
+            peak.raise_to(&combined);
+            if container.kind != ContainerType::Init {
+                running = combined;
+            }
+        }
+        let mut total = select(&self.pod_level).clone();
+        total.default_to(&peak);
+        total.add(&self.overhead);
+        total
+    }
+
+    /// The CPU and memory requests and limits that some container omits. Pod-level resources waive them.
+    pub(super) fn unspecified(&self) -> Vec<&'static str> {
+        let waived = self.pod_level.requests.iter().next().is_some();
+        let amounts = self.containers.iter().flat_map(|container| container.resources.compute());
+        amounts.filter(|(_, amount)| amount.is_none() && !waived).map(|(name, _)| name).collect()
+    }
+
+    pub(super) fn is_best_effort(&self) -> bool {
+        let all = self.containers.iter().map(|container| &container.resources).chain([&self.pod_level]);
+        all.flat_map(Requirements::compute).all(|(_, amount)| amount.unwrap_or(0) == 0)
+    }
+}

@@ -1,0 +1,156 @@
+//! Reads the scheduling fields of a pod spec.
+
+use super::{requirement, selector};
+use crate::tree::{Node, Value};
+use tsunagu_model::cluster::{
+    Effect, HostPort, Label, NAMESPACE_NAME_LABEL, Operator, PodAffinityTerm, PodSelector, Requirement,
+    Scheduling, SpreadConstraint, Term, Toleration,
+};
+use tsunagu_model::place::Name;
+
+const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
+const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
+/// Labels that differ between the pods of one template, and that simulated replacements therefore lack.
+const PER_POD_LABELS: [&str; 3] = [
+    "statefulset.kubernetes.io/pod-name",
+    "apps.kubernetes.io/pod-index",
+    "batch.kubernetes.io/job-completion-index",
+];
+
+/// Resolves selectors against the pod that declares them.
+pub(super) struct SchedulingReader<'a> {
+    pub(super) namespace: Option<Name>,
+    pub(super) labels: Vec<Label>,
+    /// Receives the paths of fields whose values cannot be evaluated.
+    pub(super) unmodelled: &'a mut Vec<String>,
+}
+
+impl SchedulingReader<'_> {
+    /// Reads everything but the requests.
+    pub(super) fn read(mut self, spec: &Node<'_>) -> Scheduling {
+        let required = spec.at(&["affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"]);
+        let preferred =
+            |one: &Node<'_>| Some((one.parsed_at(&["weight"])?, node_term(one.at(&["preference"])?)));
+        Scheduling {
+            host_ports: host_ports(spec),
+            node_affinity: required.map(|terms| terms.list().iter().map(node_term).collect()),
+            preferred_nodes: spec
+                .list_at(&["affinity", "nodeAffinity", PREFERRED])
+                .iter()
+                .filter_map(preferred)
+                .collect(),
+            tolerations: spec.list_at(&["tolerations"]).iter().filter_map(toleration).collect(),
+            pod_affinity: self.affinity_terms(spec, "podAffinity"),
+            pod_anti_affinity: self.affinity_terms(spec, "podAntiAffinity"),
+            spread: spec
+                .list_at(&["topologySpreadConstraints"])
+                .iter()
+                .filter_map(|one| self.spread(one))
+                .collect(),
+            never_preempts: spec.text_at(&["preemptionPolicy"]) == Some("Never"),
+            labels: self.labels,
+            ..Scheduling::default()
+        }
+    }
+
+    fn affinity_terms(&mut self, spec: &Node<'_>, field: &str) -> Vec<PodAffinityTerm> {
+        let read = |term: &Node<'_>| {
+            let path = format!("spec.affinity.{field}");
+            let mut pods = self.pod_selector(term, &path);
+            if pods.namespace_selector.iter().flatten().any(|one| *one.key != *NAMESPACE_NAME_LABEL) {
+                self.unmodelled.push(format!("{path}.namespaceSelector"));
+                // Namespace labels are unknown. The lenient reading keeps "unsafe" verdicts certain.
+                pods.namespace_selector = (field == "podAffinity").then(Vec::new);
+            }
+            Some(PodAffinityTerm { pods, topology_key: term.text_at(&["topologyKey"])?.into() })
+        };
+        spec.list_at(&["affinity", field, REQUIRED]).iter().filter_map(read).collect()
+    }
+
+    fn spread(&mut self, node: &Node<'_>) -> Option<SpreadConstraint> {
+        if node.text_at(&["whenUnsatisfiable"]) == Some("ScheduleAnyway") {
+            return None;
+        }
+        Some(SpreadConstraint {
+            pods: self.pod_selector(node, "spec.topologySpreadConstraints"),
+            topology_key: node.text_at(&["topologyKey"])?.into(),
+            max_skew: node.parsed_at(&["maxSkew"]).unwrap_or(1),
+            min_domains: node.parsed_at(&["minDomains"]).unwrap_or(1),
+            honor_node_affinity: node.text_at(&["nodeAffinityPolicy"]) != Some("Ignore"),
+            honor_taints: node.text_at(&["nodeTaintsPolicy"]) == Some("Honor"),
+        })
+    }
+
+    fn pod_selector(&mut self, term: &Node<'_>, path: &str) -> PodSelector {
+        let texts = |key| term.list_at(&[key]).iter().filter_map(Node::text);
+        let mut labels = optional_selector(term.at(&["labelSelector"]));
+        if let Some(requirements) = &mut labels {
+            for (field, operator) in
+                [("matchLabelKeys", Operator::In), ("mismatchLabelKeys", Operator::NotIn)]
+            {
+                let own = self.labels.iter().filter(|label| texts(field).any(|key| *key == *label.key));
+                requirements
+                    .extend(own.map(|label| Requirement { operator, ..Requirement::is(label.clone()) }));
+            }
+            if requirements.iter().any(|one| PER_POD_LABELS.contains(&&*one.key)) {
+                self.unmodelled.push(format!("{path}.labelSelector"));
+            }
+        }
+        let namespace_selector = optional_selector(term.at(&["namespaceSelector"]));
+        let mut namespaces: Vec<Name> = texts("namespaces").filter_map(|name| Name::new(name).ok()).collect();
+        if namespaces.is_empty() && namespace_selector.is_none() {
+            namespaces.extend(self.namespace.clone());
+        }
+        PodSelector { namespaces, namespace_selector, labels }
+    }
+}
+
+/// Reads a label selector, keeping the difference between `null` (matches nothing) and `{}` (everything).
+pub(crate) fn optional_selector(node: Option<&Node<'_>>) -> Option<Vec<Requirement>> {
+    node.filter(|node| node.value != Value::Nothing).map(selector)
+}
+
+/// A node selector term in which `matchFields` are treated as labels.
+fn node_term(term: &Node<'_>) -> Term {
+    let all = ["matchExpressions", "matchFields"].into_iter().flat_map(|key| term.list_at(&[key]));
+    Term { expressions: all.filter_map(|one| requirement(one, "key")).collect(), fields: false }
+}
+
+/// `None` for `PreferNoSchedule`, which only affects scoring.
+pub(super) fn effect(text: &str) -> Option<Effect> {
+    match text {
+        "PreferNoSchedule" => None,
+        "NoExecute" => Some(Effect::NoExecute),
+        _ => Some(Effect::NoSchedule),
+    }
+}
+
+fn toleration(node: &Node<'_>) -> Option<Toleration> {
+    let equal = matches!(node.text_at(&["operator"]), None | Some("Equal"));
+    Some(Toleration {
+        key: node.text_at(&["key"]).map(Into::into),
+        value: equal.then(|| node.text_at(&["value"]).unwrap_or_default().into()),
+        effect: match node.text_at(&["effect"]) {
+            Some(text) => Some(effect(text)?),
+            None => None,
+        },
+        seconds: node.parsed_at(&["tolerationSeconds"]),
+    })
+}
+
+fn host_ports(spec: &Node<'_>) -> Vec<HostPort> {
+    let field = if spec.text_at(&["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
+    let sidecars = spec
+        .list_at(&["initContainers"])
+        .iter()
+        .filter(|one| one.text_at(&["restartPolicy"]) == Some("Always"));
+    let ports = spec.list_at(&["containers"]).iter().chain(sidecars).flat_map(|one| one.list_at(&["ports"]));
+    let read = |node: &Node<'_>| {
+        Some(HostPort {
+            port: node.parsed_at(&[field]).filter(|port| *port > 0)?,
+            protocol: node.text_at(&["protocol"]).unwrap_or("TCP").into(),
+            ip: node.text_at(&["hostIP"]).filter(|ip| *ip != "0.0.0.0").map(Into::into),
+        })
+    };
+    ports.filter_map(read).collect()
+}

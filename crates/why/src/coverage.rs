@@ -1,0 +1,378 @@
+//! What the simulator cannot vouch for when a pod is replaced or created.
+//!
+//! [`allowlist`](crate::allowlist) finds unknown fields in one manifest. This module follows a pod to the
+//! objects that it depends on, and adds the gaps that only show in combination.
+
+use crate::answer::{Text, say};
+use crate::situation::{Claim, Class, Kind, Node, Pod, Volume, filled, text};
+use crate::world::{Index, reaches, workload_key};
+use tsunagu_model::cluster::Effect;
+
+/// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Gap {
+    /// The input has no complete list of this kind.
+    MissingKind(Kind),
+    /// The input refers to this object but does not contain it.
+    MissingObject(String),
+    /// The input covers only this namespace.
+    SingleNamespace(String),
+    /// The pods come from tables or descriptions.
+    NoManifests,
+    /// The state of this object contradicts the rest of the input.
+    Inconsistent(String),
+    Field {
+        object: String,
+        path: String,
+    },
+    CustomController {
+        pod: String,
+        owner: String,
+    },
+    OutdatedStatus(String),
+    /// This object is already failing, for a reason outside the simulation.
+    Unhealthy(String),
+    LimitRange {
+        range: String,
+        pod: String,
+    },
+    MissingDriver {
+        node: String,
+        driver: String,
+    },
+    Provisioning {
+        class: String,
+    },
+    Preemption,
+    /// The result depends on which feasible node the scheduler picks.
+    Scoring,
+    ControlPlane {
+        node: String,
+    },
+    ProportionalScaling(String),
+    QuotaResync {
+        pod: String,
+    },
+}
+
+impl Gap {
+    pub(crate) fn field(kind: Kind, name: &str, path: &str) -> Gap {
+        Gap::Field { object: kind.object(name), path: path.into() }
+    }
+
+    pub(crate) fn fields(kind: Kind, name: &str, paths: &[String]) -> impl Iterator<Item = Gap> {
+        paths.iter().map(move |path| Gap::field(kind, name, path))
+    }
+
+    pub(crate) fn sentence(&self) -> Text {
+        match self {
+            Gap::MissingKind(kind) => {
+                let kind = kind.short();
+                say!(
+                    "入力に {kind} の完全な一覧がありません。",
+                    "The input has no complete list of the resource kind {kind}."
+                )
+            }
+            Gap::MissingObject(object) => {
+                say!("{object} が入力にありません。", "{object} is missing from the input.")
+            }
+            Gap::SingleNamespace(name) => say!(
+                "入力は Namespace {name} だけです。ほかの Namespace の Pod もノードを使うので、-A で取得してください。",
+                "The input covers only namespace {name}. Pods of other namespaces share the nodes, so use -A."
+            ),
+            Gap::NoManifests => say!(
+                "表や describe の出力には Pod の spec がありません。-o yaml を使ってください。",
+                "Tables and descriptions omit the pod spec. Use -o yaml."
+            ),
+            Gap::Inconsistent(object) => say!(
+                "{object} の状態をシミュレートできません。まず tsunagu why で確認してください。",
+                "The state of {object} cannot be simulated. Run tsunagu why first."
+            ),
+            Gap::Field { object, path } => say!(
+                "{object}: {path} はシミュレーションの対象外です。",
+                "{object}: {path} is not simulated."
+            ),
+            Gap::CustomController { pod, owner } => say!(
+                "pod/{pod}: metadata.ownerReferences のコントローラー {owner} はシミュレーションの対象外です。",
+                "pod/{pod}: its controller {owner} (metadata.ownerReferences) is of a kind that is not simulated."
+            ),
+            Gap::OutdatedStatus(object) => say!(
+                "{object}: status がないか、最新ではありません。",
+                "{object}: status is missing or out of date."
+            ),
+            Gap::Unhealthy(object) => say!(
+                "{object} は現在正常ではなく、回復するかどうかは予測できません。tsunagu why で確認してください。",
+                "{object} is not healthy now, and whether it recovers cannot be predicted. Run tsunagu why."
+            ),
+            Gap::LimitRange { range, pod } => say!(
+                "limitrange/{range}: {pod} は spec.limits の範囲外なので、新しい Pod はおそらく拒否されます。",
+                "limitrange/{range}: {pod} is outside spec.limits, so the new pod will probably be rejected."
+            ),
+            Gap::MissingDriver { node, driver } => say!(
+                "csinode/{node}: spec.drivers に {driver} がありません。ここにスケジュールされた Pod は起動しません。",
+                "csinode/{node}: spec.drivers lacks {driver}. A pod that is scheduled there will not start."
+            ),
+            Gap::Provisioning { class } => say!(
+                "storageclass/{class}: 新しいボリュームをプロビジョニングできるという根拠が入力にありません。",
+                "storageclass/{class}: nothing in the input shows that it can provision the new volume."
+            ),
+            Gap::Preemption => say!(
+                "spec.priority: 新しい Pod が優先度の低い Pod をプリエンプトする可能性があり、対象は予測できません。",
+                "spec.priority: a new pod may preempt pods of lower priority, and the victims cannot be predicted."
+            ),
+            Gap::Scoring => say!(
+                "最も可能性の高い配置では成功しますが、スケジューラーが別のノードや順序を選ぶと失敗します。",
+                "The most likely placement works, but it fails if the scheduler picks other nodes or another order."
+            ),
+            Gap::ControlPlane { node } => say!(
+                "node/{node} はコントロールプレーンノードです。etcd と API サーバーへの影響はシミュレーションの対象外です。",
+                "node/{node} is a control plane node. The effect on etcd and the API server is not simulated."
+            ),
+            Gap::ProportionalScaling(object) => say!(
+                "{object} はロールアウト中です。比例スケーリングはシミュレーションの対象外です。",
+                "{object} is in the middle of a rollout. Proportional scaling is not simulated."
+            ),
+            Gap::QuotaResync { pod } => say!(
+                "ResourceQuota は、再同期されるまで Terminating の {pod} を数え続けます。再同期はシミュレーションの対象外です。",
+                "The ResourceQuota counts the Terminating {pod} until its next resync, which is not simulated."
+            ),
+        }
+    }
+}
+
+/// Collects the gaps around some pods.
+pub(crate) struct Coverage<'a, 's> {
+    index: &'a Index<'s>,
+    pub(crate) gaps: Vec<Gap>,
+}
+
+impl<'a, 's> Coverage<'a, 's> {
+    pub(crate) fn new(index: &'a Index<'s>) -> Coverage<'a, 's> {
+        Coverage { index, gaps: Vec::new() }
+    }
+
+    /// Checks the deletion of a pod and the creation of its replacement.
+    pub(crate) fn check_replacement(&mut self, pod: &'s Pod) {
+        self.check_finalizers(pod);
+        let Some((kind, name)) = pod.controller() else { return };
+        let new = self.index.replacement(pod);
+        match self.index.seen.controller_of(pod) {
+            Some(owner) => self.gaps.extend(Gap::fields(kind, name, &owner.meta.unmodelled)),
+            None if Kind::WORKLOADS.contains(&kind) => self.missing(kind, name),
+            None => self.gaps.push(Gap::CustomController { pod: pod.name().into(), owner: name.into() }),
+        }
+        if let Some(key) = workload_key(pod).filter(|key| self.index.is_rolling_out(*key)) {
+            match self.index.seen.manifest(key.0, key.1, key.2) {
+                Some(deployment) => self.gaps.extend(Gap::fields(key.0, key.2, &deployment.meta.unmodelled)),
+                None => self.missing(key.0, key.2),
+            }
+            self.index.latest_pod(key).iter().for_each(|latest| self.check_new_pod(latest));
+        }
+        if new.constraints.depends_on_host_path
+            && self.feasible_nodes(&new).any(|node| pod.on() != Some(&node.meta.name))
+        {
+            self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.hostPath"));
+        }
+        self.check_new_pod(&new);
+    }
+
+    pub(crate) fn check_finalizers(&mut self, pod: &Pod) {
+        if pod.meta.foreign_finalizers().is_some_and(|all| all != "batch.kubernetes.io/job-tracking") {
+            self.gaps.push(Gap::field(Kind::Pod, pod.name(), "metadata.finalizers"));
+        }
+    }
+
+    /// Checks the admission, scheduling and volumes of a pod that is about to be created.
+    pub(crate) fn check_new_pod(&mut self, pod: &Pod) {
+        self.gaps.extend(Gap::fields(Kind::Pod, pod.name(), &pod.constraints.unmodelled));
+        if pod.on().is_some() && pod.controller().is_none() {
+            // It bypasses the scheduler, and the kubelet's own admission is not simulated.
+            self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.nodeName"));
+        }
+        self.check_admission(pod);
+        self.check_nodes(pod);
+        for claim in self.claims(pod) {
+            match self.index.volume_of(claim) {
+                Some(volume) => self.check_volume(volume),
+                None => self.check_provisioning(claim, pod),
+            }
+        }
+        pod.ephemeral_templates.iter().for_each(|template| self.check_ephemeral(template, pod));
+    }
+
+    fn missing(&mut self, kind: Kind, name: &str) {
+        let listed = self.index.seen.lists(kind);
+        self.gaps.push(if listed { Gap::MissingObject(kind.object(name)) } else { Gap::MissingKind(kind) });
+    }
+
+    /// Checks that the input has the PVCs, PVs and VolumeAttachments that an existing pod uses.
+    pub(crate) fn check_storage_is_complete(&mut self, pod: &Pod) {
+        let seen = self.index.seen;
+        for name in pod.claim_names() {
+            // Without a list, a PVC may only have been inferred from its PV.
+            let Some(claim) = seen.claims.get(&pod.meta.namespace, name).filter(|_| seen.lists(Kind::Pvc))
+            else {
+                if pod.phase_running {
+                    self.missing(Kind::Pvc, name);
+                }
+                continue;
+            };
+            let Some(name) =
+                filled(&claim.volume).filter(|_| !matches!(text(&claim.status), Some("Pending" | "Lost")))
+            else {
+                continue;
+            };
+            let Some(volume) = seen.volumes.get("", name) else {
+                self.missing(Kind::Pv, name);
+                continue;
+            };
+            let attaches =
+                |driver| seen.drivers.get("", driver).is_none_or(|driver| driver.attaches != Some(false));
+            if pod.is_ready()
+                && text(&volume.driver).is_some_and(attaches)
+                && self.index.attachments(name).is_empty()
+            {
+                self.gaps.push(Gap::MissingKind(Kind::VolumeAttachment));
+                self.gaps.extend((!seen.lists(Kind::CsiDriver)).then_some(Gap::MissingKind(Kind::CsiDriver)));
+            }
+        }
+    }
+
+    fn claims(&self, pod: &Pod) -> Vec<&'s Claim> {
+        pod.claim_names().filter_map(|name| self.index.seen.claims.get(&pod.meta.namespace, name)).collect()
+    }
+
+    /// The schedulable nodes that a pod's own constraints and its volumes allow.
+    fn feasible_nodes<'p>(&self, pod: &'p Pod) -> impl Iterator<Item = &'s Node> + use<'p, 's> {
+        let volumes =
+            Vec::from_iter(self.claims(pod).into_iter().filter_map(|claim| self.index.volume_of(claim)));
+        self.index.seen.nodes.iter().filter(move |node| {
+            node.open() && pod.allows(node) && volumes.iter().all(|volume| reaches(volume, node))
+        })
+    }
+
+    fn check_admission(&mut self, pod: &Pod) {
+        let seen = self.index.seen;
+        for quota in seen.quotas.in_namespace(&pod.meta.namespace) {
+            self.gaps.extend(Gap::fields(Kind::ResourceQuota, &quota.meta.name, &quota.meta.unmodelled));
+            if quota.status_outdated() {
+                self.gaps.push(Gap::OutdatedStatus(Kind::ResourceQuota.object(&quota.meta.name)));
+            }
+        }
+        for range in seen.limit_ranges.in_namespace(&pod.meta.namespace) {
+            self.gaps.extend(Gap::fields(Kind::LimitRange, &range.meta.name, &range.meta.unmodelled));
+            if !range.admits_pod(&pod.constraints.resources) {
+                self.gaps.push(Gap::LimitRange { range: range.meta.name.clone(), pod: pod.name().into() });
+            }
+        }
+    }
+
+    fn check_nodes(&mut self, pod: &Pod) {
+        let (index, scheduling) = (self.index, &pod.constraints.scheduling);
+        let drivers = Vec::from_iter(index.drivers_of(pod));
+        if !drivers.is_empty() && !index.seen.lists(Kind::CsiNode) {
+            self.gaps.push(Gap::MissingKind(Kind::CsiNode));
+        }
+        for node in self.feasible_nodes(pod) {
+            let name = &node.meta.name;
+            for driver in drivers.iter().filter(|driver| node.lacks_driver(driver)) {
+                self.gaps.push(Gap::MissingDriver { node: name.clone(), driver: (*driver).into() });
+            }
+            if node.allocatable.is_none() {
+                self.gaps.push(Gap::OutdatedStatus(Kind::Node.object(name)));
+            }
+            let mut evicting = node.custom_taints().filter(|taint| taint.effect == Effect::NoExecute);
+            if evicting.any(|taint| {
+                scheduling
+                    .toleration(&taint.key, &taint.value, taint.effect)
+                    .is_some_and(|one| one.seconds.is_some())
+            }) {
+                self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.tolerations.tolerationSeconds"));
+            }
+        }
+        // Anti-affinity is symmetric, so the unmodelled terms of other pods apply too.
+        for other in index.seen.pods.iter().filter(|other| !other.constraints.unmodelled.is_empty()) {
+            let mut selectors = other
+                .constraints
+                .scheduling
+                .pod_anti_affinity
+                .iter()
+                .filter_map(|term| term.pods.labels.as_ref());
+            if selectors.any(|selector| selector.iter().all(|one| one.holds(&scheduling.labels))) {
+                let paths =
+                    other.constraints.unmodelled.iter().filter(|path| path.contains("podAntiAffinity"));
+                self.gaps.extend(paths.map(|path| Gap::field(Kind::Pod, other.name(), path)));
+            }
+        }
+    }
+
+    fn check_volume(&mut self, volume: &Volume) {
+        let (name, attachments) = (&volume.meta.name, self.index.attachments(&volume.meta.name));
+        // With node affinity, a hostPath PV behaves like a local one.
+        let local = volume.affinity.is_some() && volume.meta.unmodelled == ["spec.hostPath"];
+        if attachments.is_empty() && !local {
+            self.gaps.extend(Gap::fields(Kind::Pv, name, &volume.meta.unmodelled));
+        }
+        if attachments.iter().any(|one| one.attach_error.is_some() || one.detach_error.is_some()) {
+            self.gaps.push(Gap::Unhealthy(Kind::Pv.object(name)));
+        }
+    }
+
+    fn class_of(&self, claim: &Claim) -> Option<&'s Class> {
+        let seen = self.index.seen;
+        filled(&claim.class)
+            .map_or(seen.default_class().filter(|_| !claim.classless), |name| seen.classes.get("", name))
+    }
+
+    /// The simulated driver provisions anything anywhere, so look for evidence that the real one does.
+    pub(crate) fn check_provisioning(&mut self, claim: &Claim, pod: &Pod) {
+        let seen = self.index.seen;
+        self.gaps.extend(Gap::fields(Kind::Pvc, claim.name(), &claim.meta.unmodelled));
+        for range in
+            seen.limit_ranges.in_namespace(&pod.meta.namespace).filter(|range| range.restricts_claims())
+        {
+            self.gaps.push(Gap::field(
+                Kind::LimitRange,
+                &range.meta.name,
+                "spec.limits (PersistentVolumeClaim)",
+            ));
+        }
+        let Some(class) = self.class_of(claim).filter(|class| !class.by_hand()) else { return };
+        let (name, driver) = (&class.meta.name, text(&class.provisioner).unwrap_or_default());
+        if let Some(object) = seen.drivers.get("", driver) {
+            self.gaps.extend(Gap::fields(Kind::CsiDriver, driver, &object.meta.unmodelled));
+        }
+        let precedents = || seen.volumes.iter().filter(|volume| text(&volume.class) == Some(name));
+        let registered = |node: &Node| node.drivers.is_some() && !node.lacks_driver(driver);
+        let is_csi = seen.nodes.iter().any(registered);
+        let proven = precedents().any(|volume| text(&volume.modes) == text(&claim.modes))
+            || is_csi && text(&claim.modes) == Some("RWO");
+        // An existing PVC that was already handed to the provisioner is evidence to the contrary.
+        if !proven || claim.provisioner.is_some() {
+            self.gaps.push(Gap::Provisioning { class: name.clone() });
+        }
+        for node in self.feasible_nodes(pod).filter(|node| is_csi && node.lacks_driver(driver)) {
+            self.gaps.push(Gap::MissingDriver { node: node.meta.name.clone(), driver: driver.into() });
+        }
+        // With Immediate binding the provisioner picks a zone without knowing the pod.
+        let zonal = precedents().all(|volume| volume.affinity.is_some());
+        let fits = |node: &Node| node.open() && pod.allows(node) && self.index.has_room(node, pod);
+        let restricted =
+            || pod.constraints.scheduling.depends_on_other_pods() || !seen.nodes.iter().all(fits);
+        if text(&class.binding) == Some("Immediate") && zonal && restricted() {
+            self.gaps.push(Gap::field(Kind::StorageClass, name, "volumeBindingMode: Immediate"));
+        }
+    }
+
+    /// The PVC of a generic ephemeral volume is not simulated, so nothing may restrict it.
+    fn check_ephemeral(&mut self, template: &Claim, pod: &Pod) {
+        let mut quotas =
+            self.index.seen.quotas.in_namespace(&pod.meta.namespace).flat_map(|quota| quota.hard.iter());
+        let limited = quotas
+            .any(|(name, _)| name.ends_with("persistentvolumeclaims") || name.ends_with("requests.storage"));
+        if limited || self.class_of(template).is_none_or(|class| class.by_hand() || class.places.is_some()) {
+            self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.ephemeral"));
+        }
+        self.check_provisioning(template, pod);
+    }
+}

@@ -1,0 +1,142 @@
+//! Decides when the verdict has to be "cannot tell".
+
+use super::Action;
+use super::simulation::{Simulation, covering_budgets};
+use super::target::Target;
+use crate::coverage::{Coverage, Gap};
+use crate::situation::{Kind, Pod, Situation, Workload, text};
+use crate::world::Index;
+use tsunagu_model::cluster::PodImpact;
+
+const CONTROL_PLANE_LABELS: [&str; 3] = [
+    "node-role.kubernetes.io/control-plane",
+    "node-role.kubernetes.io/master",
+    "node-role.kubernetes.io/etcd",
+];
+
+/// The gaps in the input that rule out any simulation.
+pub(super) fn prerequisites(seen: &Situation, action: &Action) -> Vec<Gap> {
+    let mut kinds = vec![Kind::Pod, Kind::Node];
+    if let Action::Scale { namespace, kind, name, replicas } = action {
+        let provisions = |set: &Workload| *replicas > set.replicas && !set.claim_templates.is_empty();
+        kinds.push(*kind);
+        kinds.extend(
+            seen.manifest(*kind, namespace, name).is_some_and(provisions).then_some(Kind::StorageClass),
+        );
+    }
+    let mut gaps: Vec<Gap> =
+        kinds.into_iter().filter(|kind| !seen.lists(*kind)).map(Gap::MissingKind).collect();
+    if seen.pods.iter().any(|pod| pod.status.is_some() && !pod.constraints.from_manifest) {
+        gaps.push(Gap::NoManifests);
+    }
+    gaps
+}
+
+/// The policy kinds that could stop the action, and of which the input has no list.
+pub(super) fn unlisted_policies(seen: &Situation, action: &Action) -> Vec<Kind> {
+    let budgets = action.uses_eviction().then_some(Kind::DisruptionBudget);
+    budgets
+        .into_iter()
+        .chain([Kind::ResourceQuota, Kind::LimitRange])
+        .filter(|kind| !seen.lists(*kind))
+        .collect()
+}
+
+/// The gaps that concern the action as a whole.
+pub(super) fn of_action<'s>(
+    index: &Index<'s>,
+    action: &Action,
+    target: &Target<'s>,
+    simulation: &Simulation<'s>,
+) -> Vec<Gap> {
+    let seen = index.seen;
+    let mut coverage = Coverage::new(index);
+    coverage.gaps.extend(only_namespace(seen).map(|name| Gap::SingleNamespace(name.into())));
+    if seen.request_known {
+        coverage.gaps.extend(unlisted_policies(seen, action).into_iter().map(Gap::MissingKind));
+    }
+    for budget in covering_budgets(index, target).filter(|_| action.uses_eviction()) {
+        let (kind, name) = (Kind::DisruptionBudget, &budget.meta.name);
+        coverage.gaps.extend(Gap::fields(kind, name, &budget.meta.unmodelled));
+        coverage.gaps.extend(budget.status_outdated.then(|| Gap::OutdatedStatus(kind.object(name))));
+    }
+    for node in target.nodes.iter().filter(|_| action.is_outage()) {
+        if node.labels.iter().any(|(key, _)| CONTROL_PLANE_LABELS.contains(&key.as_str())) {
+            coverage.gaps.push(Gap::ControlPlane { node: node.meta.name.clone() });
+        }
+    }
+    if let Some(workload) = target.scaled {
+        coverage.gaps.extend(Gap::fields(workload.key().0, &workload.meta.name, &workload.meta.unmodelled));
+        coverage
+            .gaps
+            .extend(index.is_rolling_out(workload.key()).then(|| Gap::ProportionalScaling(action.object())));
+    }
+    target.pods.iter().filter(|_| !action.is_outage()).for_each(|pod| coverage.check_finalizers(pod));
+    for pod in simulation.slice.pods.iter().filter(|pod| pod.meta.deleted.is_some()) {
+        coverage.check_finalizers(pod);
+        coverage.gaps.extend(is_overdue(seen, pod).then(|| Gap::Unhealthy(Kind::Pod.object(pod.name()))));
+    }
+    let simulated = simulation.slice.membership();
+    let preempts =
+        [&simulation.likely, &simulation.arbitrary].iter().any(|impact| !impact.preempted.is_empty());
+    if preempts || seen.pods.iter().any(|pod| simulation.may_preempt(pod) && !simulated(pod)) {
+        coverage.gaps.push(Gap::Preemption);
+    }
+    coverage.gaps
+}
+
+/// The gaps that concern one pod that stops or is added.
+pub(super) fn of_pod<'s>(
+    index: &Index<'s>,
+    target: &Target<'s>,
+    simulation: &Simulation<'s>,
+    impact: &PodImpact,
+) -> Vec<Gap> {
+    let mut coverage = Coverage::new(index);
+    let unhealthy = simulation.unhealthy.iter().filter_map(|id| simulation.pod(*id));
+    let failing = |pod: &Pod| Gap::Unhealthy(Kind::Pod.object(pod.name()));
+    if let Some(pod) = simulation.pod(impact.pod) {
+        coverage.check_replacement(pod);
+        // A replacement is likely to fail as other pods from its template do, unless the old pod disproves it.
+        let latest = index.seen.controller_of(pod).and_then(|owner| owner.update_revision.as_deref());
+        let proven = pod.is_ready() && (latest.is_none() || latest == pod.revision_hash());
+        let same_owner = |other: &&Pod| {
+            other.meta.namespace == pod.meta.namespace && other.controller() == pod.controller()
+        };
+        coverage.gaps.extend(
+            unhealthy.filter(|_| !proven && pod.controller().is_some()).filter(same_owner).map(failing),
+        );
+    } else if let Some(workload) = target.scaled
+        && let Some(mut new) = index.latest_pod(workload.key())
+    {
+        let mounted = impact.end.pod(impact.pod).into_iter().flat_map(|pod| &pod.spec.claims);
+        new.claims = Some(mounted.filter_map(|name| crate::situation::fact(name.as_str(), 0)).collect());
+        coverage.check_new_pod(&new);
+        if new.claim_names().any(|name| index.seen.claims.get(&new.meta.namespace, name).is_none()) {
+            workload.claim_templates.iter().for_each(|template| coverage.check_provisioning(template, &new));
+        }
+        let siblings = unhealthy.filter(|pod| crate::world::workload_key(pod) == Some(workload.key()));
+        coverage.gaps.extend(siblings.map(failing));
+    }
+    coverage.gaps
+}
+
+/// Whether a pod on a Ready node is still Terminating after its grace period.
+fn is_overdue(seen: &Situation, pod: &Pod) -> bool {
+    let age = pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.most());
+    pod.on().and_then(|node| seen.nodes.get("", node)).is_some_and(|node| node.ready())
+        && age.is_none_or(|age| age > pod.constraints.grace.into())
+}
+
+/// The namespace to which the input is known to be limited. PVs are cluster-scoped, so one that is bound to
+/// a PVC outside the input gives a partial dump away.
+fn only_namespace(seen: &Situation) -> Option<&str> {
+    seen.scope.as_deref().or_else(|| {
+        let [only] = super::namespaces(seen)[..] else { return None };
+        let bound = seen.volumes.iter().filter(|volume| text(&volume.status) == Some("Bound"));
+        let mut claims = bound.filter_map(|volume| text(&volume.claim)?.split_once('/'));
+        claims
+            .any(|(namespace, name)| namespace != only && seen.claims.get(namespace, name).is_none())
+            .then_some(only)
+    })
+}

@@ -1,0 +1,389 @@
+//! Turns simulation results into a verdict and sentences.
+
+use super::simulation::Simulation;
+use super::target::{Target, belongs_to_node};
+use super::{Action, PodOutcome, Runs, Verdict, WhatIf, gaps};
+use crate::answer::{Text, listed, say, span};
+use crate::coverage::Gap;
+use crate::data_loss::Loss;
+use crate::remedy;
+use crate::situation::{Kind, Pod};
+use crate::world::Index;
+use std::collections::BTreeSet;
+use tsunagu_model::cluster::{
+    DrainBlocker, Ends, Impact, Link, LossKind, Operator, PodImpact, Rule, When, WorkloadKind, World,
+};
+use tsunagu_model::time::Millis;
+use tsunagu_words::Lang;
+
+pub(super) struct Report<'a, 's> {
+    pub(super) index: &'a Index<'s>,
+    pub(super) action: &'a Action,
+    pub(super) target: &'a Target<'s>,
+    pub(super) simulation: &'a Simulation<'s>,
+    pub(super) lang: Lang,
+}
+
+impl Report<'_, '_> {
+    pub(super) fn build(&self) -> WhatIf {
+        let Simulation { likely, arbitrary, .. } = self.simulation;
+        let mut gaps =
+            BTreeSet::from_iter(gaps::of_action(self.index, self.action, self.target, self.simulation));
+        let mut pods: Vec<PodOutcome> =
+            self.reported(likely).filter_map(|impact| self.outcome(impact, &mut gaps)).collect();
+        pods.sort_by(|a, b| (a.runs, &a.namespace, &a.pod).cmp(&(b.runs, &b.namespace, &b.pod)));
+        if let Action::Cordon(_) = self.action {
+            pods.retain(|pod| pod.runs != Runs::Yes);
+            let sentence = self.localize(&say!(
+                "安全: cordon で停止する Pod はありません。",
+                "Safe: a cordon stops no pod."
+            ));
+            return WhatIf { verdict: Verdict::Safe, sentence, stranded: pods, ..WhatIf::default() };
+        }
+        if !self.fails(likely) && self.fails(arbitrary) {
+            gaps.insert(Gap::Scoring);
+        }
+        let losses = self.losses();
+        let blockers = [self.drain_refusals(), self.drain_blockers(), self.scale_blockers(&pods)].concat();
+        let (verdict, sentence) = match self.unsafe_headline(&losses, &blockers, &pods) {
+            Some(Text { ja, en }) => (Verdict::Unsafe, say!("危険: {ja}", "Unsafe: {en}")),
+            None if gaps.is_empty() => (Verdict::Safe, self.safe_headline(&pods)),
+            None => (
+                Verdict::Unknown,
+                say!(
+                    "判定不能: シミュレートできない要因があります。",
+                    "Cannot tell: the result depends on something that is not simulated."
+                ),
+            ),
+        };
+        WhatIf {
+            verdict,
+            sentence: self.localize(&sentence),
+            deletes: Vec::from_iter(losses.iter().filter_map(Loss::deletes).collect::<BTreeSet<_>>()),
+            data_loss: losses.iter().map(|loss| self.localize(&loss.sentence())).collect(),
+            protect: losses.iter().filter_map(|loss| remedy::retain_command(self.index.seen, loss)).collect(),
+            rebind: losses
+                .iter()
+                .any(|loss| loss.kind != LossKind::ConcurrentWriters)
+                .then(|| self.localize(&remedy::rebinding())),
+            blockers: blockers.iter().map(|text| self.localize(text)).collect(),
+            unknown: gaps.iter().map(|gap| self.localize(&gap.sentence())).collect(),
+            assumes: self.assumptions(&pods).iter().map(|text| self.localize(text)).collect(),
+            pods,
+            ..WhatIf::default()
+        }
+    }
+
+    fn localize(&self, text: &Text) -> String {
+        text.get(self.lang).into()
+    }
+
+    /// The affected pods that matter for this action.
+    fn reported<'i>(&self, impact: &'i Impact) -> impl Iterator<Item = &'i PodImpact> {
+        let expected = |pod: &Pod| match self.action {
+            Action::Cordon(_) => pod.controller().is_none(),
+            action => action.is_outage() && belongs_to_node(pod),
+        };
+        impact.pods.iter().filter(move |one| !self.simulation.pod(one.pod).is_some_and(expected))
+    }
+
+    fn fails(&self, impact: &Impact) -> bool {
+        !impact.blocked.is_empty()
+            || impact.incomplete_scale.is_some()
+            || self.reported(impact).any(|pod| !matches!(pod.ready, When::Within(..)))
+    }
+
+    /// The data lost under any placement. Generic ephemeral volumes are meant to be deleted.
+    fn losses(&self) -> Vec<Loss> {
+        let Simulation { likely, arbitrary, forecast, .. } = self.simulation;
+        let all = likely.data_loss.union(&arbitrary.data_loss);
+        all.map(|loss| Loss::new(self.index.seen, forecast.world(), *loss))
+            .filter(|loss| !loss.ephemeral)
+            .collect()
+    }
+
+    /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to `all_gaps`.
+    fn outcome(&self, likely: &PodImpact, all_gaps: &mut BTreeSet<Gap>) -> Option<PodOutcome> {
+        let (pod, existing) = (likely.end.pod(likely.pod)?, self.simulation.pod(likely.pod));
+        let other =
+            self.simulation.arbitrary.pods.iter().find(|other| other.pod == likely.pod).unwrap_or(likely);
+        let mut gaps = gaps::of_pod(self.index, self.target, self.simulation, likely);
+        let awaits_resync = !pod.gone && likely.why.iter().any(|link| link.rule == Rule::QuotaExceeded);
+        gaps.extend(awaits_resync.then(|| Gap::QuotaResync { pod: pod.name.to_string() }));
+        let (runs, within, explained) = match (likely.ready, other.ready) {
+            (When::Within(a, b), When::Within(c, d)) if gaps.is_empty() => {
+                (Runs::Yes, Some([a.min(c), b.max(d)]), likely)
+            }
+            (When::Within(..), _) => (Runs::Unknown, None, other),
+            _ if awaits_resync => (Runs::Unknown, None, likely),
+            (When::Never, When::Never) => (Runs::Never, None, likely),
+            _ => (Runs::Perhaps, None, likely),
+        };
+        all_gaps.extend(gaps);
+        // A Job's backoff and `minReadySeconds` add delays that are not simulated.
+        let owner = existing.map_or(self.target.scaled, |pod| self.index.seen.controller_of(pod));
+        let timed = owner.is_none_or(|owner| owner.job.is_none() && owner.min_ready_seconds == 0);
+        let workload = pod.owner.and_then(|owner| likely.end.workload(owner.workload));
+        let generated =
+            workload.filter(|workload| existing.is_none() && workload.spec.kind != WorkloadKind::StatefulSet);
+        Some(PodOutcome {
+            namespace: pod.spec.namespace.to_string(),
+            pod: generated.map_or(pod.name.to_string(), |workload| format!("{}-…", workload.name())),
+            claims: pod.spec.claims.iter().map(ToString::to_string).collect(),
+            runs,
+            within: within.filter(|_| timed).map(|range| range.map(Millis::as_secs)),
+            because: self.reasons(explained).iter().map(|text| self.localize(text)).collect(),
+        })
+    }
+
+    fn reasons(&self, impact: &PodImpact) -> Vec<Text> {
+        let mut reasons = Vec::new();
+        if self.simulation.likely.preempted.contains(&impact.pod) {
+            reasons.push(say!(
+                "優先度の高い Pod にプリエンプトされます。",
+                "It is preempted by a pod of higher priority."
+            ));
+        }
+        if impact.end.pod(impact.pod).is_some_and(|pod| pod.owner.is_none()) {
+            reasons.push(match self.simulation.pod(impact.pod).and_then(Pod::controller) {
+                Some((_, job)) => say!(
+                    "Job {job} は再試行しません (backoffLimit)。",
+                    "Job {job} has no retries left (backoffLimit), so it is not recreated."
+                ),
+                None => say!(
+                    "コントローラーがないため、再作成されません。",
+                    "It has no controller, so it is not recreated."
+                ),
+            });
+        }
+        let blocking = impact
+            .why
+            .first()
+            .and_then(|link| link.about.pod)
+            .filter(|id| impact.successor.is_none() && *id != impact.pod);
+        if let Some(name) = blocking.and_then(|id| Some(&impact.end.pod(id)?.name)) {
+            reasons.push(say!(
+                "{name} が Ready になるまで再作成されません。",
+                "It is not recreated until {name} is Ready."
+            ));
+        }
+        reasons.extend(self.explain(&impact.end, &impact.why));
+        reasons
+    }
+
+    /// One sentence for each link, the location of the volume first.
+    fn explain(&self, world: &World, why: &[Link]) -> Vec<Text> {
+        let mut links = Vec::from_iter(why);
+        links.sort_by_key(|link| link.rule != Rule::VolumeAffinity);
+        links
+            .into_iter()
+            .map(|link| self.describe(world, link).unwrap_or_else(|| generic_sentence(world, link)))
+            .collect()
+    }
+
+    /// A sentence that is more specific than the model's, if there is one.
+    fn describe(&self, world: &World, link: &Link) -> Option<Text> {
+        let id = link.about.pod?;
+        let pod = world.pod(id)?;
+        let (name, count) = (&pod.name, link.about.count);
+        let claims = || {
+            pod.spec.claims.iter().map(|name| {
+                (name, world.claim_named(&pod.spec.namespace, name).and_then(|id| world.claim(id)))
+            })
+        };
+        Some(match link.rule {
+            Rule::Stalled | Rule::Tolerated if self.simulation.unhealthy.contains(&id) => {
+                say!("{name} は現在 Ready ではありません。", "{name} is not Ready now.")
+            }
+            Rule::ClaimMissing | Rule::ClaimTerminating => {
+                let (claim, _) =
+                    claims().find(|(_, claim)| claim.is_none_or(|claim| claim.deleted.is_some()))?;
+                say!(
+                    "PVC {claim} が存在しないか、削除中です。",
+                    "PVC {claim} does not exist or is being deleted."
+                )
+            }
+            Rule::SelectorMismatch if !pod.spec.scheduling.excluded_nodes.is_empty() => say!(
+                "CSI ドライバーがないか、nodeSelector やノードアフィニティに一致しないノード: {count} 台。",
+                "Nodes that lack the CSI driver or do not match the nodeSelector or node affinity: {count}."
+            ),
+            Rule::VolumeAffinity => {
+                let volumes = claims().filter_map(|(_, claim)| world.volume(claim?.volume?));
+                let required = volumes
+                    .flat_map(|volume| volume.spec.requirements())
+                    .filter(|one| one.operator == Operator::In);
+                let places: BTreeSet<&str> =
+                    required.flat_map(|one| &one.values).map(|value| &**value).collect();
+                let places = Some(listed(&Vec::from_iter(places))).filter(|places| !places.is_empty())?;
+                say!(
+                    "ボリュームは {places} にあり、そこにスケジュールできるノードがありません。",
+                    "Its volume is in {places}, where no node can run it."
+                )
+            }
+            _ => return None,
+        })
+    }
+
+    /// The checks that `kubectl drain` makes before it evicts anything. Source: `kubectl/pkg/drain/filters.go`.
+    fn drain_refusals(&self) -> Vec<Text> {
+        let Action::Drain(_, options) = self.action else { return Vec::new() };
+        let unmanaged = self.target_pods(|pod| pod.controller().is_none()).filter(|_| !options.force).map(|pods| say!(
+            "コントローラーのない Pod があるため、kubectl は拒否します: {pods}。--force を付けると削除され、再作成されません。",
+            "kubectl refuses to delete pods that have no controller: {pods}. --force deletes them permanently."
+        ));
+        let local = self.target_pods(|pod| pod.constraints.has_empty_dir).filter(|_| !options.delete_emptydir_data).map(|pods| say!(
+            "emptyDir を使う Pod があるため、kubectl は拒否します: {pods}。--delete-emptydir-data を付けると、そのデータは失われます。",
+            "kubectl refuses to delete pods with emptyDir volumes: {pods}. --delete-emptydir-data discards that data."
+        ));
+        unmanaged.into_iter().chain(local).collect()
+    }
+
+    /// A short list of the target's live pods that match; `None` if there are none.
+    fn target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
+        let names = Vec::from_iter(
+            self.target.pods.iter().filter(|pod| !pod.finished() && matches(pod)).map(|pod| qualified(pod)),
+        );
+        (!names.is_empty()).then(|| listed(&Vec::from_iter(names.iter().map(String::as_str))))
+    }
+
+    fn drain_blockers(&self) -> Vec<Text> {
+        let blocked = self
+            .simulation
+            .likely
+            .blocked
+            .iter()
+            .filter_map(|(id, blocker)| Some((qualified(self.simulation.pod(*id)?), blocker)));
+        let sentences = blocked.map(|(pod, blocker)| match blocker {
+            DrainBlocker::Budget(budget) => say!(
+                "PodDisruptionBudget {budget} が {pod} の退避を拒否します。",
+                "PodDisruptionBudget {budget} blocks the eviction of {pod}."
+            ),
+            DrainBlocker::MultipleBudgets => say!(
+                "{pod} は複数の PodDisruptionBudget の対象なので、退避できません。",
+                "{pod} cannot be evicted because more than one PodDisruptionBudget covers it."
+            ),
+            DrainBlocker::StuckTerminating => say!(
+                "ノードが NotReady のため、{pod} は Terminating のままになります。",
+                "{pod} stays Terminating because its node is NotReady."
+            ),
+        });
+        sentences.collect()
+    }
+
+    /// Why a workload does not reach its replica count, unless a stuck pod already explains it.
+    fn scale_blockers(&self, pods: &[PodOutcome]) -> Vec<Text> {
+        let incomplete = self
+            .simulation
+            .likely
+            .incomplete_scale
+            .as_ref()
+            .filter(|_| pods.iter().all(|pod| pod.runs > Runs::Perhaps));
+        let Some((world, why)) = incomplete else { return Vec::new() };
+        let object = self.action.object();
+        let first = say!(
+            "{object} は指定したレプリカ数になりません。",
+            "{object} does not reach the requested number of replicas."
+        );
+        vec![self.explain(world, why).iter().fold(first, Text::and)]
+    }
+
+    /// The worst consequence; `None` if there is none.
+    fn unsafe_headline(&self, losses: &[Loss], blockers: &[Text], pods: &[PodOutcome]) -> Option<Text> {
+        if !losses.is_empty() {
+            return Some(say!("データが失われます。", "data would be lost."));
+        }
+        if !blockers.is_empty() {
+            return Some(match self.action {
+                Action::Drain(..) => say!("drain は完了しません。", "the drain would not complete."),
+                _ => say!("スケーリングは完了しません。", "scaling would not complete."),
+            });
+        }
+        let PodOutcome { pod: name, runs, .. } = pods.first()?;
+        match (runs, pods.iter().filter(|pod| pod.runs == *runs).count()) {
+            (Runs::Never, 1) => Some(say!(
+                "{name} は、対処しないかぎり起動しません。",
+                "{name} would not run without manual action."
+            )),
+            (Runs::Never, count) => Some(say!(
+                "{count} 個の Pod が、対処しないかぎり起動しません。",
+                "{count} pods would not run without manual action."
+            )),
+            (Runs::Perhaps, 1) => Some(say!(
+                "{name} は、スケジューリング次第で起動しません。",
+                "{name} might not run, depending on scheduling."
+            )),
+            (Runs::Perhaps, count) => Some(say!(
+                "{count} 個の Pod が、スケジューリング次第で起動しません。",
+                "{count} pods might not run, depending on scheduling."
+            )),
+            (Runs::Unknown | Runs::Yes, _) => None,
+        }
+    }
+
+    fn safe_headline(&self, pods: &[PodOutcome]) -> Text {
+        let latest = pods.iter().try_fold(0, |latest, pod| Some(pod.within?[1].max(latest)));
+        let ja = latest.map(|latest| span(0, latest, Lang::Ja)).unwrap_or_default();
+        let en = latest.map(|latest| format!(" {}", span(0, latest, Lang::En))).unwrap_or_default();
+        let count = pods.len();
+        match pods {
+            [] => say!(
+                "安全: 起動が必要になる Pod も、削除される PV もありません。",
+                "Safe: no pod would have to start, and no PV would be deleted."
+            ),
+            [PodOutcome { pod, .. }] => say!("安全: {pod} は{ja}起動します。", "Safe: {pod} would run{en}."),
+            _ => say!(
+                "安全: 影響を受ける {count} 個の Pod はすべて{ja}起動します。",
+                "Safe: all {count} affected pods would run{en}."
+            ),
+        }
+    }
+
+    fn assumptions(&self, pods: &[PodOutcome]) -> Vec<Text> {
+        let seen = self.index.seen;
+        let mut all = Vec::new();
+        if !pods.is_empty() {
+            all.push(say!(
+                "オートスケーラーは動作せず、イメージの取得とアプリケーションの起動はすぐに成功するものとします。",
+                "No autoscaler reacts. Images are pulled and applications start at once."
+            ));
+            all.push(say!(
+                "Admission Webhook と Pod セキュリティは新しい Pod を許可し、参照先の ConfigMap、Secret、ServiceAccount は存在するものとします。",
+                "Admission webhooks and Pod Security accept the new pods, and their ConfigMaps, Secrets and ServiceAccounts exist."
+            ));
+            let kinds =
+                Vec::from_iter(gaps::unlisted_policies(seen, self.action).into_iter().map(Kind::short))
+                    .join(", ");
+            if !seen.request_known && !kinds.is_empty() {
+                all.push(say!(
+                    "入力にない次のリソースは、クラスターにもないものとします: {kinds}。",
+                    "The cluster has none of these, since the input has none: {kinds}."
+                ));
+            }
+        }
+        if self.action.is_outage() {
+            all.push(say!(
+                "コントロールプレーンと CSI コントローラーは動作し続け、Node の削除や out-of-service テイントの付与は行われないものとします。",
+                "The control plane and CSI controllers stay up, and nothing deletes the Node or taints it out-of-service."
+            ));
+        }
+        if let Some(pods) = self.target_pods(|pod| pod.constraints.has_empty_dir || !pod.ephemeral.is_empty())
+        {
+            all.push(say!(
+                "{pods} の emptyDir とエフェメラルボリュームは、破棄してよいものとします。",
+                "The emptyDir and ephemeral volumes of {pods} can be discarded."
+            ));
+        }
+        all
+    }
+}
+
+fn qualified(pod: &Pod) -> String {
+    format!("{}/{}", pod.meta.namespace_or_default(), pod.name())
+}
+
+/// The model's sentence for a link, without its timing.
+fn generic_sentence(world: &World, link: &Link) -> Text {
+    let untimed = Link { ends: Ends::WithNext, ..link.clone() };
+    let [ja, en] = [Lang::Ja, Lang::En].map(|lang| tsunagu_words::cluster::link(world, &untimed, lang));
+    Text { ja, en }
+}

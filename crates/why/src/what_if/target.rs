@@ -1,0 +1,77 @@
+//! Finds the objects that an action applies to.
+
+use super::Action;
+use crate::answer::{Text, say};
+use crate::situation::{Kind, Node, Object, Pod, Workload};
+use crate::world::Index;
+
+/// The objects that an action applies to.
+#[derive(Default)]
+pub(super) struct Target<'s> {
+    pub(super) nodes: Vec<&'s Node>,
+    /// The pods that are deleted or evicted, or that lose their node.
+    pub(super) pods: Vec<&'s Pod>,
+    pub(super) scaled: Option<&'s Workload>,
+}
+
+/// Whether a pod exists only for the sake of its node: a DaemonSet pod or a static pod.
+pub(super) fn belongs_to_node(pod: &Pod) -> bool {
+    matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)))
+}
+
+impl<'s> Target<'s> {
+    /// Returns an error message if the object does not exist or is ambiguous.
+    pub(super) fn resolve(index: &Index<'s>, action: &Action) -> Result<Target<'s>, Text> {
+        let seen = index.seen;
+        let nodes = seen.nodes.iter().filter(|node| node.status.is_some());
+        let mut target = Target::default();
+        match action {
+            Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => {
+                target.nodes.push(find(nodes, Kind::Node, "", name)?)
+            }
+            Action::LoseZone(zone) => {
+                target.nodes.extend(nodes.filter(|node| node.zone() == Some(zone)));
+                if target.nodes.is_empty() {
+                    return Err(say!(
+                        "ゾーン {zone} にノードはありません。",
+                        "no nodes found in zone {zone}"
+                    ));
+                }
+            }
+            Action::Delete { namespace, pod } => {
+                target.pods.push(find(seen.pods.iter(), Kind::Pod, namespace, pod)?)
+            }
+            Action::Scale { namespace, kind, name, .. } => {
+                let manifests = seen.workloads(*kind).iter().filter(|one| one.strategy.is_some());
+                target.scaled = Some(find(manifests, *kind, namespace, name)?);
+            }
+        }
+        let on_nodes =
+            seen.pods.iter().filter(|pod| target.nodes.iter().any(|node| pod.on() == Some(&node.meta.name)));
+        target.pods.extend(on_nodes.filter(|pod| !belongs_to_node(pod)));
+        Ok(target)
+    }
+}
+
+fn find<'s, T: Object>(
+    all: impl Iterator<Item = &'s T>,
+    kind: Kind,
+    namespace: &str,
+    name: &str,
+) -> Result<&'s T, Text> {
+    let mut found = all
+        .filter(|one| one.meta().name == name && (namespace.is_empty() || one.meta().namespace == namespace));
+    let kind = kind.short();
+    match (found.next(), found.next()) {
+        (Some(one), None) => Ok(one),
+        (Some(_), Some(_)) => Err(say!(
+            "{kind}/{name} は複数の Namespace にあります。-n で選んでください。",
+            "several namespaces have {kind}/{name}: choose one with -n"
+        )),
+        _ if namespace.is_empty() => Err(say!("{kind}/{name} が見つかりません。", "{kind}/{name} not found")),
+        _ => Err(say!(
+            "Namespace {namespace} に {kind}/{name} が見つかりません。",
+            "{kind}/{name} not found in namespace {namespace}"
+        )),
+    }
+}

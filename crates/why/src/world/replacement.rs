@@ -1,0 +1,168 @@
+//! The pod that a controller would create now.
+//!
+//! It comes from the controller's template, which may have changed since the running pod was created. The
+//! running pod is the only evidence of what admission adds: priority, sidecars, a RuntimeClass's selector.
+
+use super::Index;
+use crate::situation::{Kind, Pod, Situation, Workload, text};
+use std::sync::Arc;
+use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, Requirement, Term, Toleration};
+
+/// The label that holds the revision of a StatefulSet's pod.
+pub(crate) const REVISION_LABEL: &str = "controller-revision-hash";
+
+impl Situation {
+    /// The manifest of a workload, if the input has it.
+    pub(crate) fn manifest(&self, kind: Kind, namespace: &str, name: &str) -> Option<&Workload> {
+        let table = Kind::WORKLOADS.contains(&kind).then(|| self.workloads(kind))?;
+        table.get(namespace, name).filter(|workload| workload.template.constraints.from_manifest)
+    }
+
+    /// The manifest of a pod's direct controller, if the input has it.
+    pub(crate) fn controller_of(&self, pod: &Pod) -> Option<&Workload> {
+        let (kind, name) = pod.controller()?;
+        self.manifest(kind, &pod.meta.namespace, name)
+    }
+}
+
+impl Pod {
+    pub(crate) fn revision_hash(&self) -> Option<&str> {
+        Label::find(&self.constraints.scheduling.labels, REVISION_LABEL)
+    }
+}
+
+impl Workload {
+    /// Whether a pod is known to come from the current template.
+    fn created(&self, pod: &Pod) -> bool {
+        match pod.controller() {
+            Some((Kind::StatefulSet, _)) => {
+                self.update_revision.is_some() && self.update_revision.as_deref() == pod.revision_hash()
+            }
+            // Only a ReplicaSet without an owner is edited in place.
+            Some((Kind::ReplicaSet, name)) => name == self.meta.name && self.owner.is_some(),
+            Some((Kind::Job, _)) => true,
+            _ => false,
+        }
+    }
+}
+
+impl Index<'_> {
+    /// The replacement of a pod, under the same name. Without a template it is a copy of the pod.
+    pub(crate) fn replacement(&self, pod: &Pod) -> Pod {
+        let partitioned =
+            |owner: &&Workload| super::ordinal(pod).is_some_and(|ordinal| ordinal < owner.stateful.partition);
+        let Some(owner) = self.seen.controller_of(pod).filter(|owner| !partitioned(owner)) else {
+            return self.copy_of(pod);
+        };
+        let mut new = self.new_pod(owner, Some(pod));
+        new.meta.name.clone_from(&pod.meta.name);
+        let own = pod.claims.iter().flatten().filter(|claim| owner.creates_claim(&claim.value));
+        new.claims.get_or_insert_default().extend(own.cloned());
+        if let (Some((Kind::DaemonSet, _)), Some(node)) = (pod.controller(), pod.on()) {
+            let terms = Arc::make_mut(&mut new.constraints.scheduling)
+                .node_affinity
+                .get_or_insert(vec![Term::default()]);
+            terms
+                .iter_mut()
+                .for_each(|term| term.expressions.push(Requirement::is(Label::new(NODE_NAME_FIELD, node))));
+        }
+        new
+    }
+
+    /// An unscheduled copy of a pod. DaemonSet and static pods stay on their node.
+    pub(super) fn copy_of(&self, pod: &Pod) -> Pod {
+        let pinned = matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)));
+        self.admit(Pod { node: pod.node.clone().filter(|_| pinned), ..pod.clone() }, None)
+    }
+
+    /// A new pod from the template of `owner`. `sibling` is an existing pod of the same workload.
+    pub(crate) fn new_pod(&self, owner: &Workload, sibling: Option<&Pod>) -> Pod {
+        let mut new = owner.template.clone();
+        let sibling = sibling.filter(|pod| pod.constraints.from_manifest);
+        let twin = sibling.filter(|pod| owner.created(pod));
+        if let Some(sibling) = sibling {
+            inherit_tolerations(&mut new, sibling, twin.is_some());
+        }
+        match twin {
+            Some(twin) => inherit_immutable_fields(&mut new, twin),
+            None => self.resolve_classes(&mut new),
+        }
+        self.admit(new, twin)
+    }
+
+    /// Takes the effect of a PriorityClass from any pod that uses it. That of a RuntimeClass is unknown.
+    fn resolve_classes(&self, new: &mut Pod) {
+        let new = &mut new.constraints;
+        let mut existing = self.seen.pods.iter().map(|pod| &pod.constraints);
+        match existing.find(|other| other.priority_class == new.priority_class) {
+            Some(other) => {
+                new.priority = other.priority;
+                Arc::make_mut(&mut new.scheduling).never_preempts = other.scheduling.never_preempts;
+            }
+            None => {
+                new.unmodelled.extend(new.priority_class.as_ref().map(|_| "spec.priorityClassName".into()))
+            }
+        }
+        new.unmodelled.extend(new.has_runtime_class.then(|| "spec.runtimeClassName".into()));
+    }
+
+    /// Applies LimitRange defaults, and what else admission added to the resources of `twin`.
+    fn admit(&self, mut new: Pod, twin: Option<&Pod>) -> Pod {
+        let resources = &mut new.constraints.resources;
+        self.seen
+            .limit_ranges
+            .in_namespace(&new.meta.namespace)
+            .for_each(|range| range.apply_defaults(resources));
+        for old in twin.iter().flat_map(|twin| &twin.constraints.resources.containers) {
+            match resources.containers.iter_mut().find(|container| container.name == old.name) {
+                Some(container) => {
+                    container.resources.default_to(&old.resources);
+                    container.resources.requests.raise_to(&old.resources.requests);
+                    container.resources.limits.raise_to(&old.resources.limits);
+                }
+                None => resources.containers.push(old.clone()),
+            }
+        }
+        Arc::make_mut(&mut new.constraints.scheduling).requests = resources.node_requests();
+        // Each pod gets its own ephemeral volumes, wherever it runs.
+        new.claims.get_or_insert_default().retain(|claim| !new.ephemeral.contains(&claim.value));
+        new
+    }
+
+    /// The CSI drivers that a pod's existing volumes need on its node.
+    pub(crate) fn drivers_of<'a>(&'a self, pod: &'a Pod) -> impl Iterator<Item = &'a str> {
+        let claims = pod.claim_names().filter_map(|name| self.seen.claims.get(&pod.meta.namespace, name));
+        let persistent = claims.filter_map(|claim| text(&self.volume_of(claim)?.driver));
+        persistent.chain(pod.constraints.inline_drivers.iter().map(String::as_str))
+    }
+}
+
+/// These fields cannot be edited on a pod, so any difference from the template was made by admission.
+fn inherit_immutable_fields(new: &mut Pod, twin: &Pod) {
+    new.selector.clone_from(&twin.selector);
+    let (new, old) = (&mut new.constraints, &twin.constraints);
+    let template = std::mem::replace(&mut new.scheduling, old.scheduling.clone());
+    let scheduling = Arc::make_mut(&mut new.scheduling);
+    scheduling.labels.clone_from(&template.labels);
+    scheduling.tolerations.clone_from(&template.tolerations);
+    new.priority = old.priority;
+    new.priority_class.clone_from(&old.priority_class);
+    new.resources.overhead.clone_from(&old.resources.overhead);
+    new.unmodelled.extend(old.unmodelled.iter().cloned());
+}
+
+/// Tolerations can be added to a running pod by hand, so only those that admission is known to add carry
+/// over: the built-in ones, those for extended resources, and those that came with an injected selector.
+fn inherit_tolerations(new: &mut Pod, old: &Pod, same_template: bool) {
+    let (requests, injected) =
+        (&old.constraints.scheduling.requests, old.selector.len() > new.selector.len());
+    let daemon = matches!(old.controller(), Some((Kind::DaemonSet, _)));
+    let all = same_template && (injected || new.constraints.has_runtime_class);
+    let automatic = |toleration: &&Toleration| {
+        let key = toleration.key.as_deref().unwrap_or_default();
+        all || requests.get(key).is_some()
+            || (same_template || daemon) && key.starts_with("node.kubernetes.io/")
+    };
+    let inherited = old.constraints.scheduling.tolerations.iter().filter(automatic).cloned();
+    Arc::make_mut(&mut new.constraints.scheduling).tolerations.extend(inherited);
+}
