@@ -96,7 +96,14 @@ impl Outcome {
     /// What a goal waits for in a later state of this simulation.
     pub(crate) fn at(&self, world: World, goal: Goal) -> Outcome {
         let (hypothesis, forecast) = (self.hypothesis.clone(), self.forecast.clone());
-        Outcome { hypothesis, forecast, goal, chain: world.why_not(goal), world, ..*self }
+        let mut chain = world.why_not(goal);
+        // The pod itself may run while its workload lacks replicas.
+        if let (Goal::Pod(id), []) = (goal, &chain[..])
+            && let Some(owner) = world.pod(id).and_then(|pod| pod.owner)
+        {
+            chain = world.why_workload(owner.workload);
+        }
+        Outcome { hypothesis, forecast, goal, chain, world, ..*self }
     }
 
     /// What a sentence calls a pod.

@@ -218,7 +218,18 @@ impl Context<'_> {
         shown.into_iter().map(|candidate| self.report(candidate)).collect()
     }
 
+    /// Simulates a plan. If only a ResourceQuota makes it fail, raising that comes first: a pod must not be
+    /// deleted while its replacement would be rejected.
     fn simulate(&self, proposed: Plan) -> Option<Candidate> {
+        let plain = self.simulate_as_is(proposed.clone());
+        if plain.as_ref().is_some_and(Candidate::recovers) {
+            return plain;
+        }
+        let raised = self.raise_quotas().and_then(|raise| self.simulate_as_is(raise.then(proposed)));
+        raised.filter(Candidate::recovers).or(plain)
+    }
+
+    fn simulate_as_is(&self, proposed: Plan) -> Option<Candidate> {
         let protected = self.protect(proposed.clone())?;
         let trial = Trial::run(self.outcome, &protected.actions)?;
         let losses = trial.losses.iter().filter_map(|loss| self.loss(*loss)).collect();

@@ -130,7 +130,7 @@ metadata:
 
 #[test]
 fn scaling_to_zero_protects_the_volumes_of_every_replica() {
-    let input = dump("way-scale-zero-deletes-data").replace("Parallel", "OrderedReady");
+    let input = dump("way-scale-zero-deletes-data");
     let scale =
         |policy| fix_with(&diagnose(&input.replace("whenScaled: Delete", policy)), "--replicas=0").clone();
     for policy in ["whenScaled: Delete", "other: field"] {

@@ -55,6 +55,11 @@ impl World {
             Command::Connect(id) => self.connect(*id, log),
             Command::TaintOutOfService(id, effect) => self.out_of_service(*id, Some(*effect), log),
             Command::Untaint(id) => self.out_of_service(*id, None, log),
+            Command::RemoveTaint(id, key) => self.remove_taint(*id, key, log),
+            Command::DeleteQuota(namespace, name) => {
+                self.quotas.retain(|quota| quota.namespace != *namespace || quota.name != *name);
+                Ok(())
+            }
             Command::Cordon(id) => self.cordon(*id, true, log),
             Command::Uncordon(id) => self.cordon(*id, false, log),
             Command::DeleteNode(id) => self.delete_node(*id, log),
@@ -225,8 +230,13 @@ impl World {
         self.known_workload(id)?;
         spec.claims.iter().try_for_each(World::check_claim)?;
         let workload = &mut self.workloads[id.index()];
-        workload.template = Arc::new(spec.template.clone());
-        (workload.spec, workload.revision) = (spec.clone(), revision);
+        let template = Arc::new(spec.template.clone());
+        if revision == workload.revision {
+            workload.template = template;
+        } else {
+            workload.switch_to(revision, template);
+        }
+        workload.spec = spec.clone();
         self.tell(log, Actor::Person, What::TemplateChanged, About::workload(id));
         Ok(())
     }
@@ -360,6 +370,14 @@ impl World {
         let what = if effect.is_some() { What::OutOfService } else { What::InService };
         self.tell(log, Actor::Person, what, About::node(id));
         self.poke();
+        self.changed();
+        Ok(())
+    }
+
+    fn remove_taint(&mut self, id: NodeId, key: &str, log: &mut Log) -> Answer {
+        self.there(id)?;
+        self.nodes[id.index()].spec.taints.retain(|taint| *taint.key != *key);
+        self.tell(log, Actor::Person, What::InService, About::node(id));
         self.changed();
         Ok(())
     }

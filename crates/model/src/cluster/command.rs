@@ -86,6 +86,10 @@ pub enum Command {
     TaintOutOfService(NodeId, Effect),
     /// Take that taint away.
     Untaint(NodeId),
+    /// Remove the taints with this key from [`NodeSpec::taints`].
+    RemoveTaint(NodeId, alloc::sync::Arc<str>),
+    /// Delete a ResourceQuota, given by namespace and name, if it exists.
+    DeleteQuota(Name, Name),
     /// Place no more pods on a node. Those that are there stay.
     Cordon(NodeId),
     /// Place pods there again.

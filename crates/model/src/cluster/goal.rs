@@ -61,9 +61,14 @@ impl World {
         }
     }
 
-    /// Whether a workload has all its pods, of the present version and Ready.
+    /// Whether a workload has all its pods, Ready and as up to date as its strategy makes them.
     fn complete(&self, workload: &Workload) -> bool {
-        let current = |pod: &&Pod| pod.owner.is_some_and(|owner| owner.revision == workload.revision);
+        let policy = workload.spec.stateful;
+        let current = |pod: &&Pod| {
+            pod.owner.is_some_and(|owner| {
+                owner.revision == workload.revision || policy.on_delete || owner.ordinal < policy.partition
+            })
+        };
         let pods = workload.pods.iter().map(|id| &self.pods[id.index()]).filter(|pod| pod.active());
         pods.filter(|pod| pod.ready).filter(current).count() as u32 >= workload.spec.replicas
     }

@@ -75,7 +75,8 @@ fn claim_usage(claim: &ClaimSpec) -> ResourceList {
 
 impl World {
     /// The first quota that rejects a new pod or the PVCs that are created for it.
-    pub(super) fn rejecting_quota(&self, pod: &PodSpec, new_claims: &[ClaimSpec]) -> Option<&ResourceQuota> {
+    #[must_use]
+    pub fn rejecting_quota(&self, pod: &PodSpec, new_claims: &[ClaimSpec]) -> Option<&ResourceQuota> {
         self.quotas.iter().filter(|quota| quota.namespace == pod.namespace).find(|quota| {
             let pods = self.pods.iter().filter(|pod| !pod.ended()).map(|pod| &*pod.spec);
             let claims = self.claims.iter().filter(|claim| !claim.gone).map(|claim| &claim.spec);

@@ -1,11 +1,12 @@
 //! The cluster as its manifests show it. A hypothesis has just enough objects to explain one wait, but a
 //! fix also affects the other replicas, their volumes and the other pods of a node.
 
-use super::{Hypothesis, Sign};
+use super::{Failure, Hypothesis, Sign};
 use crate::situation::{Claim, Kind, Node, Object, Pod, Situation, Table, filled, text};
 use crate::unnamed;
 use crate::world::{Index, Slice};
 use tsunagu_model::cluster::seen::Seen;
+use tsunagu_model::cluster::{Operation, PodId};
 
 /// Larger workloads are too slow to simulate for every fix of every pod.
 const MAX_PODS: usize = 64;
@@ -33,9 +34,18 @@ impl Hypothesis {
             ..Situation::default()
         };
         let failures = self.failures.iter().filter(|failure| !matches!(failure.sign, Sign::Unseen));
+        // The simulator would otherwise let a sibling start whose containers keep failing.
+        let crashing = (0..).zip(&slice.pods).filter(|(_, pod)| {
+            text(&pod.status).is_some_and(|status| status.ends_with("BackOff") || status.contains("Err"))
+                && !pod.finished()
+        });
+        let crashing = crashing
+            .map(|(at, _)| Operation::Start(PodId::nth(at)))
+            .filter(|start| self.failure(*start).is_none());
+        let crashing = crashing.map(|operation| Failure { operation, sign: Sign::State, lasts: true });
         let hypothesis = Hypothesis {
             cluster,
-            failures: failures.cloned().collect(),
+            failures: failures.cloned().chain(crashing).collect(),
             timings: self.timings.clone(),
             head_start: self.head_start,
             ..Hypothesis::default()

@@ -57,6 +57,8 @@ pub(crate) enum PodEdit {
         remove: Vec<String>,
         host: Option<String>,
     },
+    /// Removes the required node affinity.
+    RemoveNodeAffinity,
     /// Removes whatever restricts the choice of node. There is no command for this.
     Unconstrain,
 }
@@ -111,7 +113,10 @@ pub(crate) enum Action {
     Cordon(String),
     Uncordon(String),
     TaintOutOfService(String),
-    RemoveOutOfService(String),
+    RemoveTaint {
+        node: String,
+        key: String,
+    },
     /// Human work, for which later commands can wait.
     RestartNode(String),
     Scale(WorkloadRef, u32),
@@ -119,10 +124,11 @@ pub(crate) enum Action {
     RetainClaims(WorkloadRef),
     UseRecreateStrategy(WorkloadRef),
     EditTemplate(WorkloadRef, PodEdit),
-    /// Rolls a Deployment back to the ReplicaSet of [`WorkloadRef::pod`].
+    /// Rolls a workload back to the template of [`WorkloadRef::pod`], which the ReplicaSet or ControllerRevision
+    /// named `history` holds.
     RollBack {
         workload: WorkloadRef,
-        replica_set: String,
+        history: String,
     },
     /// Changes an immutable `volumeClaimTemplates` entry by orphan-deleting and recreating the StatefulSet.
     SetTemplateClass {
@@ -157,9 +163,19 @@ impl Action {
             Action::RetainVolume(_)
                 | Action::RetainClaims(_)
                 | Action::Uncordon(_)
-                | Action::RemoveOutOfService(_)
+                | Action::RemoveTaint { .. }
                 | Action::SetDefaultClass(_)
         )
+    }
+
+    /// The workload whose pods this step replaces through a rollout.
+    pub(super) fn rolls_out(&self) -> Option<&ObjectRef> {
+        match self {
+            Action::EditTemplate(workload, _)
+            | Action::UseRecreateStrategy(workload)
+            | Action::RollBack { workload, .. } => Some(&workload.object),
+            _ => None,
+        }
     }
 
     /// Whether it is safe only if a node is really powered off.

@@ -239,7 +239,17 @@ impl<'a> Context<'a> {
             "{pods} を削除して、PVC {name} の削除を完了させる。",
             "Delete {pods} so that the deletion of PVC {name} finishes."
         );
-        plans.push(Plan::new(sentence, actions.clone()));
+        let delete = Plan::new(sentence, actions.clone());
+        let world = &self.outcome.world;
+        let mut nodes = holders.iter().filter_map(|pod| world.pod(ObjectRef::of(*pod).pod(world)?)?.on());
+        if let Some(node) =
+            nodes.find(|id| world.node(*id).is_some_and(|node| !node.ready() && node.gone.is_none()))
+        {
+            return plans.extend(
+                self.recover_node(&self.outcome.node(node).meta.name).map(|next| delete.clone().then(next)),
+            );
+        }
+        plans.push(delete);
         if self.outcome.goal == Goal::Claim(id) {
             let sentence = say!(
                 "PVC もデータも不要なら、{pods} を削除するだけにする。",

@@ -7,8 +7,13 @@ use crate::situation::{Kind, Pod};
 use crate::unnamed;
 use crate::world::name;
 use tsunagu_model::cluster::seen::Node;
-use tsunagu_model::cluster::{Command, Goal, HOSTNAME, Label, Link, NodeSpec, PodId, PodPhase, Rule};
+use tsunagu_model::cluster::{
+    Command, Goal, HOSTNAME, Label, Link, NodeSpec, Operator, PodId, PodPhase, Rule, Taint,
+};
 use tsunagu_model::place::NodeId;
+
+/// For how many unavailable nodes a plan is proposed.
+const MAX_NODES: usize = 4;
 
 impl Context<'_> {
     pub(super) fn for_pod(&self, link: &Link, plans: &mut Vec<Plan>) -> Option<()> {
@@ -19,6 +24,7 @@ impl Context<'_> {
         match link.rule {
             Rule::StillWanted => self.holder(link.about.pod?, plans)?,
             Rule::SinglePodHere => self.holder(link.about.other?, plans)?,
+            Rule::QuotaExceeded => plans.extend(self.raise_quotas()),
             Rule::AffinityHere => plans.extend(self.remove_node_name(link.about.pod?)),
             Rule::TooManyVolumes => {
                 self.reopen_nodes(link, plans);
@@ -88,19 +94,24 @@ impl Context<'_> {
                 [Action::EditTemplate(owner, edit), Action::DeletePod(object)].map(Action::by_hand).into(),
             ));
         };
-        let (kind, owner) = (workload.object.kind, workload.object.kind.object(&workload.object.name));
-        let mut actions = vec![Action::EditTemplate(workload, edit)];
-        // A StatefulSet does not replace a pod that has never become Ready.
-        if kind == Kind::StatefulSet {
-            let world = &self.outcome.world;
-            let pending = |pod: &ObjectRef| {
-                pod.pod(world).and_then(|id| world.pod(id)).is_some_and(|pod| pod.phase == PodPhase::Pending)
-            };
-            actions.extend(
-                self.replicas(id).map(|(_, pod)| ObjectRef::of(pod)).filter(pending).map(Action::DeletePod),
-            );
-        }
+        let owner = workload.object.kind.object(&workload.object.name);
+        let actions = self.roll_out(id, Action::EditTemplate(workload, edit));
         Some((say!("{owner} の Pod テンプレートを変更して", "Change the pod template of {owner}"), actions))
+    }
+
+    /// Completes a template change: a StatefulSet does not replace a pod that has never become Ready.
+    fn roll_out(&self, id: PodId, change: Action) -> Vec<Action> {
+        let world = &self.outcome.world;
+        let stateful = change.rolls_out().is_some_and(|workload| workload.kind == Kind::StatefulSet);
+        let stuck = |pod: &ObjectRef| {
+            stateful
+                && pod
+                    .pod(world)
+                    .and_then(|id| world.pod(id))
+                    .is_some_and(|pod| pod.phase == PodPhase::Pending)
+        };
+        let pods = self.replicas(id).map(|(_, pod)| ObjectRef::of(pod)).filter(stuck);
+        [change].into_iter().chain(pods.map(Action::DeletePod)).collect()
     }
 
     pub(super) fn remove_node_name(&self, id: PodId) -> Option<Plan> {
@@ -128,7 +139,7 @@ impl Context<'_> {
         ))
     }
 
-    /// Returns a Deployment to the revision that still has a Ready pod, which need not be the previous one.
+    /// Returns a workload to the revision that still has a Ready pod, which need not be the previous one.
     fn roll_back(&self) -> Option<Plan> {
         let (world, waiting) = (&self.outcome.world, self.waiting_pod()?);
         let current = world.workload(world.pod(waiting)?.owner?.workload)?.revision;
@@ -137,15 +148,57 @@ impl Context<'_> {
                 .pod(*id)
                 .is_some_and(|pod| pod.ready && pod.owner.is_some_and(|owner| owner.revision != current))
         })?;
-        let workload = self.workload(working).filter(|workload| workload.object.kind == Kind::Deployment)?;
-        let (name, pod) = (workload.object.name.clone(), working.name());
+        let workload = self.workload(working)?;
+        let (kind, pod) = (workload.object.kind, working.name());
+        let name = kind.object(&workload.object.name);
+        let history =
+            if kind == Kind::StatefulSet { working.revision_hash()? } else { working.controller()?.1 };
         Some(Plan::new(
             say!(
-                "deployment/{name} を、実行中の {pod} のリビジョンにロールバックする。それ以降のテンプレートの変更は取り消されます。",
-                "Roll deployment/{name} back to the revision that {pod} is running. This reverts all later template changes."
+                "{name} を、実行中の {pod} のリビジョンにロールバックする。それ以降のテンプレートの変更は取り消されます。",
+                "Roll {name} back to the revision that {pod} is running. This reverts all later template changes."
             ),
-            [Action::RollBack { workload, replica_set: working.controller()?.1.into() }],
+            self.roll_out(waiting, Action::RollBack { workload, history: history.into() }),
         ))
+    }
+
+    /// The two ways to make the pods of an unreachable node end.
+    pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
+        let sentence = say!(
+            "{node} に out-of-service テイントを付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら外します。",
+            "Taint {node} out-of-service, which evicts all its pods (1.26 and later). Remove the taint when it returns."
+        );
+        let mut taint = Plan::new(sentence, [Action::TaintOutOfService(node.into())]);
+        taint.warn(fencing(node));
+        if self.input.scope.is_some() || !self.input.lists(Kind::Pvc) {
+            taint.warn(say!(
+                "ほかの Terminating の PVC も削除が完了することがあるので、全 Namespace で確認してください。",
+                "Check all namespaces for Terminating PVCs: this can complete their deletion."
+            ));
+        }
+        [restart(node), taint]
+    }
+
+    /// Raises the ResourceQuotas of the affected namespace, which is for their owner to decide.
+    pub(super) fn raise_quotas(&self) -> Option<Plan> {
+        let cluster = self.cluster();
+        let first = cluster
+            .pods
+            .iter()
+            .map(|pod| &pod.meta)
+            .chain(cluster.claims.iter().map(|claim| &claim.meta))
+            .next()?;
+        let quotas = self.input.quotas.iter().filter(|quota| quota.meta.namespace == first.namespace);
+        let names: Vec<&str> = quotas.map(|quota| quota.meta.name.as_str()).collect();
+        let lift = |quota: &&str| {
+            Some(Action::manual(Command::DeleteQuota(name(first.namespace_or_default())?, name(quota)?)))
+        };
+        let list = names.join(", ");
+        let sentence = say!(
+            "新しい Pod や PVC を拒否しないよう、ResourceQuota ({list}) を引き上げるか、要求されている requests と limits を設定する。",
+            "Raise the ResourceQuota ({list}), or set the requests and limits that it requires, so that it admits new pods and PVCs."
+        );
+        (!names.is_empty()).then(|| Plan::new(sentence, names.iter().filter_map(lift)))
     }
 
     fn dead_node(&self, id: NodeId, link: &Link, plans: &mut Vec<Plan>) -> Option<()> {
@@ -155,17 +208,7 @@ impl Context<'_> {
             plans.extend(self.recreate_when_gone());
             return Some(());
         }
-        let fenced = say!(
-            "先に {node} の電源が切れていることを確認してください。",
-            "First make sure that {node} is powered off."
-        );
-        plans.push(restart(node));
-        let taint = say!(
-            "{node} に out-of-service テイントを付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら外します。",
-            "Taint {node} out-of-service, which evicts all its pods (1.26 and later). Remove the taint when it returns."
-        );
-        plans.push_mut(Plan::new(taint, [Action::TaintOutOfService(node.clone())])).warn(fenced.clone());
-
+        plans.extend(self.recover_node(node));
         let pod = self.pod(link.about.pod.filter(|_| self.outcome.within.is_none())?)?;
         let name = pod.name();
         let mut sentence = say!("{name} を強制削除する。", "Force delete {name}.");
@@ -175,7 +218,7 @@ impl Context<'_> {
                 "Its volume is force detached 6 minutes later."
             ));
         }
-        plans.push_mut(Plan::new(sentence, [Action::ForceDeletePod(ObjectRef::of(pod))])).warn(fenced);
+        plans.push_mut(Plan::new(sentence, [Action::ForceDeletePod(ObjectRef::of(pod))])).warn(fencing(node));
         Some(())
     }
 
@@ -339,15 +382,51 @@ impl Context<'_> {
         Some(plan)
     }
 
+    /// Removes a required node affinity that rules out every node with access to the pod's volumes.
+    fn relax_affinity(&self, link: &Link) -> Option<Plan> {
+        let (world, pod) = (&self.outcome.world, link.about.pod?);
+        let (scheduling, near) = (&world.pod(pod)?.spec.scheduling, self.outcome.nodes_near(link));
+        let mut nodes = near.iter().filter_map(|id| world.node(*id));
+        if near.is_empty() || nodes.any(|node| scheduling.matches_node(node.spec.name.as_str(), &node.labels))
+        {
+            return None;
+        }
+        let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::RemoveNodeAffinity)?;
+        let mut plan = Plan::new(
+            say!("{ja}、必須の nodeAffinity を外す。", "{en} to remove its required nodeAffinity."),
+            actions,
+        );
+        plan.warn(say!(
+            "Pod がほかのノードでも動ける場合に限ります。",
+            "Only if the pod may run on other nodes."
+        ));
+        Some(plan)
+    }
+
     /// A new node that can access the pod's volumes; if `matching`, it also has the labels that the pod selects.
     fn add_node(&self, link: &Link, matching: bool) -> Option<Action> {
         let volumes = self.outcome.volumes(link);
         let places = volumes.iter().flat_map(|volume| volume.spec.requirements());
+        let pod = &self.outcome.world.pod(link.about.pod?)?.spec;
+        let affinity = pod
+            .scheduling
+            .node_affinity
+            .iter()
+            .flatten()
+            .take(matching.into())
+            .flat_map(|term| &term.expressions);
+        let required =
+            places.chain(affinity).filter(|one| matches!(one.operator, Operator::In | Operator::Exists));
         let mut labels: Vec<Label> =
-            places.filter_map(|one| Some(Label::new(&one.key, one.values.first()?))).collect();
-        labels.extend(
-            self.outcome.world.pod(link.about.pod?)?.spec.selector.iter().filter(|_| matching).cloned(),
-        );
+            required.map(|one| Label::new(&one.key, one.values.first().map_or("", |value| value))).collect();
+        labels.extend(pod.selector.iter().filter(|_| matching).cloned());
+        // Otherwise it resembles an existing node, so that it has the topology keys of spread and affinity.
+        let peer = self.outcome.nodes_near(link).first().and_then(|id| self.outcome.world.node(*id));
+        for label in peer.into_iter().flat_map(|node| &node.labels) {
+            if *label.key != *HOSTNAME && Label::find(&labels, &label.key).is_none() {
+                labels.push(label.clone());
+            }
+        }
         let node = Node::ready(name(&unnamed::nth(unnamed::SPARE_NODE, 1))?);
         Some(Action::manual(Command::Join(NodeSpec { labels, ..node.spec })))
     }
@@ -355,28 +434,36 @@ impl Context<'_> {
     /// Proposes to bring back each unavailable node that can access the pod's volumes. Returns whether there is one.
     fn reopen_nodes(&self, link: &Link, plans: &mut Vec<Plan>) -> bool {
         let count = plans.len();
-        plans.extend(self.outcome.nodes_near(link).into_iter().filter_map(|id| {
-            let (state, node) = (self.outcome.world.node(id)?, self.outcome.node(id).meta.name);
-            if !state.ready() {
-                Some(restart(&node))
-            } else if state.out_of_service.is_some() {
-                let sentence = say!(
-                    "{node} から out-of-service テイントを外す。",
-                    "Remove the out-of-service taint from {node}."
-                );
-                Some(Plan::new(sentence, [Action::RemoveOutOfService(node)]))
-            } else {
-                state.cordoned.then(|| {
-                    Plan::new(say!("{node} を uncordon する。", "Uncordon {node}."), [Action::Uncordon(node)])
+        plans.extend(
+            self.outcome
+                .nodes_near(link)
+                .into_iter()
+                .filter_map(|id| {
+                    let (state, node) = (self.outcome.world.node(id)?, self.outcome.node(id).meta.name);
+                    if !state.ready() {
+                        Some(restart(&node))
+                    } else if state.out_of_service.is_some() {
+                        Some(remove_taint(&node, Taint::OUT_OF_SERVICE))
+                    } else if state.cordoned {
+                        Some(Plan::new(
+                            say!("{node} を uncordon する。", "Uncordon {node}."),
+                            [Action::Uncordon(node)],
+                        ))
+                    } else {
+                        let pod = &self.outcome.world.pod(link.about.pod?)?.spec;
+                        let taint =
+                            state.spec.taints.iter().find(|taint| !pod.scheduling.tolerates(taint))?;
+                        is_ad_hoc(&taint.key).then(|| remove_taint(&node, &taint.key))
+                    }
                 })
-            }
-        }));
+                .take(MAX_NODES),
+        );
         plans.len() > count
     }
 
     fn no_node(&self, link: &Link, plans: &mut Vec<Plan>) -> Option<()> {
         let (pod, unavailable) = (link.about.pod?, self.reopen_nodes(link, plans));
-        let relaxed = self.relax_selector(link);
+        let relaxed = self.relax_selector(link).or_else(|| self.relax_affinity(link));
         plans.extend(relaxed.clone());
         let mut places =
             self.cluster().volumes.iter().flat_map(|volume| &volume.places).flat_map(|places| &places.value);
@@ -417,4 +504,30 @@ fn restart(node: &str) -> Plan {
         say!("{node} か、その kubelet を再起動する。", "Restart {node} or its kubelet."),
         [Action::RestartNode(node.into())],
     )
+}
+
+fn fencing(node: &str) -> Text {
+    say!(
+        "先に {node} の電源が切れていることを確認してください。",
+        "First make sure that {node} is powered off."
+    )
+}
+
+fn remove_taint(node: &str, key: &str) -> Plan {
+    let remove = Action::RemoveTaint { node: node.into(), key: key.into() };
+    let mut plan = Plan::new(
+        say!("{node} からテイント {key} を外す。", "Remove the taint {key} from {node}."),
+        [remove],
+    );
+    plan.warn(say!(
+        "テイントの理由がなくなっている場合に限ります。ほかの Pod もスケジュールされるようになります。",
+        "Only if the reason for the taint no longer applies: other pods can then be scheduled there too."
+    ));
+    plan
+}
+
+/// Whether a taint was probably set by a person. Controllers use a domain prefix or CamelCase, and their taints
+/// protect control planes, special hardware, and nodes that are starting or being removed.
+fn is_ad_hoc(key: &str) -> bool {
+    !key.contains(|letter: char| letter == '/' || letter.is_ascii_uppercase())
 }

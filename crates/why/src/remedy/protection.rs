@@ -15,6 +15,7 @@ impl Context<'_> {
         if plan.intent == Intent::FinishDeletion {
             return Some(plan);
         }
+        self.check_paused(&mut plan);
         let before = self.outcome.forecast.world();
         let end = Simulation::run(before, &plan.actions)?.settled();
         let deleted = self.deleted_volumes(&end);
@@ -33,6 +34,9 @@ impl Context<'_> {
         let released = !scales && deleted.iter().any(|(_, loss)| !reserved(&loss.volume));
         if released || plan.intent == Intent::AbandonVolume && !losses_between(before, &end).is_empty() {
             plan.warn(super::rebinding());
+        }
+        if let Some(retain) = self.retain_unsimulated(&plan) {
+            plan = retain.then(plan);
         }
         if let Some(retain) = self.retain_volumes(&deleted) {
             plan = retain.then(plan);
@@ -70,6 +74,52 @@ impl Context<'_> {
         );
         plan.warnings.extend(volumes.iter().flat_map(|(_, loss)| loss.assumptions()));
         Some(plan)
+    }
+
+    /// Retains the PVs of Terminating PVCs that are outside the simulation and may be held by a pod on a node
+    /// that the plan fences or restarts.
+    fn retain_unsimulated(&self, plan: &Plan) -> Option<Plan> {
+        let affected = |node: &str| {
+            plan.has(&Action::TaintOutOfService(node.into())) || plan.has(&Action::RestartNode(node.into()))
+        };
+        let retain = |claim: &Claim| {
+            let name = filled(&claim.volume).filter(|name| self.cluster().volumes.get("", name).is_none())?;
+            let policy = self.input.volumes.get("", name).and_then(|volume| text(&volume.reclaim));
+            let mut pods =
+                self.input.pods.iter().filter(|pod| {
+                    pod.meta.may_be_in(&claim.meta.namespace) && pod.on().is_some_and(affected)
+                });
+            (policy != Some("Retain") && pods.any(|pod| pod.claims.is_none() || pod.mounts(claim.name())))
+                .then(|| Action::RetainVolume(VolumeRef { name: name.into(), claim: ObjectRef::of(claim) }))
+        };
+        let terminating = self.input.claims.iter().filter(|claim| text(&claim.status) == Some("Terminating"));
+        let sentence = say!(
+            "このノードの Pod が保持しているかもしれない、Terminating の PVC の PV を Retain にする。",
+            "Retain the PVs of Terminating PVCs that pods on this node may be holding."
+        );
+        let mut retain = Plan::new(sentence, terminating.filter_map(retain));
+        retain.warn(
+            say!(
+                "それらの Pod は、再バインドするまで空のボリュームで起動するか、Pending のままになります。",
+                "Until you rebind them, those pods start on empty volumes or stay Pending."
+            )
+            .and(&super::rebinding()),
+        );
+        (!retain.actions.is_empty()).then_some(retain)
+    }
+
+    /// A paused Deployment rolls nothing out, and resuming it releases changes that only its owner can judge.
+    fn check_paused(&self, plan: &mut Plan) {
+        for action in &mut plan.actions {
+            let Some(ObjectRef { kind, namespace, name }) = action.rolls_out() else { continue };
+            if self.input.workloads(*kind).get(namespace, name).is_some_and(|workload| workload.paused) {
+                plan.warnings.push(say!(
+                    "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
+                    "deployment/{name} is paused: review its pending changes, then resume it (rollout resume)."
+                ));
+                *action = action.clone().by_hand();
+            }
+        }
     }
 
     /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the input does not

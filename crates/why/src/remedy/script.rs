@@ -7,7 +7,7 @@ use super::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::answer::ManualStep;
 use crate::constraints::OUT_OF_SERVICE;
 use crate::shell::{cluster_options, is_plain};
-use crate::situation::Situation;
+use crate::situation::{Kind, Situation};
 use crate::unnamed;
 use std::cell::Cell;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
@@ -131,7 +131,9 @@ impl Kubectl<'_> {
             Action::TaintOutOfService(node) => {
                 format!("taint nodes {} {OUT_OF_SERVICE}=nodeshutdown:NoExecute --overwrite", name(node)?)
             }
-            Action::RemoveOutOfService(node) => format!("taint nodes {} {OUT_OF_SERVICE}-", name(node)?),
+            Action::RemoveTaint { node, key } => {
+                format!("taint nodes {} {}-", name(node)?, is_plain(key).then_some(key)?)
+            }
             Action::RestartNode(node) => {
                 format!("wait node {} --for=condition=Ready --timeout=10m", name(node)?)
             }
@@ -150,8 +152,8 @@ impl Kubectl<'_> {
                 &self.object(&workload.object)?,
                 &format!(r#"{{"template":{{"spec":{{{}}}}}}}"#, pod_fields(edit)?),
             ),
-            Action::RollBack { workload, replica_set } => {
-                return self.roll_back(&workload.object, replica_set);
+            Action::RollBack { workload, history } => {
+                return self.roll_back(&workload.object, history);
             }
             Action::SetTemplateClass { workload, index, class } => {
                 return self.set_template_class(&workload.object, *index, class);
@@ -221,24 +223,17 @@ impl Kubectl<'_> {
         Some(self.command(&format!("create -f {}{}", file(object), self.namespace(object)?)))
     }
 
-    fn roll_back(&self, deployment: &ObjectRef, replica_set: &str) -> Option<Vec<String>> {
-        let (deployment_name, namespace) = (name(&deployment.name)?, self.namespace(deployment)?);
-        let revision = match self
-            .input
-            .replica_sets
-            .get(&deployment.namespace, replica_set)
-            .and_then(|set| set.revision)
-        {
-            Some(revision) => revision.to_string(),
-            // kubectl rejects an empty value, so a failed lookup rolls nothing back.
-            None => self.lookup(
-                &format!("replicaset {}{namespace}", name(replica_set)?),
-                r".metadata.annotations.deployment\.kubernetes\.io/revision",
-            ),
-        };
-        Some(vec![self.command(&format!(
-            "rollout undo deployment/{deployment_name}{namespace} --to-revision={revision}"
-        ))])
+    fn roll_back(&self, workload: &ObjectRef, history: &str) -> Option<Vec<String>> {
+        let (target, namespace) = (workload.kind.object(name(&workload.name)?), self.namespace(workload)?);
+        // kubectl rejects an empty value, so a failed lookup rolls nothing back.
+        let lookup = |kind, path| Some(self.lookup(&format!("{kind} {}{namespace}", name(history)?), path));
+        let revision =
+            match self.input.replica_sets.get(&workload.namespace, history).and_then(|set| set.revision) {
+                _ if workload.kind == Kind::StatefulSet => lookup("controllerrevision", ".revision")?,
+                Some(revision) => revision.to_string(),
+                None => lookup("replicaset", r".metadata.annotations.deployment\.kubernetes\.io/revision")?,
+            };
+        Some(vec![self.command(&format!("rollout undo {target}{namespace} --to-revision={revision}"))])
     }
 
     fn set_template_class(&self, set: &ObjectRef, index: usize, class: &str) -> Option<Vec<String>> {
@@ -279,6 +274,9 @@ fn pod_fields(edit: &PodEdit) -> Option<String> {
             let removed = removed.map(|key| is_plain(key).then(|| format!(r#""{key}":null"#)));
             let added = host.iter().map(|host| Some(format!(r#""{HOSTNAME}":"{}""#, name(host)?)));
             format!(r#","nodeSelector":{{{}}}"#, removed.chain(added).collect::<Option<Vec<_>>>()?.join(","))
+        }
+        PodEdit::RemoveNodeAffinity => {
+            r#","affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":null}}"#.into()
         }
         PodEdit::Unconstrain => return None,
     };

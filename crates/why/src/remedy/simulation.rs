@@ -6,10 +6,11 @@ use crate::diagnosis::Outcome;
 use crate::unnamed;
 use crate::world::name;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimSpec, Class, Command, DataLoss, Effect, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
-    When, WorkloadId, WorkloadKind, WorkloadSpec, World,
+    Taint, When, WorkloadId, WorkloadKind, WorkloadSpec, World,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
@@ -97,7 +98,8 @@ fn related(one: &Pod, other: &Pod) -> bool {
     }
 }
 
-/// A pod that is not Ready and belongs to the workload of the goal's pod, or to a user of its PVC.
+/// A pod that is not Ready and belongs to the workload of the goal's pod, or to a user of its PVC;
+/// or else one of those whose workload lacks replicas.
 fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
     let concerned = |(id, pod): &(PodId, &Pod)| match goal {
         Goal::Pod(goal) => goal == *id,
@@ -107,9 +109,12 @@ fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
         Goal::Volume(_) => false,
     };
     let mut waiting = world.pods().filter(|(_, pod)| pod.active() && !pod.ready && !pod.finished());
-    waiting
-        .find(|(_, pod)| before.pods().filter(concerned).any(|(_, own)| related(own, pod)))
-        .map(|(id, _)| id)
+    let short = |(_, pod): &(PodId, &Pod)| {
+        let workload = pod.owner.and_then(|owner| world.workload(owner.workload));
+        workload.is_some_and(|workload| workload.pods.len() < workload.spec.replicas as usize)
+    };
+    let waiting = waiting.find(|(_, pod)| before.pods().filter(concerned).any(|(_, own)| related(own, pod)));
+    waiting.or_else(|| before.pods().filter(concerned).find(short)).map(|(id, _)| id)
 }
 
 /// One world to which actions have been applied.
@@ -135,6 +140,20 @@ impl<'a> Simulation<'a> {
     }
 
     fn apply(&mut self, command: Command) -> Option<()> {
+        let rejected = match &command {
+            Command::CreatePod(pod) => self.world.rejecting_quota(pod, &[]),
+            Command::CreateClaim(claim) => {
+                let no_pod = PodSpec {
+                    namespace: claim.namespace.clone(),
+                    ..PodSpec::new(claim.name.clone(), Vec::new())
+                };
+                self.world.rejecting_quota(&no_pod, std::slice::from_ref(claim))
+            }
+            _ => None,
+        };
+        if rejected.is_some() {
+            return None;
+        }
         self.world.apply(&command).ok()?;
         self.commands.push(command);
         Some(())
@@ -151,6 +170,7 @@ impl<'a> Simulation<'a> {
         let node = |node: &str| self.before.node_named(&name(node)?);
         let volume = |volume: &str| self.before.volume_named(&name(volume)?);
         let command = match action {
+            Action::RetainVolume(pv) if volume(&pv.name).is_none() => return Some(()),
             Action::RetainVolume(pv) => Command::SetReclaim(volume(&pv.name)?, Reclaim::Retain),
             Action::ReserveVolume(pv) => Command::ClearClaimRef(volume(&pv.name)?, true),
             Action::ClearClaimRef(pv) => Command::ClearClaimRef(volume(pv)?, false),
@@ -185,7 +205,10 @@ impl<'a> Simulation<'a> {
             Action::Cordon(name) => Command::Cordon(node(name)?),
             Action::Uncordon(name) => Command::Uncordon(node(name)?),
             Action::TaintOutOfService(name) => Command::TaintOutOfService(node(name)?, Effect::NoExecute),
-            Action::RemoveOutOfService(name) => Command::Untaint(node(name)?),
+            Action::RemoveTaint { node: name, key } if key == Taint::OUT_OF_SERVICE => {
+                Command::Untaint(node(name)?)
+            }
+            Action::RemoveTaint { node: name, key } => Command::RemoveTaint(node(name)?, key.as_str().into()),
             Action::RestartNode(name) => {
                 let id = node(name)?;
                 self.apply(Command::PowerOn(id))?;
@@ -198,10 +221,7 @@ impl<'a> Simulation<'a> {
             Action::UseRecreateStrategy(workload) => {
                 Command::SetStrategy(self.workload(workload)?, WorkloadKind::Recreate)
             }
-            Action::EditTemplate(workload, edit) => {
-                self.apply(self.update(workload, |spec| spec.template = edited(&spec.template, edit))?)?;
-                Command::Rollout(self.workload(workload)?)
-            }
+            Action::EditTemplate(workload, edit) => self.edit_template(workload, edit)?,
             Action::RollBack { workload, .. } => self.roll_back(workload)?,
             Action::SetTemplateClass { workload, index, class } => {
                 let class = self.class(class)?.name;
@@ -229,11 +249,22 @@ impl<'a> Simulation<'a> {
         Some(Command::ReplaceWorkload(id, spec.into(), current.revision))
     }
 
+    fn edit_template(&self, workload: &WorkloadRef, edit: &PodEdit) -> Option<Command> {
+        let id = self.workload(workload)?;
+        let current = self.world.workload(id)?;
+        let newest =
+            current.old_templates.iter().map(|(revision, _)| *revision).fold(current.revision, u32::max);
+        let spec = WorkloadSpec { template: edited(&current.template, edit), ..current.spec.clone() };
+        Some(Command::ReplaceWorkload(id, spec.into(), newest + 1))
+    }
+
     fn roll_back(&self, workload: &WorkloadRef) -> Option<Command> {
-        let pod = self.before.pod(workload.pod.pod(self.before)?)?;
-        let owner = pod.owner?;
-        let mut spec = self.world.workload(owner.workload)?.spec.clone();
-        spec.template = PodSpec { name: spec.template.name, ..PodSpec::clone(&pod.spec) };
+        let owner = self.before.pod(workload.pod.pod(self.before)?)?.owner?;
+        let current = self.world.workload(owner.workload)?;
+        let spec = WorkloadSpec {
+            template: PodSpec::clone(current.template_of(owner.revision)),
+            ..current.spec.clone()
+        };
         Some(Command::ReplaceWorkload(owner.workload, spec.into(), owner.revision))
     }
 
@@ -280,7 +311,11 @@ fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
             spec.selector.retain(|label| !remove.iter().any(|key| **key == *label.key));
             spec.selector.extend(host.iter().map(|host| Label::new(HOSTNAME, host)));
         }
-        PodEdit::Unconstrain => spec.selector.clear(),
+        PodEdit::RemoveNodeAffinity => Arc::make_mut(&mut spec.scheduling).node_affinity = None,
+        PodEdit::Unconstrain => {
+            spec.selector.clear();
+            Arc::make_mut(&mut spec.scheduling).node_affinity = None;
+        }
     }
     spec
 }
