@@ -122,7 +122,7 @@ fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut us
         ));
     }
     if let (Goal::Pod(pod), Ends::Never) = (goal, answer.ends)
-        && !answer.ways.iter().any(|way| way.after.is_some() || !way.manual_steps.is_empty())
+        && !answer.ways.iter().any(|way| !way.manual || !way.manual_steps.is_empty())
         && let Some(way) = forecast.ways_out(pod).first()
     {
         return Some(format!("no way out, though there is {:?}", way.commands));

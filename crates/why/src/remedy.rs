@@ -7,6 +7,7 @@
 mod action;
 mod claim;
 mod context;
+mod estimate;
 mod failure;
 mod pod;
 mod protection;
@@ -14,6 +15,7 @@ mod script;
 mod simulation;
 
 pub(crate) use action::Action;
+pub(crate) use estimate::qualify_recovery;
 pub(crate) use simulation::Simulation;
 
 use crate::answer::{Answer, Ends, Remedy, Text, listed, say};
@@ -41,7 +43,10 @@ pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Remedy> {
     }
     let observed = outcome.observed(index);
     let observed = observed.as_ref().map(|outcome| Context { outcome, ..assumed });
-    observed.filter(|context| !context.proposals().is_empty()).unwrap_or(assumed).fixes()
+    let context = observed.filter(|context| !context.proposals().is_empty()).unwrap_or(assumed);
+    let mut fixes = context.fixes();
+    fixes.iter_mut().for_each(|fix| estimate::qualify_fix(index, context.outcome, fix));
+    fixes
 }
 
 /// Makes data loss the headline if the object's volumes will be deleted even when nobody acts, and makes sure

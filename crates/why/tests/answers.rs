@@ -39,7 +39,7 @@ fn no_name_that_was_made_up_for_the_model_gets_out() {
 }
 
 #[test]
-fn a_wait_without_end_rests_on_lines_and_has_a_timed_or_manual_fix() {
+fn a_wait_without_end_rests_on_lines_and_has_a_complete_or_manual_fix() {
     let mut lacking = Vec::new();
     for (name, _, answers) in all(Lang::En) {
         // What the API server refused to create is not there to be played.
@@ -48,13 +48,13 @@ fn a_wait_without_end_rests_on_lines_and_has_a_timed_or_manual_fix() {
             .iter()
             .filter(|one| one.ends == Ends::Never && !one.sentence.contains("API server"))
         {
-            let timed = answer.ways.iter().any(|way| way.after.is_some() || !way.manual_steps.is_empty());
+            let complete = answer.ways.iter().any(|way| !way.manual || !way.manual_steps.is_empty());
             let rests = answer
                 .because
                 .iter()
                 .all(|link| !link.lines.is_empty() || link.sentence.starts_with("Before you act"));
-            if !timed || !rests {
-                lacking.push(format!("{name}, timed {timed}, lines {rests}: {}", answer.sentence));
+            if !complete || !rests {
+                lacking.push(format!("{name}, complete {complete}, lines {rests}: {}", answer.sentence));
             }
         }
     }

@@ -62,6 +62,19 @@ fn a_class_typo_is_corrected_in_the_volume_claim_template() {
 }
 
 #[test]
+fn fencing_a_node_is_not_promised_to_work_against_topology_spread() {
+    let fencing = |input: &str| fix_with(&diagnose(input), "out-of-service").clone();
+    let strict = fencing(&dump("way-dead-and-spread"));
+    assert!(strict.manual && strict.after.is_none(), "{strict:#?}");
+
+    let relaxed = dump("way-dead-and-spread").replace("DoNotSchedule", "ScheduleAnyway");
+    assert!(fencing(&relaxed).after.is_some(), "{:#?}", fencing(&relaxed));
+
+    let unmodelled = fencing(&relaxed.replace("schedulerName: default-scheduler", "schedulerName: volcano"));
+    assert!(unmodelled.after.is_none() && warns(&unmodelled, "spec.schedulerName"), "{unmodelled:#?}");
+}
+
+#[test]
 fn without_the_statefulset_its_pvc_is_not_deleted() {
     let answer = diagnose(&dump("way-class-typo-sts").replace("\n  kind: StatefulSet", "\n  kind: Hidden"));
     assert!(answer.ways.iter().all(|fix| fix.manual && fix.commands.is_empty()), "{answer:#?}");

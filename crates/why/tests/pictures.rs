@@ -94,8 +94,8 @@ fn nothing_is_drawn_that_the_paste_does_not_name() {
             }
         }
     }
-    // A sketch needs a duration, which human work does not have.
-    assert!(seen > 150 && moved > 50, "{seen} situations are drawn, {moved} ways out");
+    // A sketch needs a duration, which manual and unverified fixes do not have.
+    assert!(seen > 150 && moved > 40, "{seen} situations are drawn, {moved} ways out");
 }
 
 #[test]

@@ -549,3 +549,16 @@ fn a_result_that_depends_on_scoring_is_not_safe() {
     });
     assert_verdict(found, Verdict::Unknown, "scheduler picks other nodes");
 }
+
+#[test]
+fn why_does_not_promise_recovery_through_an_unmodelled_field() {
+    for (scheduler, ends) in [("default-scheduler", Ends::Itself), ("volcano", Ends::Unknown)] {
+        let seen = cluster(|all| {
+            all[A]["status"]["conditions"][0]["status"] = "Unknown".into();
+            all[A]["spec"]["taints"] =
+                json!([{"key": "node.kubernetes.io/out-of-service", "effect": "NoExecute"}]);
+            all[POD]["spec"]["schedulerName"] = scheduler.into();
+        });
+        assert_eq!(waits(&seen, Lang::En)[0].ends, ends, "{scheduler}");
+    }
+}

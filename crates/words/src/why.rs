@@ -31,7 +31,7 @@ texts! {
             "This volume was mounted without Kubernetes knowing. When its files are lost, kubectl shows at most a pod that stays Terminating.";
         Objects: "待っているもの", "What waits";
         Evidence: "根拠になった行", "The lines that count";
-        WaysOut: "できること（影響の小さい順）", "Ways out, least harm first";
+        WaysOut: "対処（安全な順）", "Fixes, safest first";
         Now: "今のようす", "How it is now";
         SeeIt: "動かして見る", "See it happen";
         Elsewhere: "別のノード", "another node";

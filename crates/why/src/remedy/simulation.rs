@@ -91,7 +91,7 @@ fn runs(pod: &Pod) -> bool {
 }
 
 /// Whether two pods belong to one workload, or one was recreated from the other.
-fn related(one: &Pod, other: &Pod) -> bool {
+pub(super) fn related(one: &Pod, other: &Pod) -> bool {
     match one.owner.zip(other.owner) {
         Some((one, other)) => one.workload == other.workload,
         None => one.name == other.name && one.spec.namespace == other.spec.namespace,

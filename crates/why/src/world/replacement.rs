@@ -70,7 +70,7 @@ impl Index<'_> {
     }
 
     /// An unscheduled copy of a pod. DaemonSet and static pods stay on their node.
-    pub(super) fn copy_of(&self, pod: &Pod) -> Pod {
+    pub(crate) fn copy_of(&self, pod: &Pod) -> Pod {
         let pinned = matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)));
         self.admit(Pod { node: pod.node.clone().filter(|_| pinned), ..pod.clone() }, None)
     }

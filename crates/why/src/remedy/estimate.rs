@@ -1,0 +1,68 @@
+//! Withdraws time estimates that rest on scheduling or admission that is not simulated.
+
+use super::simulation::{Simulation, related};
+use super::{Action, join};
+use crate::answer::{Answer, Cause, Ends, Remedy, say};
+use crate::coverage::{Coverage, Gap};
+use crate::diagnosis::Outcome;
+use crate::world::Index;
+
+/// Removes the duration of a fix that depends on something unmodelled, and says why.
+pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Remedy) {
+    let Some(gap) = fix.after.and_then(|_| gaps(index, outcome, &fix.actions).into_iter().next()) else {
+        return;
+    };
+    let caveat = say!(
+        "Pod が起動するかどうかは確認できていません。",
+        "It could not be verified that the pod then starts."
+    );
+    fix.after = None;
+    fix.risk = join(fix.risk.take().into_iter().chain([caveat, gap.sentence()]));
+}
+
+/// Turns "resolves by itself" into "unknown" if a manifest has something unmodelled that could prevent it.
+/// What the input omits is already covered by the hypotheses.
+pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, answer: &mut Answer) {
+    if answer.ends != Ends::Itself {
+        return;
+    }
+    let omission = |gap: &Gap| matches!(gap, Gap::NoManifests | Gap::MissingKind(_) | Gap::MissingObject(_));
+    let Some(gap) = gaps(index, outcome, &[]).into_iter().find(|gap| !omission(gap)) else { return };
+    (answer.ends, answer.within) = (Ends::Unknown, None);
+    answer.outlook =
+        say!("自然に回復するかどうかは判定できません。", "Cannot tell whether this recovers by itself.")
+            .and(&gap.sentence());
+    if answer.cause == Cause::SlowButNormal {
+        answer.cause = Cause::Unknown;
+    }
+}
+
+/// The gaps around every pod that has to be scheduled, or replaced, after `actions`.
+fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
+    let before = outcome.forecast.world();
+    let Some(end) = Simulation::run(before, actions).map(Simulation::settled) else { return Vec::new() };
+    let scheduled = end
+        .pods()
+        .filter(|(id, pod)| pod.on().is_some() && before.pod(*id).is_none_or(|old| old.on().is_none()));
+    let scheduled = Vec::from_iter(scheduled);
+    let mut coverage = Coverage::new(index);
+    for ((id, old), pod) in before.pods().zip(outcome.hypothesis.cluster.pods.iter()) {
+        let deleted = end.pod(id).is_some_and(|pod| !pod.active());
+        if !scheduled.iter().any(|(new_id, new)| *new_id == id || deleted && related(old, new)) {
+            continue;
+        }
+        match index
+            .seen
+            .pods
+            .get(&pod.meta.namespace, &pod.meta.name)
+            .filter(|pod| pod.constraints.from_manifest)
+        {
+            None => coverage.gaps.push(Gap::NoManifests),
+            Some(pod) if deleted && pod.controller().is_some() => coverage.check_replacement(pod),
+            Some(pod) => coverage.check_new_pod(&index.copy_of(pod)),
+        }
+    }
+    // The diagnosis judges provisioners and failing volumes from their events.
+    coverage.gaps.retain(|gap| !matches!(gap, Gap::Provisioning { .. } | Gap::Unhealthy(_)));
+    coverage.gaps
+}
