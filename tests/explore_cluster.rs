@@ -61,7 +61,7 @@ fn settled(never_force: bool) -> World {
 #[test]
 fn blows_and_people_at_every_point() {
     let found = explore(settled(false), &search(everything, 2));
-    counts("everything, 2 strokes", &found, 13_086, 16_702, 0);
+    counts("everything, 2 strokes", &found, 13_100, 16_716, 0);
     for what in [
         What::MultiAttachNode,
         What::MultiAttachPod,
@@ -113,7 +113,7 @@ fn at_every_pace() {
 #[test]
 fn without_any_force_there_is_one_writer() {
     let found = explore(settled(true), &search(gentle, 3));
-    counts("gentle and never forced, 3 strokes", &found, 60_390, 80_059, 14);
+    counts("gentle and never forced, 3 strokes", &found, 60_568, 80_279, 14);
     assert_eq!(found.damage, []);
     assert!(!found.seen.contains(&What::ForceDetaching));
     assert_eq!(found.outside, 0, "CSI's order of calls holds");
@@ -124,10 +124,10 @@ fn without_any_force_there_is_one_writer() {
 #[test]
 fn the_timer_alone_makes_two_writers() {
     let two = explore(settled(false), &search(gentle, 2));
-    counts("gentle, 2 strokes", &two, 1892, 2413, 0);
+    counts("gentle, 2 strokes", &two, 1894, 2415, 0);
     assert_eq!(two.damage, []);
     let three = explore(settled(false), &search(gentle, 3));
-    counts("gentle, 3 strokes", &three, 70_059, 90_953, 14);
+    counts("gentle, 3 strokes", &three, 70_257, 91_193, 14);
     let blows = vec![Command::PowerOff(NODE_A), Command::PowerOn(NODE_A), Command::Disconnect(NODE_A)];
     assert_eq!(two_writers(&three), Some(&blows));
 }

@@ -169,7 +169,7 @@ fn search(moves: Moves, strokes: u32) -> Search {
 #[test]
 fn what_is_stored_is_kept_in_every_order() {
     let found = explore(start(), &search(storage, 3));
-    counts("storage, 3 strokes", &found, 90_084, 110_595, 2677);
+    counts("storage, 3 strokes", &found, 90_948, 111_559, 2654);
     for what in [
         What::FileSystemGrown,
         What::SnapshotReady,

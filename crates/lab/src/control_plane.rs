@@ -51,6 +51,14 @@ impl Speed {
         }
     }
 
+    /// Accelerated control planes run side by side, so they trade memory and parallelism for CPU time.
+    fn environment(self) -> &'static [(&'static str, &'static str)] {
+        match self {
+            Speed::RealTime => &[],
+            Speed::Accelerated => &[("GOMAXPROCS", "1"), ("GOGC", "200")],
+        }
+    }
+
     fn arguments(self, program: &str) -> &'static str {
         match (self, program) {
             (Speed::RealTime, _) => "",
@@ -169,6 +177,7 @@ impl ControlPlane {
             .args(self.flags.speed.arguments(program).split_whitespace())
             .current_dir(&self.folder)
             .env_clear()
+            .envs(self.flags.speed.environment().iter().copied())
             .process_group(0)
             .stdin(Stdio::null())
             .stdout(log.try_clone()?)

@@ -35,8 +35,8 @@ pub struct Options {
     /// The binary to test; by default `tsunagu` in the directory of this one
     #[arg(long)]
     pub binary: Option<PathBuf>,
-    /// How many control planes run in parallel; each needs about 500 MB
-    #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u8).range(1..))]
+    /// How many control planes run in parallel; each needs about 600 MB
+    #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u8).range(1..))]
     pub jobs: u8,
     /// Where the files of each mismatch are saved, in a directory per seed
     #[arg(long, default_value = "target/differential")]

@@ -36,7 +36,10 @@ fn main() -> Result<()> {
 fn diff(options: &differential::Options) -> Result<()> {
     let report = differential::run(&Programs::find()?, options)?;
     println!("\n{report}");
-    ensure!(report.passes(), "a threshold was missed; see {}", options.artifacts.display());
+    if !report.passes() {
+        eprintln!("A threshold was missed; see {}", options.artifacts.display());
+        std::process::exit(1);
+    }
     Ok(())
 }
 

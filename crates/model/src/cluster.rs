@@ -30,6 +30,7 @@
 mod api;
 pub mod attach;
 mod attacher;
+mod backoff;
 mod bytes;
 mod command;
 mod contents;

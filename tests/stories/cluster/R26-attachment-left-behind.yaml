@@ -22,7 +22,8 @@ steps:
     because: machine-gone
   # Somebody makes sure that the disk is free, and removes the finalizer by hand.
   - remove-attachment: {volume: pv-1, node: node-a}
-  - advance: {by: 5m}
+  # The attacher's next retry can be up to 5 minutes away.
+  - advance: {by: 10m}
 expect:
   pods: {app-2: {status: Running}}
   volumes: {pv-1: {attached: [node-b], damage: none}}

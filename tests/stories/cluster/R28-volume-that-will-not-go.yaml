@@ -24,5 +24,7 @@ steps:
       volumes: {pv-1: {phase: Released, keptBy: still-attached, attached: [node-a]}}
     because: still-attached
   - advance: {by: 2m}
+  # It is detached by now, but the provisioner's next retry can be up to 5 minutes away.
+  - advance: {by: 5m}
 expect:
   volumes: {pv-1: absent}

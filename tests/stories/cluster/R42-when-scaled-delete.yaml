@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 'whenScaled: Delete では空の実体から始まる', en: 'With whenScaled: Delete the next one begins empty'}
+title: {ja: 'whenScaled: Delete ではスケールアップが古い PVC を待つ', en: 'With whenScaled: Delete, scaling up waits for the old PVC'}
 model: cluster
 because: old-claim-remains
 given:
@@ -34,6 +34,7 @@ steps:
       workloads: {web: {pods: 1, why: [old-claim-remains, claim-in-use], waitEnds: never}}
   - delete-pod: {pod: reader}
   - advance: {by: 10m}
+# The controller does not watch PVCs. `stateful-set-misses-claim-deletion` continues from here.
 expect:
-  workloads: {web: {ready: 3, waitsFor: absent}}
-  claims: {data-web-1: {phase: Bound, volume: pv-4}, data-web-2: {phase: Bound, volume: pv-5}}
+  workloads: {web: {pods: 1, why: [claim-deletion-missed], waitEnds: never}}
+  claims: {data-web-1: absent, data-web-2: absent}

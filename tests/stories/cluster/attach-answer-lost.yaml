@@ -17,7 +17,8 @@ steps:
   # The pod goes before anybody knows; another comes on the other node.
   - force-delete-pod: {pod: web-1}
   - create-pod: {name: web-2, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-b}]}
-  - advance: {by: 10m}
+  # The attacher's next retry can be up to 5 minutes away.
+  - advance: {by: 15m}
 expect:
   # No Multi-Attach: nothing is known for certain. To be sure it is detached first.
   pods: {web-2: {status: Running, multiAttach: 0}}

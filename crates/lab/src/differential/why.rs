@@ -48,6 +48,11 @@ enum ManualStep {
 }
 
 impl Fix {
+    /// Whether it says itself that it is not enough.
+    fn is_incomplete(&self) -> bool {
+        self.manual && self.manual_steps.is_empty() && !self.commands.is_empty()
+    }
+
     /// Whether the lab can do every step.
     fn is_executable(&self) -> bool {
         match self.manual_steps[..] {
@@ -98,7 +103,8 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     let Some(answers) = ask(trial, before)? else {
         return Ok(Some(Outcome::new(Finding::NoAnswer, "why".into())));
     };
-    let diagnosis = first_diagnosis(&answers, before).filter(|(answer, _)| !answer.ways.is_empty());
+    let diagnosis = first_diagnosis(&answers, before)
+        .filter(|(answer, _)| answer.ways.first().is_some_and(|fix| !fix.is_incomplete()));
     if diagnosis.is_none() {
         // No fix is needed if the cluster recovers by itself.
         trial.cluster.wait(QUIET_CONFIRMED, |state| !state.same_as(before))?;
@@ -176,13 +182,12 @@ fn failure(fix: &Fix, target: &Target<'_>, before: &State, after: &State) -> Opt
     harmed.filter(|_| fix.risk.is_none()).map(|app| format!("{app} lost a pod without a warning"))
 }
 
-/// Runs the commands in order, and returns whether all succeeded. Manual steps follow the commands that
-/// protect volumes.
+/// Runs the commands in order, and returns whether all succeeded. Manual steps are done where the commands
+/// wait for the node, or else at the end.
 fn apply(trial: &mut Trial<'_>, fix: &Fix) -> Result<bool> {
-    let protective =
-        fix.commands.iter().take_while(|command| command.starts_with("kubectl patch pv ")).count();
-    let (first, rest) = fix.commands.split_at(protective);
-    if !run_all(trial, first)? {
+    let script = fix.commands.join(" &&\n");
+    let (first, rest) = script.split_at(script.find("kubectl wait node").unwrap_or(script.len()));
+    if !run(trial, first.trim_end_matches(" &&\n"))? {
         return Ok(false);
     }
     if fix.manual_steps.contains(&ManualStep::RepairDriver) {
@@ -193,14 +198,9 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix) -> Result<bool> {
             trial.cluster.switch(node, Power::On)?;
         }
     }
-    run_all(trial, rest)
+    run(trial, rest)
 }
 
-fn run_all(trial: &mut Trial<'_>, commands: &[String]) -> Result<bool> {
-    for command in commands {
-        if !trial.cluster.shell(command, trial.directory, QUIET_CONFIRMED)? {
-            return Ok(false);
-        }
-    }
-    Ok(true)
+fn run(trial: &mut Trial<'_>, script: &str) -> Result<bool> {
+    Ok(script.is_empty() || trial.cluster.shell(script, trial.directory, QUIET_CONFIRMED)?)
 }

@@ -205,6 +205,7 @@ impl World {
             sets: Vec::new(),
             old_templates: Vec::new(),
             made: 0,
+            missed_deletion: None,
             pods: Default::default(),
             gone: false,
         };
@@ -287,6 +288,7 @@ impl World {
             return self.nothing(log, About::workload(id));
         }
         spec.replicas = replicas;
+        self.workloads[id.index()].missed_deletion = None;
         self.tell(log, Actor::Person, What::Scaled, About::workload(id).many(replicas as usize));
         Ok(())
     }

@@ -5,11 +5,12 @@
 //! and the external-attacher's `pkg/controller/csi_handler.go`.
 //!
 //! Left out: the 100 to 200 ms in which a new attachment counts as in use before the Node's own
-//! list comes back; retries of the external-attacher beside those of the controller; drivers
+//! list comes back; failed retries of the external-attacher beside those of the controller; drivers
 //! that keep a machine from writing when its disk is taken (fencing): here a process whose disk
 //! was taken may still write.
 
 use super::attach::{Blocker, Call, Forced, Kind, LOOP, Wish};
+use super::backoff::MAX_INTERVAL;
 use super::command::{Actor, Move};
 use super::event::{About, What};
 use super::id::{PodId, VolumeId};
@@ -177,6 +178,9 @@ impl World {
             Kind::Attach => self.attach_refused(call),
             Kind::Detach => self.detach_refused(call),
         };
+        if refused.is_none() && fault.is_none() && self.await_attacher_retry(call) {
+            return;
+        }
         let lost = fault.map(|_| Rule::CallFailed);
         let told = refused.or(lost);
         let what = match (call.kind, told) {
@@ -201,6 +205,26 @@ impl World {
         }
         self.poke();
         self.changed();
+    }
+
+    /// Postpones a call that would now succeed until the external-attacher retries it. Returns `false` if
+    /// the attacher is not backing off.
+    fn await_attacher_retry(&mut self, call: &Call) -> bool {
+        use Rule::{HeldElsewhere, LimitReached, MachineGone, NodeGone};
+        let Ok(at) = self.attachment(call.volume, call.node) else { return false };
+        let backs_off = matches!(
+            (call.kind, self.attachments[at].refused),
+            (Kind::Attach, Some(HeldElsewhere | LimitReached | NodeGone)) | (Kind::Detach, Some(MachineGone))
+        );
+        if !backs_off {
+            return false;
+        }
+        // A VolumeAttachment does not record how often it has failed, so assume the longest interval.
+        let began = self.next_retry(MAX_INTERVAL);
+        let ends = began + self.takes(|timings| call.kind.takes(timings));
+        self.attachments[at].refused = None;
+        self.flights.push(Flight { call: *call, began, ends, fault: None });
+        true
     }
 
     /// What a call does that was not refused, whether or not its answer is heard.

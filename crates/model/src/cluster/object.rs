@@ -3,6 +3,7 @@
 
 use super::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
 use super::quantity::Quantity;
+use super::retention::MissedDeletion;
 use super::rule::Rule;
 use super::terms::{ClaimSpec, Label, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec};
 use crate::place::{Name, NodeId};
@@ -254,6 +255,10 @@ pub struct Volume {
     pub refused: Option<Rule>,
     /// Who wrote when. In order of the beginning.
     pub writes: Vec<Session>,
+    /// Since when the provisioner has been failing to delete it.
+    pub(crate) delete_failing_since: Option<Millis>,
+    /// When the provisioner retries, once the cause of those failures is gone.
+    pub(crate) delete_retry: Option<Millis>,
 }
 
 /// Where a volume stands.
@@ -320,6 +325,8 @@ pub struct Workload {
     pub old_templates: Vec<(u32, Arc<PodSpec>)>,
     /// How many pods it has made, for their names.
     pub made: u32,
+    /// Set while a StatefulSet still waits for a PVC that is already gone.
+    pub(crate) missed_deletion: Option<MissedDeletion>,
     /// Its pods that are not gone, in the order of their numbers.
     pub pods: Vec<PodId>,
     /// Whether it was deleted.

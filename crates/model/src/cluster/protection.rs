@@ -53,6 +53,7 @@ impl World {
         claim.gone = true;
         let volume = claim.volume.filter(|_| claim.bound);
         self.tell(log, Actor::Volumes, What::ClaimGone, About::claim(id));
+        self.miss_deletion(id);
         if let Some(volume) = volume
             && self.volumes[volume.index()].claim == Some(id)
         {
@@ -67,7 +68,8 @@ impl World {
         let volume = &self.volumes[id.index()];
         let due = volume.exists() && (volume.deleted.is_some() || volume.disk_goes());
         let stays = self.volume_stays(id);
-        (due && (stays.is_none() || stays != volume.refused)).then_some(self.now)
+        (due && (stays.is_none() || stays != volume.refused))
+            .then_some(volume.delete_retry.unwrap_or(self.now))
     }
 
     /// What keeps a volume that is to go.
@@ -102,8 +104,13 @@ impl World {
     pub(super) fn reclaim(&mut self, id: VolumeId, log: &mut Log) {
         let stays = self.volume_stays(id);
         let disk_goes = self.volumes[id.index()].disk_goes() && self.provisions(id);
+        let failing_since = self.volumes[id.index()].delete_failing_since.filter(|_| disk_goes);
+        // An interval that doubles is about as long as all earlier ones together.
+        let retry = failing_since.filter(|_| stays.is_none()).map(|since| self.next_retry(self.now - since));
         let volume = &mut self.volumes[id.index()];
-        volume.refused = stays;
+        (volume.refused, volume.delete_retry) = (stays, retry);
+        volume.delete_failing_since =
+            (disk_goes && stays.is_some()).then(|| failing_since.unwrap_or(self.now));
         let actor = if disk_goes { Actor::Provisioner } else { Actor::Volumes };
         let about = About::volume(id);
         match stays {
@@ -113,6 +120,7 @@ impl World {
                 }
                 self.tell(log, actor, What::VolumeStays, about.by(rule));
             }
+            None if retry.is_some_and(|at| at > self.now) => {}
             None => {
                 volume.phase = VolumePhase::Deleted;
                 if disk_goes {

@@ -195,6 +195,7 @@ impl World {
 
     fn resume_workload(&mut self, seen: &Workload) {
         self.workloads.push(object::Workload {
+            missed_deletion: None,
             spec: seen.spec.clone(),
             template: Arc::new(seen.spec.template.clone()),
             revision: seen.revision,
@@ -383,7 +384,11 @@ impl World {
         for at in 0..self.volumes.len() {
             let volume = &self.volumes[at];
             if volume.exists() && (volume.deleted.is_some() || volume.disk_goes()) {
-                self.volumes[at].refused = self.volume_stays(VolumeId(at as u32));
+                let stays = self.volume_stays(VolumeId(at as u32));
+                // No object records when the failures began, so assume the earliest.
+                self.volumes[at].delete_failing_since =
+                    (stays.is_some() && volume.disk_goes()).then_some(Millis::ZERO);
+                self.volumes[at].refused = stays;
             }
         }
         for id in self.live.clone() {

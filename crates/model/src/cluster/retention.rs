@@ -16,9 +16,27 @@ use super::terms::WorkloadKind;
 use super::workloads::own_claim;
 use super::world::{Log, World};
 use crate::place::Name;
+use crate::time::Millis;
 use crate::volume::Reclaim;
 use alloc::string::String;
 use alloc::vec::Vec;
+
+/// The deletion of a stale PVC that a StatefulSet was waiting for. The controller does not watch PVCs, so
+/// it creates the pod only after something else has triggered a sync.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct MissedDeletion {
+    claim: ClaimId,
+    watched: Watched,
+}
+
+/// What triggers a sync when it changes. Scaling does too.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct Watched {
+    controller_start: Millis,
+    revision: u32,
+    /// Each pod, whether it is Ready, and whether it is active.
+    pods: Vec<(PodId, bool, bool)>,
+}
 
 impl World {
     /// The claims that the templates of a workload have for a pod of that name.
@@ -43,7 +61,36 @@ impl World {
 
     /// A claim of a pod of that name that still has to go before the pod is made anew.
     pub(super) fn stale_claim(&self, workload: &Workload, pod: &Name) -> Option<ClaimId> {
-        self.claims_from(workload, pod).find(|claim| self.claims[claim.index()].goes_with.is_some())
+        let stale =
+            self.claims_from(workload, pod).find(|claim| self.claims[claim.index()].goes_with.is_some());
+        stale.or(workload.missed_deletion.as_ref().map(|missed| missed.claim))
+    }
+
+    /// Records that a StatefulSet misses the deletion of a PVC that outlived its pod.
+    pub(super) fn miss_deletion(&mut self, id: ClaimId) {
+        let claim = &self.claims[id.index()];
+        let outlived = claim.goes_with.filter(|_| claim.deleted.is_some_and(|at| at < self.now));
+        let Some(owner) = outlived.and_then(|pod| self.pods[pod.index()].owner) else { return };
+        let workload = &self.workloads[owner.workload.index()];
+        if owner.ordinal < workload.spec.replicas {
+            let missed = MissedDeletion { claim: id, watched: self.watched(workload) };
+            self.workloads[owner.workload.index()].missed_deletion = Some(missed);
+        }
+    }
+
+    /// Whether anything has triggered a sync since a StatefulSet missed a deletion.
+    pub(super) fn is_woken(&self, id: WorkloadId) -> bool {
+        let workload = &self.workloads[id.index()];
+        workload.missed_deletion.as_ref().is_some_and(|missed| missed.watched != self.watched(workload))
+    }
+
+    fn watched(&self, workload: &Workload) -> Watched {
+        let status = |&id: &PodId| (id, self.pods[id.index()].ready, self.pods[id.index()].active());
+        Watched {
+            controller_start: self.counted,
+            revision: workload.revision,
+            pods: workload.pods.iter().map(status).collect(),
+        }
     }
 
     /// A pod is gone, and with it the claims that go with it.

@@ -260,6 +260,8 @@ rules! {
     OldClaimRemains "old-claim-remains" "kubernetes" "pkg/controller/statefulset/stateful_pod_control.go, PodClaimIsStale";
     /// A ResourceQuota rejects the pod or its PVCs.
     QuotaExceeded "quota-exceeded" "kubernetes" "staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota";
+    /// The old PVC is gone, but nothing has made the StatefulSet controller sync again.
+    ClaimDeletionMissed "claim-deletion-missed" "kubernetes" "pkg/controller/statefulset/stateful_set.go, NewStatefulSetController: no event handler for PVCs";
     /// The old pod stays until the new one is ready.
     RolloutWaits "rollout-waits" "kubernetes" "pkg/controller/deployment/rolling.go";
     /// A pod stays on a lost node for as long as it tolerates it.

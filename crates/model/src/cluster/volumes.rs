@@ -23,8 +23,6 @@ use crate::place::Name;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// A refused call is made again after a delay that doubles, up to this many times.
-const DOUBLINGS: u32 = 8;
 /// Why the external-provisioner does not ask the driver.
 const REFUSALS: [Rule; 8] = [
     Rule::SelectorUnsupported,
@@ -180,6 +178,9 @@ impl World {
             _ if !wants => None,
             // Not before the volume binder asked for it.
             None => (claim.looks.is_none() && self.match_for(id).is_none()).then_some(self.now),
+            Some(Work::Again(..)) if self.refusal_lifted(claim) || self.selection_abandoned(id) => {
+                Some(self.now)
+            }
             Some(Work::Asked(at) | Work::Again(at, _)) => Some(at),
         }
     }
@@ -200,6 +201,9 @@ impl World {
             Some(Work::Asked(_)) => {
                 self.take_answer(id, log);
                 return;
+            }
+            Some(Work::Again(_, tries)) if self.refusal_lifted(claim) => {
+                return self.retry_provision(id, tries);
             }
             Some(Work::Again(_, tries)) => tries,
             None => 0,
@@ -232,10 +236,26 @@ impl World {
         }
     }
 
-    /// When what was refused so often before is asked for again.
-    pub(super) fn again(&self, tries: u32) -> Work {
-        let delay = Millis(self.takes(|timings| timings.retry).0 << tries.min(DOUBLINGS));
-        Work::Again(self.now + delay, tries + 1)
+    /// Whether the reason for which provisioning last failed no longer applies.
+    fn refusal_lifted(&self, claim: &Claim) -> bool {
+        claim.refused.is_some() && self.refuses_to_make(claim).is_none()
+    }
+
+    /// Whether a rescheduled PVC still has the node that was selected for a pod that is now gone.
+    fn selection_abandoned(&self, id: ClaimId) -> bool {
+        let mut waiting =
+            self.live.iter().map(|pod| &self.pods[pod.index()]).filter(|pod| pod.chosen.is_some());
+        is_rescheduled(&self.claims[id.index()])
+            && !waiting.any(|pod| self.claims_of(pod).any(|claim| claim == Some(id)))
+    }
+
+    /// Schedules the retry that will succeed.
+    fn retry_provision(&mut self, id: ClaimId, failures: u32) {
+        let claim = &self.claims[id.index()];
+        let at =
+            if is_rescheduled(claim) { self.now } else { self.next_retry(self.retry_interval(failures)) };
+        let claim = &mut self.claims[id.index()];
+        (claim.work, claim.refused) = (Some(Work::Again(at, failures)), None);
     }
 
     /// Whether somebody makes volumes of a class.
@@ -350,6 +370,13 @@ impl World {
             self.touch(node);
         }
     }
+}
+
+/// Whether the provisioner handed a PVC back to the scheduler, which selected a node again. That resets the
+/// backoff (`errStopProvision` in sig-storage-lib-external-provisioner). The model spaces out only those
+/// retries that change nothing.
+fn is_rescheduled(claim: &Claim) -> bool {
+    claim.selected.is_some() && claim.refused.and_then(Rule::code) == Some(Code::ResourceExhausted)
 }
 
 /// A number for a claim's name: a hash, and the ordinal of a StatefulSet's claim added, so that

@@ -120,6 +120,8 @@ impl World {
         }
         let Some((rule, about)) = self.kept_back(workload, next) else { return };
         let (other, claim) = (about.other, about.claim);
+        let missed = claim.is_some_and(|claim| self.claims[claim.index()].gone);
+        let rule = if missed { Rule::ClaimDeletionMissed } else { rule };
         chain.link(rule, About { workload: Some(id), ..about });
         if let Some(pod) = other {
             self.why_pod(pod, chain);
@@ -309,7 +311,7 @@ impl World {
                 self.why_source(claim, chain);
             }
             (Some(rule), _) => chain.end(rule, About::claim(id), Ends::Never),
-            (None, Some(Work::Asked(at))) => {
+            (None, Some(Work::Asked(at) | Work::Again(at, _))) => {
                 chain.end(Rule::VolumesPending, About::claim(id), Ends::Between(at, at));
             }
             (None, _) => {}
@@ -471,7 +473,8 @@ impl World {
         }
         let timing = flight.call.kind.takes(&self.timings);
         let about = About::volume(volume).on(Some(flight.call.node));
-        chain.end(Rule::CallUnderWay, about, Ends::after(flight.began, timing));
+        let rule = if flight.began > self.now { Rule::BackOff } else { Rule::CallUnderWay };
+        chain.end(rule, about, Ends::after(flight.began, timing));
         true
     }
 

@@ -44,10 +44,14 @@ impl World {
     }
 
     pub(super) fn when_sync(&self, id: WorkloadId) -> Option<Millis> {
+        if self.workloads[id.index()].missed_deletion.is_some() {
+            return self.is_woken(id).then_some(self.now);
+        }
         self.next_step(&self.workloads[id.index()]).map(|_| self.now)
     }
 
     pub(super) fn sync(&mut self, id: WorkloadId, log: &mut Log) {
+        self.workloads[id.index()].missed_deletion = None;
         while let Some(step) = self.next_step(&self.workloads[id.index()]) {
             match step {
                 Step::Make(ordinal, revision) => self.make_pod(id, ordinal, revision, log),

@@ -496,6 +496,15 @@ impl Volume {
     #[must_use]
     pub fn new(spec: VolumeSpec) -> Volume {
         let phase = VolumePhase::Available;
-        Volume { spec, claim: None, deleted: None, phase, refused: None, writes: Vec::new() }
+        Volume {
+            spec,
+            claim: None,
+            deleted: None,
+            phase,
+            refused: None,
+            writes: Vec::new(),
+            delete_failing_since: None,
+            delete_retry: None,
+        }
     }
 }

@@ -208,6 +208,9 @@ texts! {
         QuotaExceeded:
             "ResourceQuota {name} が新しい Pod を拒否する（上限の超過、または必須の requests や limits の未指定）。",
             "ResourceQuota {name} rejects the new pod: it exceeds the quota, or omits a required request or limit.";
+        ClaimDeletionMissed:
+            "PVC {claim} は削除済みだが、{workload} かその Pod が変更されるまで次の Pod は作成されない。",
+            "PVC {claim} is gone, but {workload} creates no pod until it or one of its pods changes.";
         RolloutWaits:
             "{workload} は新しい Pod が Ready になるまで {other} を残す。",
             "{workload} keeps {other} until the new pod is Ready.";
@@ -427,6 +430,9 @@ texts! {
         QuotaExceeded:
             "ResourceQuota は作成時にだけ検査される。実行中の Pod でも、再作成は拒否されることがある。",
             "Quotas are checked only on creation, so the replacement of a running pod can be rejected.";
+        ClaimDeletionMissed:
+            "StatefulSet コントローラーは PVC を監視しないため、PVC が削除されても同期しない。",
+            "The StatefulSet controller does not watch PVCs, so deleting one does not trigger a sync.";
         RolloutWaits:
             "RollingUpdate は新しい Pod を待ってから古い Pod を消す。一つの実体を取り合うと、どちらも進まない。古い Pod を消しても、古い版が実体を取り返すことがある。",
             "A RollingUpdate waits for the new pod before it ends the old one; over one volume neither gets on. If the old pod is deleted, its version may take the volume back.";
