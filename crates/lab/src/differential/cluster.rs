@@ -77,7 +77,7 @@ pub(super) struct Cluster<'a> {
     /// Every other change and command, with its output.
     pub(super) transcript: String,
     /// The driver calls that currently fail.
-    pub(super) failing: Vec<Call>,
+    failing: Vec<Call>,
     /// The nodes that were ever powered off or disconnected.
     pub(super) stopped_nodes: Vec<String>,
     start: Instant,
@@ -179,6 +179,14 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn repair_driver(&mut self) -> Result<()> {
         std::mem::take(&mut self.failing).into_iter().try_for_each(|call| self.set_driver_error(call, None))
+    }
+
+    /// Clears the driver errors that nothing has run into: no dump reveals that a future call will fail.
+    pub(super) fn repair_hidden_errors(&mut self) -> Result<()> {
+        let state = self.state();
+        let (visible, hidden) = self.failing.iter().partition(|call| state.waits_for(**call));
+        self.failing = visible;
+        hidden.into_iter().try_for_each(|call| self.set_driver_error(call, None))
     }
 
     fn set_driver_error(&mut self, call: Call, error: Option<&str>) -> Result<()> {

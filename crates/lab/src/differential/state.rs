@@ -1,7 +1,9 @@
 //! A snapshot of the real cluster, and what got worse between two snapshots.
 
+use crate::Call;
 use crate::api::{Json, Kind};
 use crate::cache::{Cache, Object};
+use crate::player::SELECTED_NODE;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -104,6 +106,34 @@ impl State {
             (before.ready(name) + stopped.count() + self.desired(name)).saturating_sub(before.desired(name));
         self.ready(name) < expected.min(self.desired(name))
             || self.pods(name).filter(is_stuck).any(|pod| before.find(pod).is_none_or(is_ready))
+    }
+
+    /// Whether any object is waiting for this driver call to succeed.
+    pub(super) fn waits_for(&self, call: Call) -> bool {
+        let has_error =
+            |field| self.all(Kind::Attachment).any(|attachment| attachment.status.get(field).is_some());
+        let mut pods =
+            self.all(Kind::Pod).filter(|pod| self.node_of(pod).is_some_and(|node| node.is("Ready")));
+        match call {
+            Call::Provision => self
+                .all(Kind::Claim)
+                .any(|claim| claim.status["phase"] == "Pending" && claim.annotation(SELECTED_NODE).is_some()),
+            Call::Attach => has_error("attachError"),
+            Call::Detach => has_error("detachError"),
+            Call::Unmount => pods.any(Object::terminating),
+            Call::Stage | Call::Mount => {
+                pods.any(|pod| !pod.is("Ready") && !pod.terminating() && !self.waits_for_attach(pod))
+            }
+            Call::Delete | Call::Expand => false,
+        }
+    }
+
+    fn waits_for_attach(&self, pod: &Object) -> bool {
+        let Some(node) = self.node_of(pod) else { return false };
+        claim_names(pod).filter_map(|claim| self.volume_of(claim)).map(Object::unique_name).any(|name| {
+            node.status["volumesInUse"].items().any(|one| *one == name)
+                && !node.status["volumesAttached"].items().any(|one| one["name"] == name)
+        })
     }
 
     /// Whether a PV will be deleted as soon as no pod uses it.

@@ -73,13 +73,12 @@ impl<'a> Trial<'a> {
         self.populate()?;
         self.inject_faults(disruptive)?;
         for _ in 0..MAX_ATTEMPTS {
+            self.cluster.repair_hidden_errors()?;
             let before = self.cluster.state();
             self.cluster.log(format!("before:{}", before.summary()));
             let outcome = if disruptive && !before.is_healthy() {
                 why::check(self, &before)?
             } else {
-                // No dump reveals that a future driver call will fail.
-                self.cluster.repair_driver()?;
                 what_if::check(self, &before)?
             };
             match outcome {
