@@ -14,7 +14,7 @@ use crate::message::What;
 use crate::question::{Question, ask};
 use crate::situation::{Kind, When, lines};
 use crate::{Lines, remedy, unnamed};
-use tsunagu_model::cluster::Link;
+use tsunagu_model::cluster::{Link, Rule};
 use tsunagu_model::time::Millis;
 use tsunagu_words::{Lang, cluster as words};
 
@@ -235,8 +235,14 @@ impl Teller<'_> {
             Teller { evidence, outcome, kind: subject.kind(), name: name(subject), space, answer };
         for link in chain.iter().take_while(|link| !outcome.unseen(link)) {
             let objects = outcome.objects(&link.about);
-            let told =
-                [Teller::failure, Teller::dead_node, Teller::attachment, Teller::scheduling, Teller::claim];
+            let told = [
+                Teller::failure,
+                Teller::dead_node,
+                Teller::attachment,
+                Teller::scheduling,
+                Teller::claim,
+                Teller::quota,
+            ];
             if !told.into_iter().any(|tell| tell(&mut teller, link, &objects)) {
                 let [ja, en] = [Lang::Ja, Lang::En].map(|lang| words::rule(link.rule, lang).into());
                 teller.because(Text { ja, en }, &[], &[objects.pod.lines(), lines(&objects.claim.status)]);
@@ -260,6 +266,23 @@ impl Teller<'_> {
             .and(&teller.answer.sentence);
         }
         teller.answer
+    }
+
+    /// Explains a pod that a ResourceQuota keeps from being created. Returns `false` for any other link.
+    fn quota(&mut self, link: &Link, _: &crate::diagnosis::Objects) -> bool {
+        let (Rule::QuotaExceeded, Some(quota)) = (link.rule, &link.about.name) else { return false };
+        let (name, line) =
+            (self.name, self.evidence.seen.quotas.get("", quota.as_str()).map_or(0, |one| one.meta.line));
+        self.waits(
+            Cause::NotStorage,
+            say!("{name} の代わりの Pod を作成できません。", "The replacement for {name} cannot be created."),
+        );
+        let reason = say!(
+            "ResourceQuota {quota} が、新しい Pod かその PVC を拒否します。",
+            "ResourceQuota {quota} rejects the new pod or its PVCs."
+        );
+        self.because(reason, &[(Kind::ResourceQuota, quota.as_str())], &[(line, line)]);
+        true
     }
 
     /// What was last said of the object, where no link rests on it.

@@ -136,7 +136,11 @@ impl Plan {
     }
 
     fn includes(&self, other: &Plan) -> bool {
-        self.intent >= other.intent && other.actions.iter().all(|action| self.actions.contains(action))
+        // Which stuck pods a template change has to delete depends on the steps before it.
+        let essential = other.actions.split_inclusive(|action| action.rolls_out().is_some()).next();
+        let rest = other.actions.iter().filter(|action| !matches!(action, Action::DeletePod(_)));
+        self.intent >= other.intent
+            && essential.into_iter().flatten().chain(rest).all(|action| self.actions.contains(action))
     }
 
     fn needs_fencing(&self) -> bool {
@@ -263,6 +267,12 @@ impl Context<'_> {
             plan.intent <= start.proposed.intent
                 && !sufficient.iter().chain([&start.proposed]).any(|known| known.includes(plan))
         });
+        // The first step may only have revealed a cause whose fix is enough.
+        let mut alone =
+            next.iter().filter(|_| sufficient.is_empty()).filter_map(|plan| self.simulate(plan.clone()));
+        if let Some(enough) = alone.find(|one| one.recovers() && one.harm() <= start.harm()) {
+            return Some(enough);
+        }
         let mut longer: Vec<_> =
             next.into_iter().filter_map(|plan| self.simulate(start.proposed.clone().then(plan))).collect();
         longer.sort_by_key(|one| (!one.recovers(), one.harm()));

@@ -856,6 +856,18 @@ impl Situation {
         self.all_followed || self.followed.contains(&(kind, name.to_owned()))
     }
 
+    /// The newest Released PV that still holds the data of a PVC that no longer exists.
+    pub(crate) fn retained_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
+        if self.claims.get(namespace, claim).is_some() {
+            return None;
+        }
+        let retained = self.volumes.iter().filter(|volume| {
+            (text(&volume.status), text(&volume.reclaim)) == (Some("Released"), Some("Retain"))
+                && text(&volume.claim).and_then(|name| name.split_once('/')) == Some((namespace, claim))
+        });
+        retained.min_by_key(|volume| volume.meta.made.ago)
+    }
+
     pub(crate) fn default_class(&self) -> Option<&Class> {
         self.classes.iter().find(|class| class.default == Some(true))
     }

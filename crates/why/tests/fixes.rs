@@ -163,6 +163,87 @@ fn a_bad_node_selector_is_reverted_and_the_pvc_left_alone() {
 }
 
 #[test]
+fn a_paused_deployment_gets_no_rollout_commands() {
+    let answer = diagnose(&dump("way-wrong-zone-deploy").replace("revisionHistoryLimit: 10", "paused: true"));
+    assert!(answer.ways.iter().all(|fix| fix.commands.is_empty()), "{answer:#?}");
+    assert!(warns(&answer.ways[0], "paused"), "{answer:#?}");
+}
+
+#[test]
+fn a_pod_is_not_deleted_while_a_quota_would_reject_its_replacement() {
+    let quota = "---
+apiVersion: v1
+kind: ResourceQuota
+metadata:
+  name: team
+  namespace: shop9
+spec:
+  hard:
+    pods: '0'
+status:
+  used:
+    pods: '1'
+";
+    let input = read(&(dump("whatif-claim-terminating") + quota));
+    let fix = &answer_about(&input, &["pvc/data-db-0"], Lang::En).unwrap().answers[0].ways[0];
+    assert_commands(fix, &[RETAIN]);
+    assert!(fix.manual && fix.sentence.contains("ResourceQuota (team)"), "{fix:#?}");
+}
+
+#[test]
+fn fencing_a_node_protects_the_terminating_pvcs_of_its_other_pods() {
+    let other = "
+$ kubectl get pods,pvc -n other -o wide
+NAME        READY   STATUS    RESTARTS   AGE   IP       NODE
+pod/cache   1/1     Running   0          9d    <none>   node-a
+
+NAME                          STATUS        VOLUME     CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO            disk           9d
+";
+    let input = read(&(dump("way-dead-and-deleted-claim") + other));
+    let answer = &answer_about(&input, &["pod/db-0"], Lang::En).unwrap().answers[0];
+    assert_commands(
+        fix_with(answer, "taint"),
+        &[RETAIN, "patch pv pv-spool", "deletionTimestamp", "uid", "taint"],
+    );
+}
+
+#[test]
+fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
+    assert_commands(
+        &diagnose(&dump("deployment-pvc-terminating")).ways[0],
+        &[
+            RETAIN,
+            "patch pvc data",
+            "printf",
+            "deletionTimestamp",
+            "uid",
+            "delete pod",
+            "--for=delete",
+            "create -f",
+        ],
+    );
+}
+
+#[test]
+fn a_missing_pvc_is_rebound_to_its_retained_pv() {
+    let answer = diagnose(&dump("pvc-deleted-pv-retained"));
+    assert_commands(&answer.ways[0], &["=Released", "| kubectl create -f - -n released", r#""uid":null"#]);
+}
+
+#[test]
+fn a_statefulset_is_rolled_back_before_its_volume_is_given_up() {
+    let answer = diagnose(&dump("statefulset-wrong-zone"));
+    assert_commands(&answer.ways[0], &["rollout undo statefulset/w", "delete pod w-1"]);
+    assert_commands(&answer.ways[1], &[r#""kubernetes.io/hostname":null"#, "delete pod w-1"]);
+    let last = answer.ways.last().unwrap();
+    assert!(
+        lines(last)[0].contains(RETAIN) && warns(last, "empty volume") && warns(last, "rebind"),
+        "{last:#?}"
+    );
+}
+
+#[test]
 fn the_default_namespace_is_spelled_out() {
     let answer = diagnose(&dump("way-wrong-zone-deploy").replace("wrong-zone-deploy", "default"));
     assert_commands(&answer.ways[0], &["deployment/web -n default "]);
@@ -215,7 +296,12 @@ fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
             "StatefulSet not recreated",
             !has("delete statefulset") || has("--cascade=orphan") && has("create -f"),
         ),
-        ("unguarded PVC deletion", !has("delete pvc") || has("=Pending") || warns(fix, "empty volume")),
+        (
+            "unguarded PVC deletion",
+            !has("delete pvc")
+                || has("=Pending")
+                || has("{.spec.volumeName}'=") && warns(fix, "empty volume"),
+        ),
         ("no fencing", !(has("--force") || has(":NoExecute")) || warns(fix, "powered off")),
     ];
     rules.into_iter().find(|(_, holds)| !holds).map(|(rule, _)| rule)

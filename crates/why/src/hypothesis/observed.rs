@@ -76,6 +76,10 @@ impl Hypothesis {
         if slice.pods.len() > MAX_PODS {
             return None;
         }
+        let released = pods.iter().flat_map(|pod| {
+            pod.claim_names().filter_map(|claim| input.retained_volume(&pod.meta.namespace, claim))
+        });
+        put_first(released.take(1).collect(), &mut slice.volumes);
         put_first(pods, &mut slice.pods);
         put_first(claims, &mut slice.claims);
         put_first(volumes, &mut slice.volumes);

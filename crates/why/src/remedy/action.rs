@@ -20,7 +20,7 @@ impl ObjectRef {
         ObjectRef { kind: T::KIND, namespace: meta.namespace.clone(), name: meta.name.clone() }
     }
 
-    fn model_name(&self) -> Option<(Name, Name)> {
+    pub(super) fn model_name(&self) -> Option<(Name, Name)> {
         world::name(crate::unnamed::or(&self.namespace, "default")).zip(world::name(&self.name))
     }
 
@@ -41,7 +41,7 @@ pub(crate) struct WorkloadRef {
     pub(super) pod: ObjectRef,
 }
 
-/// A bound PV. If the input does not name it, commands look it up through its PVC.
+/// A PV and its PVC. If the input does not name it, commands look it up through its PVC.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct VolumeRef {
     pub(super) name: String,
@@ -96,9 +96,13 @@ pub(crate) enum Action {
     ReserveVolume(VolumeRef),
     /// Removes the `claimRef` of a Released PV.
     ClearClaimRef(String),
+    /// Creates the missing PVC of a Released PV, from the fields of that PV, and binds the two.
+    RebindReleased(VolumeRef),
     SetDefaultClass(String),
     /// Aborts the fix if a PVC has been bound since the input was captured.
     CheckPending(ObjectRef),
+    /// Aborts the fix if a PVC is bound to another PV than the one that was retained.
+    CheckBound(VolumeRef),
     /// Writes a manifest to a file in the current directory.
     Save(Manifest),
     /// Waits until the original is gone, then creates a saved manifest.

@@ -1,7 +1,7 @@
 //! Plans against a PVC that is not bound or not deleted. Where somebody has to write a new object, the
 //! simulation is given a suitable one.
 
-use super::action::{Action, ClaimEdit, Manifest, ObjectRef};
+use super::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use super::simulation::working_class;
 use super::{Context, Intent, Plan};
 use crate::answer::{Text, listed, say};
@@ -124,7 +124,7 @@ impl<'a> Context<'a> {
         }
         let manifest = Manifest::Claim(object.clone(), ClaimEdit::Provision(class));
         let steps = [Action::Save(manifest.clone()), Action::DeleteClaim(object), Action::Create(manifest)];
-        let mut plan = Plan::new(sentence, check_pending(claim).into_iter().chain(steps));
+        let mut plan = Plan::new(sentence, [check_unchanged(claim)].into_iter().chain(steps));
         if self.may_have_template(claim) {
             plan.actions = plan.actions.into_iter().map(Action::by_hand).collect();
             plan.warn(say!(
@@ -159,11 +159,11 @@ impl<'a> Context<'a> {
 
         let affected = self.replicas(id).filter_map(|(_, pod)| {
             let other = self.cluster().claims.get(&claim.meta.namespace, &claim_name(template, pod))?;
-            let alike = check_pending(other).is_some() && text(&other.class) == text(&claim.class);
+            let alike = text(&other.status) == Some("Pending") && text(&other.class) == text(&claim.class);
             (alike || other.meta.name == claim.meta.name).then_some((pod, other))
         });
         let affected: Vec<_> = affected.collect();
-        let mut plan = Plan::new(sentence, affected.iter().filter_map(|(_, claim)| check_pending(claim)));
+        let mut plan = Plan::new(sentence, affected.iter().map(|(_, claim)| check_unchanged(claim)));
         if template.class != name(class) {
             plan.actions.push(Action::SetTemplateClass { workload, index, class: class.into() });
             plan.sentence = plan.sentence.and(&say!(
@@ -289,14 +289,34 @@ impl<'a> Context<'a> {
             class: new_name(),
             ..seen::Claim::pending(pod.namespace.clone(), missing.clone()).spec
         };
-        Some(Plan::new(
-            say!(
+        let create = [Command::CreateClass(working_class(new_name()?)?), Command::CreateClaim(spec)]
+            .map(Action::manual);
+        let Some(volume) = self.input.retained_volume(pod.namespace.as_str(), missing.as_str()) else {
+            let sentence = say!(
                 "その PVC を Pod と同じ Namespace に作るか、Pod の claimName を直す。",
                 "Create the PVC in the pod's namespace, or correct the pod's claimName."
-            ),
-            [Command::CreateClass(working_class(new_name()?)?), Command::CreateClaim(spec)]
-                .map(Action::manual),
-        ))
+            );
+            let mut plan = Plan::new(sentence, create);
+            plan.warn(say!(
+                "新しくプロビジョニングされるボリュームは空です。",
+                "A newly provisioned volume is empty."
+            ));
+            return Some(plan);
+        };
+        let volume = volume.meta.name.clone();
+        let sentence = say!(
+            "PVC {missing} を作り直し、データの残っている PV {volume} に再バインドする。",
+            "Recreate PVC {missing} and rebind it to PV {volume}, which still has its data."
+        );
+        if self.cluster().volumes.get("", &volume).is_none() {
+            return Some(Plan { warnings: vec![super::rebinding()], ..Plan::new(sentence, create) });
+        }
+        let claim = ObjectRef {
+            kind: situation::Kind::Pvc,
+            namespace: pod.namespace.to_string(),
+            name: missing.to_string(),
+        };
+        Some(Plan::new(sentence, [Action::RebindReleased(VolumeRef { name: volume, claim })]))
     }
 
     /// A PV nearly matches the PVC.
@@ -341,8 +361,12 @@ fn binds_late(class: &Class) -> bool {
     text(&class.binding) == Some(Binding::WaitForFirstConsumer.as_str())
 }
 
-fn check_pending(claim: &Claim) -> Option<Action> {
-    (text(&claim.status) == Some("Pending")).then(|| Action::CheckPending(ObjectRef::of(claim)))
+/// Makes sure that a PVC that is about to be deleted is still as the input shows it.
+fn check_unchanged(claim: &Claim) -> Action {
+    match filled(&claim.volume).filter(|_| text(&claim.status) != Some("Pending")) {
+        Some(volume) => Action::CheckBound(VolumeRef { name: volume.into(), claim: ObjectRef::of(claim) }),
+        None => Action::CheckPending(ObjectRef::of(claim)),
+    }
 }
 
 fn set_default_class(class: &str) -> Plan {

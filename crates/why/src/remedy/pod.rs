@@ -233,7 +233,7 @@ impl Context<'_> {
                 .input_owner(pod)
                 .is_some_and(|owner| !owner.is_empty() && Some(owner) == self.input_owner(holder)),
         };
-        if !siblings {
+        if !siblings && self.outcome.world.pod(waiting)?.on().is_some() {
             plans.extend(self.colocate(waiting, id));
         }
         plans.push(match (holder.controller(), workload) {
@@ -287,13 +287,7 @@ impl Context<'_> {
         let owner = |id| self.outcome.world.pod(id)?.owner;
         let (kind, name) = (workload.object.kind, workload.object.kind.object(&workload.object.name));
         if kind == Kind::Deployment && owner(waiting)?.revision != owner(holder)?.revision {
-            let sentence = say!(
-                "{name} の更新戦略を Recreate にして、古い Pod を先に終了させる。",
-                "Change the strategy of {name} to Recreate, so that the old pod terminates first."
-            );
-            let mut plan = Plan::new(sentence, [Action::UseRecreateStrategy(workload)]);
-            plan.warn(say!("更新のたびにダウンタイムが発生します。", "Every rollout then causes downtime."));
-            return Some(plan);
+            return Some(use_recreate_strategy(workload));
         }
         let mut plan = Plan::new(
             say!(
@@ -336,7 +330,7 @@ impl Context<'_> {
         let id = world
             .pod(holder)?
             .on()
-            .filter(|id| world.pod(waiting).and_then(|pod| pod.on()).is_some_and(|own| own != *id))?;
+            .filter(|id| world.pod(waiting).is_some_and(|pod| pod.on() != Some(*id)))?;
         let host = Label::find(&world.node(id)?.labels, HOSTNAME)?;
         let edit = PodEdit::Selector { remove: self.conflicting_keys(waiting, id)?, host: Some(host.into()) };
         let (Text { ja, en }, mut actions) = self.edit_pod(waiting, edit)?;
@@ -359,6 +353,16 @@ impl Context<'_> {
         Some(plan)
     }
 
+    /// A running pod of another workload that mounts one of the pod's single-node volumes.
+    fn foreign_holder(&self, link: &Link) -> Option<PodId> {
+        let world = &self.outcome.world;
+        let workload = |id| Some(world.pod(id)?.owner?.workload);
+        let own = workload(link.about.pod?);
+        let volumes = self.outcome.volumes(link).into_iter().filter(|volume| !volume.spec.modes.many_nodes());
+        let writers = volumes.flat_map(|volume| &volume.writes).filter(|session| session.to.is_none());
+        writers.map(|session| session.pod).find(|id| own.is_none() || workload(*id) != own)
+    }
+
     /// Removes as little of the `nodeSelector` as lets the pod run where its volumes are.
     fn relax_selector(&self, link: &Link) -> Option<Plan> {
         let pod = link.about.pod?;
@@ -369,6 +373,10 @@ impl Context<'_> {
             ))
         });
         let (_, remove) = options.min_by_key(|(unavailable, keys)| (*unavailable, keys.len()))?;
+        // On any other node the pod would then wait for the volume.
+        if let Some(holder) = self.foreign_holder(link) {
+            return self.colocate(pod, holder);
+        }
         let keys = remove.join(", ");
         let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::Selector { remove, host: None })?;
         let mut plan = Plan::new(
@@ -465,6 +473,12 @@ impl Context<'_> {
         let (pod, unavailable) = (link.about.pod?, self.reopen_nodes(link, plans));
         let relaxed = self.relax_selector(link).or_else(|| self.relax_affinity(link));
         plans.extend(relaxed.clone());
+        // During a rolling update, the old pod may be what takes up the only suitable node.
+        if relaxed.is_none() && !unavailable && self.roll_back().is_some() {
+            let workload =
+                self.workload(self.pod_like(pod)?).filter(|one| one.object.kind == Kind::Deployment);
+            plans.extend(workload.map(use_recreate_strategy));
+        }
         let mut places =
             self.cluster().volumes.iter().flat_map(|volume| &volume.places).flat_map(|places| &places.value);
         let local = places.any(|(key, _)| key == HOSTNAME);
@@ -530,4 +544,15 @@ fn remove_taint(node: &str, key: &str) -> Plan {
 /// protect control planes, special hardware, and nodes that are starting or being removed.
 fn is_ad_hoc(key: &str) -> bool {
     !key.contains(|letter: char| letter == '/' || letter.is_ascii_uppercase())
+}
+
+fn use_recreate_strategy(deployment: WorkloadRef) -> Plan {
+    let name = &deployment.object.name;
+    let sentence = say!(
+        "deployment/{name} の更新戦略を Recreate にして、古い Pod を先に終了させる。",
+        "Change the strategy of deployment/{name} to Recreate, so that the old pod terminates first."
+    );
+    let mut plan = Plan::new(sentence, [Action::UseRecreateStrategy(deployment)]);
+    plan.warn(say!("更新のたびにダウンタイムが発生します。", "Every rollout then causes downtime."));
+    plan
 }

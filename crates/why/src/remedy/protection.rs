@@ -7,7 +7,7 @@ use super::{Context, Intent, Plan};
 use crate::answer::{Text, listed, say};
 use crate::data_loss::Loss;
 use crate::situation::{Claim, Kind, Pod, filled, text};
-use tsunagu_model::cluster::{Goal, VolumeId, World};
+use tsunagu_model::cluster::{Command, Goal, PodId, VolumeId, World};
 
 impl Context<'_> {
     /// The plan with its protective steps. Returns `None` if the simulator rejects it.
@@ -24,6 +24,8 @@ impl Context<'_> {
         let end = if scales { Simulation::run(before, &plan.actions)?.settled() } else { end };
         self.restore_claims(&mut plan, &end);
         self.restore_pods(&mut plan, &end);
+        // Nothing is started that a quota would keep from finishing.
+        plan.actions.sort_by_key(|action| !matches!(action, Action::Manual(effect) if matches!(**effect, Command::DeleteQuota(..))));
         // The scheduler would reject a pod whose PVC is still missing.
         if plan.actions.iter().any(|action| matches!(action, Action::ReserveVolume(_))) {
             plan.actions.sort_by_key(|action| matches!(action.inner(), Action::Create(Manifest::Pod(..))));
@@ -214,7 +216,7 @@ impl Context<'_> {
         }
     }
 
-    fn shares_claim(&self, id: tsunagu_model::cluster::PodId, other: &Pod) -> bool {
+    fn shares_claim(&self, id: PodId, other: &Pod) -> bool {
         self.pod(id).is_some_and(|pod| pod.claim_names().any(|claim| other.mounts(claim)))
     }
 }

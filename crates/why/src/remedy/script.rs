@@ -15,6 +15,9 @@ use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
 /// How long a command waits before it fails, in seconds.
 pub(super) const TIMEOUT: u64 = 180;
 
+/// Leaves only the namespace and name in the `claimRef` of a PV.
+const RESERVE: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
+
 /// The commands of a fix.
 pub(super) struct Script {
     /// One command per line, joined with `&&`: nothing runs after a failure, even when pasted as a whole.
@@ -81,7 +84,7 @@ fn complete_prefix(actions: &[Action], end: usize) -> usize {
     };
     let unfinished = actions[..end].iter().position(|action| match action {
         Action::Save(manifest) => recreated_later(manifest.object()),
-        Action::CheckPending(claim) => recreated_later(claim),
+        Action::CheckPending(claim) | Action::CheckBound(VolumeRef { claim, .. }) => recreated_later(claim),
         _ => false,
     });
     unfinished.map_or(end, |start| complete_prefix(actions, start))
@@ -101,16 +104,25 @@ impl Kubectl<'_> {
                 patch(&self.volume(volume)?, r#"{"persistentVolumeReclaimPolicy":"Retain"}"#)
             }
             Action::ReserveVolume(volume) => return self.reserve(volume),
-            Action::ClearClaimRef(volume) => patch(&format!("pv {}", name(volume)?), r#"{"claimRef":null}"#),
+            Action::ClearClaimRef(volume) => {
+                let volume = format!("pv {}", name(volume)?);
+                return Some(vec![
+                    self.check_phase(&volume, "Released"),
+                    self.command(&patch(&volume, r#"{"claimRef":null}"#)),
+                ]);
+            }
+            Action::RebindReleased(volume) => return self.rebind_released(volume),
+            Action::CheckBound(volume) => format!(
+                "wait {} --for=jsonpath='{{.spec.volumeName}}'={} --timeout=10s",
+                self.object(&volume.claim)?,
+                name(&volume.name)?
+            ),
             Action::SetDefaultClass(class) => format!(
                 "annotate storageclass {} storageclass.kubernetes.io/is-default-class=true --overwrite",
                 name(class)?
             ),
             Action::CheckPending(claim) => {
-                format!(
-                    "wait {} --for=jsonpath='{{.status.phase}}'=Pending --timeout=10s",
-                    self.object(claim)?
-                )
+                return Some(vec![self.check_phase(&self.object(claim)?, "Pending")]);
             }
             Action::Save(manifest) => {
                 return self.save(manifest.object(), "merge", &manifest_patch(manifest)?);
@@ -200,10 +212,29 @@ impl Kubectl<'_> {
         let field = if owned { ".metadata.ownerReferences" } else { ".metadata.deletionTimestamp" };
         Some(vec![
             format!("test -n {}", self.lookup(&self.object(&volume.claim)?, field)),
-            self.command(&patch(
-                &self.volume(volume)?,
-                r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#,
-            )),
+            self.command(&patch(&self.volume(volume)?, RESERVE)),
+        ])
+    }
+
+    /// Fails if the object has changed its phase since the input was captured.
+    fn check_phase(&self, object: &str, phase: &str) -> String {
+        self.command(&format!("wait {object} --for=jsonpath='{{.status.phase}}'={phase} --timeout=10s"))
+    }
+
+    /// Creates the PVC first, so that the PV stays untouched if that fails.
+    fn rebind_released(&self, volume: &VolumeRef) -> Option<Vec<String>> {
+        const SPEC: &str = r#"volumeName: "{{.metadata.name}}", storageClassName: "{{or .spec.storageClassName ""}}", volumeMode: {{.spec.volumeMode}}, accessModes: [{{range .spec.accessModes}}{{.}},{{end}}], resources: {requests: {storage: "{{.spec.capacity.storage}}"}}"#;
+        let (object, claim) = (format!("pv {}", name(&volume.name)?), name(&volume.claim.name)?);
+        // The tag keeps kubectl from taking flow-style YAML for JSON.
+        let template = format!(
+            r#"!!map {{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: "{claim}"}}, spec: {{{SPEC}}}}}"#
+        );
+        let render = self.command(&format!("get {object} -o go-template='{template}'"));
+        let create = self.command(&format!("create -f -{}", self.namespace(&volume.claim)?));
+        Some(vec![
+            self.check_phase(&object, "Released"),
+            format!("{render} | {create}"),
+            self.command(&patch(&object, RESERVE)),
         ])
     }
 

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimSpec, Class, Command, DataLoss, Effect, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
-    Taint, When, WorkloadId, WorkloadKind, WorkloadSpec, World,
+    Taint, VolumeSpec, When, WorkloadId, WorkloadKind, WorkloadSpec, World, seen,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
@@ -174,6 +174,19 @@ impl<'a> Simulation<'a> {
             Action::RetainVolume(pv) => Command::SetReclaim(volume(&pv.name)?, Reclaim::Retain),
             Action::ReserveVolume(pv) => Command::ClearClaimRef(volume(&pv.name)?, true),
             Action::ClearClaimRef(pv) => Command::ClearClaimRef(volume(pv)?, false),
+            Action::RebindReleased(pv) => {
+                let (id, (namespace, claim)) = (volume(&pv.name)?, pv.claim.model_name()?);
+                let VolumeSpec { name, class, size, modes, block, .. } = self.before.volume(id)?.spec.clone();
+                let spec = ClaimSpec {
+                    class,
+                    size,
+                    modes,
+                    block,
+                    ..seen::Claim::bound(namespace, claim, name).spec
+                };
+                self.apply(Command::CreateClaim(spec))?;
+                Command::ClearClaimRef(id, true)
+            }
             Action::SetDefaultClass(class) => {
                 // The simulator cannot change a StorageClass, so a copy becomes the default.
                 let class = self.class(class)?;
@@ -186,7 +199,7 @@ impl<'a> Simulation<'a> {
             Action::CheckPending(claim) => {
                 return (!self.world.claim(claim.claim(&self.world)?)?.bound).then_some(());
             }
-            Action::Save(_) => return Some(()),
+            Action::Save(_) | Action::CheckBound(_) => return Some(()),
             Action::Create(Manifest::Pod(pod, edit)) => {
                 self.wait(|world| pod.pod(world).is_none())?;
                 Command::CreatePod(edited(&self.before.pod(pod.pod(self.before)?)?.spec, edit))
