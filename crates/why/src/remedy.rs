@@ -31,10 +31,6 @@ use tsunagu_model::cluster::{Goal, LossKind, PodId, When};
 /// How many causes one fix may address.
 const MAX_STEPS: usize = 3;
 
-/// The attach/detach controller cannot resolve the volume of a Lost PVC, so it notices that the pod is gone only
-/// in its next sweep. In seconds; `DesiredStateOfWorldPopulatorLoopSleepPeriod` upstream.
-const POPULATOR_PERIOD: u64 = 60;
-
 /// The fixes that end or shorten a wait, least harmful first.
 pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Remedy> {
     let assumed = Context { input: index.seen, outcome };
@@ -288,14 +284,13 @@ impl Context<'_> {
         plan.warnings.extend(writers.into_iter().map(Loss::sentence));
         plan.warnings.extend(self.side_effects(&trial));
 
-        let reserves = plan.actions.iter().any(|action| matches!(action, Action::ReserveVolume(_)));
+        let delay = plan.actions.iter().map(Action::extra_delay).max().unwrap_or(0);
         let mut remedy = self.remedy(plan);
         remedy.deletes = losses.iter().filter_map(Loss::deletes).collect();
         remedy.deletes.dedup();
         remedy.manual |= trial.stuck.is_some();
         if let (When::Within(earliest, latest), false) = (trial.ready, remedy.manual) {
-            remedy.after =
-                Some([earliest.as_secs(), latest.as_secs() + if reserves { POPULATOR_PERIOD } else { 0 }]);
+            remedy.after = Some([earliest.as_secs(), latest.as_secs() + delay]);
         }
         remedy
     }

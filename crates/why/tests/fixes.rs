@@ -237,6 +237,7 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_given_up() {
     assert_commands(&answer.ways[0], &["rollout undo statefulset/w", "delete pod w-1"]);
     assert_commands(&answer.ways[1], &[r#""kubernetes.io/hostname":null"#, "delete pod w-1"]);
     let last = answer.ways.last().unwrap();
+    assert!(!last.sentence.contains("nodeSelector"), "that alone would keep the data");
     assert!(
         lines(last)[0].contains(RETAIN) && warns(last, "empty volume") && warns(last, "rebind"),
         "{last:#?}"

@@ -34,11 +34,17 @@ impl ObjectRef {
 }
 
 /// A Deployment or StatefulSet.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Eq)]
 pub(crate) struct WorkloadRef {
     pub(super) object: ObjectRef,
     /// One of its pods in the input, through which the simulation finds it.
     pub(super) pod: ObjectRef,
+}
+
+impl PartialEq for WorkloadRef {
+    fn eq(&self, other: &WorkloadRef) -> bool {
+        self.object == other.object
+    }
 }
 
 /// A PV and its PVC. If the input does not name it, commands look it up through its PVC.
@@ -179,6 +185,18 @@ impl Action {
             | Action::UseRecreateStrategy(workload)
             | Action::RollBack { workload, .. } => Some(&workload.object),
             _ => None,
+        }
+    }
+
+    /// By how many seconds a real control plane can lag behind the simulation of this step.
+    pub(super) fn extra_delay(&self) -> u64 {
+        match self {
+            // The attach/detach controller cannot resolve the volume of a Lost PVC, so it notices that the pod is
+            // gone only in its next sweep (`DesiredStateOfWorldPopulatorLoopSleepPeriod`).
+            Action::ReserveVolume(_) => 60,
+            // The scheduler can miss the change and retry only after `podMaxInUnschedulablePodsDuration`.
+            Action::SetDefaultClass(_) => 330,
+            _ => 0,
         }
     }
 

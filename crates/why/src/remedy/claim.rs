@@ -57,11 +57,11 @@ impl<'a> Context<'a> {
             }
             Rule::NoClass => {
                 let best = self.best_class(claim, |_| true);
+                plans.extend(self.reprovision(claim, best, say!("storageClassName", "a storageClassName")));
                 plans.extend(
                     best.filter(|_| self.input.default_class().is_none() && !claim.classless)
                         .map(set_default_class),
                 );
-                plans.extend(self.reprovision(claim, best, say!("storageClassName", "a storageClassName")));
             }
             Rule::NoVolumeToBind if !self.cluster().classes.get("", class).is_some_and(Class::by_hand) => {
                 let wanted = say!(

@@ -8,7 +8,7 @@ use crate::unnamed;
 use crate::world::name;
 use tsunagu_model::cluster::seen::Node;
 use tsunagu_model::cluster::{
-    Command, Goal, HOSTNAME, Label, Link, NodeSpec, Operator, PodId, PodPhase, Rule, Taint,
+    Command, Goal, HOSTNAME, Label, Link, NodeSpec, Operation, Operator, PodId, PodPhase, Rule, Taint,
 };
 use tsunagu_model::place::NodeId;
 
@@ -20,7 +20,10 @@ impl Context<'_> {
         if let Some(node) = self.outcome.dead_node(link) {
             return self.dead_node(node, link, plans);
         }
-        plans.extend(self.roll_back().filter(|_| self.outcome.within.is_none()));
+        // A failing volume operation would fail for a pod of the old revision too.
+        let template_matters =
+            matches!(link.about.operation, None | Some(Operation::Schedule(_) | Operation::Start(_)));
+        plans.extend(self.roll_back().filter(|_| template_matters && self.outcome.within.is_none()));
         match link.rule {
             Rule::StillWanted => self.holder(link.about.pod?, plans)?,
             Rule::SinglePodHere => self.holder(link.about.other?, plans)?,
