@@ -271,6 +271,10 @@ fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
     };
     let rules = [
         ("a duration for human work", !fix.manual || fix.after.is_none()),
+        (
+            "half of a sequence",
+            !fix.manual_steps.contains(&ManualStep::Other) || !(has("delete pvc") || has("kubectl scale")),
+        ),
         ("nothing to do", fix.manual || !lines.is_empty()),
         ("unannounced deletion", fix.deletes.is_empty() || warns(fix, "Deletes")),
         ("unchained steps", fix.commands.len() <= 1 && lines.iter().all(|line| !line.contains('\n'))),

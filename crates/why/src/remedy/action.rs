@@ -200,6 +200,18 @@ impl Action {
         }
     }
 
+    /// Whether it deletes, stops or unbinds something that may be in use.
+    pub(super) fn is_destructive(&self) -> bool {
+        matches!(
+            self,
+            Action::DeleteClaim(_)
+                | Action::DeletePod(_)
+                | Action::Scale(..)
+                | Action::ReserveVolume(_)
+                | Action::SetTemplateClass { .. }
+        )
+    }
+
     /// Whether it is safe only if a node is really powered off.
     pub(super) fn needs_fencing(&self) -> bool {
         matches!(self, Action::TaintOutOfService(_) | Action::ForceDeletePod(_))

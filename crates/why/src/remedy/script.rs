@@ -34,6 +34,12 @@ impl Script {
     pub(super) fn new(input: &Situation, actions: &[Action]) -> Script {
         let kubectl = Kubectl { input, options: cluster_options(input), namespace_unknown: Cell::new(false) };
         let printable = actions.iter().take_while(|action| kubectl.commands(action).is_some()).count();
+        // Nothing is deleted or stopped for a fix that somebody still has to work out.
+        let open_ended = actions[printable..]
+            .iter()
+            .any(|action| kubectl.commands(action).is_none() && manual_step(action) == ManualStep::Other);
+        let printable =
+            actions[..printable].iter().take_while(|action| !(open_ended && action.is_destructive())).count();
         let (prefix, rest) = actions.split_at(complete_prefix(actions, printable));
         let mut printed: Vec<_> =
             prefix.iter().chain(rest.iter().filter(|one| one.is_independent())).collect();
