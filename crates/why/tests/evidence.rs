@@ -43,6 +43,27 @@ fn a_failed_creation_counts_only_while_it_is_current() {
 }
 
 #[test]
+fn separate_events_confirm_that_a_replica_set_keeps_failing() {
+    let event = |pod| {
+        format!(
+            "---
+apiVersion: v1
+kind: Event
+metadata: {{name: web.{pod}, namespace: shop}}
+involvedObject: {{kind: ReplicaSet, name: web-5c547db8d7, namespace: shop}}
+type: Warning
+reason: FailedCreate
+message: 'Error creating: pods \"web-5c547db8d7-{pod}\" is forbidden: exceeded quota: team'
+count: 1
+lastTimestamp: '2026-01-01T00:00:00Z'
+"
+        )
+    };
+    assert_eq!(diagnose(&event("cnfk2")).ends, Ends::Unknown);
+    assert_eq!(diagnose(&(event("cnfk2") + &event("f95lf"))).ends, Ends::Never);
+}
+
+#[test]
 fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
     let found = diagnose(include_str!("live/why-unrelated-volume.yaml"));
     assert_eq!((found.ends, found.cause), (Ends::Never, Cause::ClassUnknown));

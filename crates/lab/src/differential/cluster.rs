@@ -28,6 +28,9 @@ const QUIET_STUCK: Duration = Duration::from_secs(3);
 pub(super) const QUIET_COMMAND: Duration = Duration::from_secs(10);
 /// The same before a mismatch is reported, and while a slow controller is known to have work left.
 pub(super) const QUIET_CONFIRMED: Duration = Duration::from_secs(25);
+/// The same while a volume is attached to a node that does not need it. If the attach/detach controller
+/// missed a pod's deletion, it notices at its next sweep (`DesiredStateOfWorldPopulatorLoopSleepPeriod`).
+const QUIET_SWEEP: Duration = Duration::from_secs(70);
 const TIMEOUT: Duration = Duration::from_secs(240);
 
 /// Kinds that a seed creates in its namespace, owners first.
@@ -223,7 +226,12 @@ impl<'a> Cluster<'a> {
 
     fn required_quiet(&self, state: &State) -> Duration {
         let terminating = || state.all(Kind::Pod).chain(state.all(Kind::Claim)).any(Object::terminating);
-        if self.node_change_pending(state) || self.controller_pending(state) {
+        if self.failing.is_empty() && state.has_unused_attachment() {
+            QUIET_SWEEP
+        } else if self.node_change_pending(state)
+            || state.has_unprocessed_object()
+            || self.controller_pending(state)
+        {
             QUIET_CONFIRMED
         } else if state.is_healthy() && !terminating() {
             QUIET_HEALTHY

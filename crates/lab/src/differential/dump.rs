@@ -50,7 +50,8 @@ fn recurs(event: &Value, state: &State) -> bool {
     let about = &event["involvedObject"];
     let find = |kind| state.all(kind).find(|object| about["uid"] == object.uid);
     event["type"] == "Warning"
-        && event["count"].as_u64() > Some(1)
+        && (event["count"].as_u64() > Some(1)
+            || event["message"].text().starts_with("(combined from similar events)"))
         && match about["kind"].text() {
             "Pod" => find(Kind::Pod).is_some_and(|pod| !pod.is("Ready") && !pod.terminating()),
             "PersistentVolumeClaim" => {

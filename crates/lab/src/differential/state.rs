@@ -128,6 +128,23 @@ impl State {
         }
     }
 
+    /// Whether a volume is attached to a node on which no pod uses it.
+    pub(super) fn has_unused_attachment(&self) -> bool {
+        self.all(Kind::Attachment).any(|attachment| {
+            let pods = self.all(Kind::Pod).filter(|pod| pod.spec["nodeName"] == attachment.spec["nodeName"]);
+            let mut claims = pods.flat_map(claim_names).filter_map(|name| self.get(Kind::Claim, name));
+            !claims.any(|claim| claim.spec["volumeName"] == attachment.spec["source"]["persistentVolumeName"])
+        })
+    }
+
+    /// Whether the scheduler or a workload's controller has yet to look at a new object.
+    pub(super) fn has_unprocessed_object(&self) -> bool {
+        let mut workloads = self.all(Kind::Deployment).chain(self.all(Kind::StatefulSet));
+        workloads.any(|workload| workload.status["observedGeneration"].is_null())
+            || self.all(Kind::Pod).any(|pod| pod.condition("PodScheduled").is_null())
+                && !self.waits_for(Call::Provision)
+    }
+
     fn waits_for_attach(&self, pod: &Object) -> bool {
         let Some(node) = self.node_of(pod) else { return false };
         claim_names(pod).filter_map(|claim| self.volume_of(claim)).map(Object::unique_name).any(|name| {

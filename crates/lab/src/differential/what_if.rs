@@ -2,7 +2,7 @@
 
 use super::cluster::{QUIET_COMMAND, QUIET_CONFIRMED};
 use super::generate::Random;
-use super::state::State;
+use super::state::{State, app};
 use super::trial::{DUMP, Outcome, Trial};
 use super::{Finding, dump};
 use crate::Power;
@@ -55,6 +55,10 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
                 arguments: format!("lose zone {zone}"),
                 effect: Effect::PowerOff(nodes.map(|node| node.name().into()).collect()),
             }
+        }
+        (60..68, Some(pod)) if pod.owned_by("StatefulSet") => {
+            let replicas = state.desired(app(pod)).saturating_sub(1);
+            kubectl(format!("scale statefulset/{} --replicas {replicas} -n {namespace}", app(pod)), "")
         }
         _ => kubectl(format!("drain {}", node.name()), " --ignore-daemonsets"),
     })

@@ -122,7 +122,8 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
 fn ask(trial: &mut Trial<'_>, state: &State) -> Result<Option<Answers>> {
     let (question, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
     let Some((_, answers)) = trial.ask(&question, &items)? else { return Ok(None) };
-    if first_diagnosis(&answers, state).is_some_and(|(answer, _)| answer.ends == "never") {
+    let settled = |answers: &Answers| answers.answers.iter().all(|answer| answer.ends == "never");
+    if settled(&answers) && first_diagnosis(&answers, state).is_some() {
         return Ok(Some(answers));
     }
     trial.cluster.log("asking again with an aged dump");

@@ -38,10 +38,15 @@ pub(super) fn creations(evidence: &Evidence<'_>) -> impl Iterator<Item = Answer>
     let controllers = [Kind::StatefulSet, Kind::ReplicaSet, Kind::Job, Kind::DaemonSet, Kind::Pod];
     let creates = |event: &&Event| matches!(event.message.what, What::CreateFailed | What::PodCreated);
     let objects = evidence.events.iter().filter(move |((kind, ..), _)| controllers.contains(kind));
-    objects
-        .filter_map(move |(_, events)| newest(events.iter().copied().filter(creates)))
-        .filter(|event| event.message.what == What::CreateFailed && !resolved(evidence, event))
-        .map(not_created)
+    objects.filter_map(move |(_, events)| {
+        let failed = |event: &&Event| event.message.what == What::CreateFailed;
+        let last = newest(events.iter().copied().filter(creates)).filter(failed)?;
+        // Each retry of a ReplicaSet names another pod, and so is a separate event.
+        let recent =
+            events.iter().copied().filter(failed).filter(|event| event.last.ago <= Some(MAX_BACKOFF));
+        let repeated = last.count != Some(1) || recent.count() > 1;
+        (!resolved(evidence, last)).then(|| not_created(last, repeated))
+    })
 }
 
 /// Whether the objects show that a FailedCreate event no longer applies.
@@ -71,7 +76,7 @@ fn resolved(evidence: &Evidence<'_>, event: &Event) -> bool {
     }
 }
 
-fn not_created(last: &Event) -> Answer {
+fn not_created(last: &Event, repeated: bool) -> Answer {
     let (kind, name) = (last.kind, last.name.as_str());
     let named = |key: &str| last.message.get(key).filter(|name| !name.contains(' '));
     let error = last.message.error();
@@ -98,8 +103,7 @@ fn not_created(last: &Event) -> Answer {
         Cause::NotStorage
     };
     // A controller retries at once, so an error that occurred only once has not been confirmed.
-    let ongoing =
-        last.last.ago <= Some(MAX_BACKOFF) && last.count != Some(1) && cause != Cause::InUseProtection;
+    let ongoing = last.last.ago <= Some(MAX_BACKOFF) && repeated && cause != Cause::InUseProtection;
     let answer = Answer {
         namespace: last.namespace.clone(),
         ..Answer::new(of, if ongoing { Ends::Never } else { Ends::Unknown }, cause, sentence)
