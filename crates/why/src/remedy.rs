@@ -26,7 +26,7 @@ use context::Context;
 use script::Script;
 use simulation::Trial;
 use std::collections::BTreeSet;
-use tsunagu_model::cluster::{Goal, LossKind, PodId, When};
+use tsunagu_model::cluster::{Command, Goal, LossKind, PodId, When};
 
 /// How many causes one fix may address.
 const MAX_STEPS: usize = 3;
@@ -124,6 +124,13 @@ impl Plan {
     }
 
     fn then(mut self, next: Plan) -> Plan {
+        // Commands cannot wait for a repair, and a template change does not need to.
+        let repairs = |action: &Action| matches!(action, Action::Manual(effect) if matches!(**effect, Command::Repair(_)));
+        if self.actions.iter().all(repairs)
+            && next.actions.first().is_some_and(|first| first.rolls_out().is_some())
+        {
+            return next.then(self);
+        }
         let Text { ja, en } = next.sentence;
         self.sentence = self.sentence.and(&say!("続けて: {ja}", "Then: {en}"));
         self.actions.extend(next.actions);
@@ -263,9 +270,11 @@ impl Context<'_> {
             plan.intent <= start.proposed.intent
                 && !sufficient.iter().chain([&start.proposed]).any(|known| known.includes(plan))
         });
-        // The first step may only have revealed a cause whose fix is enough.
-        let mut alone =
-            next.iter().filter(|_| sufficient.is_empty()).filter_map(|plan| self.simulate(plan.clone()));
+        // The first step may only have revealed a cause whose fix is enough. A repair is never skipped: the
+        // simulator ties a failure to one pod, whereas it would hit the replacement too.
+        let skippable = sufficient.is_empty()
+            && self.outcome.cause_link().is_none_or(|link| link.about.operation.is_none());
+        let mut alone = next.iter().filter(|_| skippable).filter_map(|plan| self.simulate(plan.clone()));
         if let Some(enough) = alone.find(|one| one.recovers() && one.harm() <= start.harm()) {
             return Some(enough);
         }

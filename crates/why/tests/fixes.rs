@@ -245,6 +245,15 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_given_up() {
 }
 
 #[test]
+fn an_unsupported_access_mode_needs_another_class() {
+    let input = dump("way-class-typo-sts")
+        .replace(r#"storageclass.storage.k8s.io "dsik" not found"#, r#"'failed to provision volume with StorageClass "disk": rpc error: code = InvalidArgument desc = Volume capabilities not supported'"#)
+        .replace("dsik", "disk-now")
+        .replace("ReadWriteOnce", "ReadWriteMany");
+    fix_with(&diagnose(&input), r#""value":"share""#);
+}
+
+#[test]
 fn the_default_namespace_is_spelled_out() {
     let answer = diagnose(&dump("way-wrong-zone-deploy").replace("wrong-zone-deploy", "default"));
     assert_commands(&answer.ways[0], &["deployment/web -n default "]);

@@ -79,7 +79,9 @@ impl<'a> Context<'a> {
             }
             Rule::WaitsForFirstConsumer | Rule::NodeResizePending => {
                 plans.extend(match self.users(claim).next() {
-                    Some(pod) => self.remove_node_name(ObjectRef::of(pod).pod(world)?),
+                    Some(pod) => {
+                        self.remove_node_name(ObjectRef::of(pod).pod(world).filter(|_| pod.on().is_some())?)
+                    }
                     None => start_consumer(claim, spec),
                 })
             }
@@ -92,12 +94,19 @@ impl<'a> Context<'a> {
     /// The StorageClass that a PVC most likely should have, among those that can provision it.
     fn best_class(&self, claim: &Claim, allowed: impl Fn(&Class) -> bool) -> Option<&'a str> {
         let distance = |class: &Class| {
-            let distance = filled(&claim.class).map(|wanted| strsim::osa_distance(wanted, &class.meta.name));
+            let unknown = filled(&claim.class).filter(|wanted| self.input.classes.get("", wanted).is_none());
+            let distance = unknown.map(|wanted| strsim::osa_distance(wanted, &class.meta.name));
             distance.filter(|distance| *distance <= MAX_TYPO_DISTANCE)
         };
         let driver = |class: &Class| self.input.drivers.get("", text(&class.provisioner)?);
-        // Block storage, which has to be attached, rarely supports ReadWriteMany.
-        let shareable = |class: &Class| driver(class).is_some_and(|driver| driver.attaches == Some(false));
+        // A file share needs no attachment, unlike block storage, and binds at once, unlike node-local storage.
+        let shareable = |class: &Class| {
+            let mut volumes =
+                self.input.volumes.iter().filter(|volume| text(&volume.class) == Some(&class.meta.name));
+            driver(class).is_some_and(|driver| driver.attaches == Some(false)) && !binds_late(class)
+                || volumes
+                    .any(|volume| many_nodes(&volume.modes) && text(&volume.volume_mode) != Some("Block"))
+        };
         let classes = self.input.classes.iter().filter(|class| !class.by_hand() && allowed(class));
         let classes = classes
             .filter(|class| !many_nodes(&claim.modes) || shareable(class) || distance(class).is_some());
@@ -132,6 +141,26 @@ impl<'a> Context<'a> {
                 "If the PVC comes from a template, change that first, or the same PVC is created again. To change volumeClaimTemplates, delete the StatefulSet with --cascade=orphan and recreate it."
             ));
         }
+        Some(plan)
+    }
+
+    /// A driver has refused to provision a multi-node volume. No retry helps, because access modes are immutable.
+    pub(super) fn unsupported_access_mode(&self, id: ClaimId, error: &str) -> Option<Plan> {
+        // The terms of the CSI specification: `VolumeCapability.AccessMode.MULTI_NODE_*`.
+        let error = error.to_lowercase().replace([' ', '_', '-'], "");
+        let refused = ["volumecapabilit", "accessmode", "multinode"].iter().any(|term| error.contains(term));
+        let claim = self.claim(id).filter(|claim| refused && many_nodes(&claim.modes))?;
+        let current = self.input.classes.get("", text(&claim.class).unwrap_or_default());
+        let other_driver = |class: &Class| {
+            current.is_some_and(|current| text(&current.provisioner) != text(&class.provisioner))
+        };
+        let wanted =
+            say!("複数ノードに対応する StorageClass", "a StorageClass that supports multi-node access");
+        let mut plan = self.reprovision(claim, self.best_class(claim, other_driver), wanted)?;
+        plan.warn(say!(
+            "ファイル共有はブロックストレージと性能やロックの動作が異なります。1 ノードで足りるなら、代わりに ReadWriteOnce にしてください。",
+            "A file share differs from block storage in performance and locking. If one node is enough, request ReadWriteOnce instead."
+        ));
         Some(plan)
     }
 
@@ -285,6 +314,21 @@ impl<'a> Context<'a> {
         let world = &self.outcome.world;
         let pod = &world.pod(link.about.pod?)?.spec;
         let missing = pod.claims.iter().find(|name| world.claim_named(&pod.namespace, name).is_none())?;
+        // It is still Terminating in the input. Protection adds the steps that bring it back.
+        if self
+            .cluster()
+            .claims
+            .get(pod.namespace.as_str(), missing.as_str())
+            .is_some_and(|claim| !self.is_unbound(claim))
+        {
+            return Some(Plan::new(
+                say!(
+                    "PVC {missing} の削除が終わるのを待つ。",
+                    "Wait for the deletion of PVC {missing} to finish."
+                ),
+                [],
+            ));
+        }
         let spec = ClaimSpec {
             class: new_name(),
             ..seen::Claim::pending(pod.namespace.clone(), missing.clone()).spec

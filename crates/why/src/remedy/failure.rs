@@ -15,6 +15,12 @@ impl Context<'_> {
             self.outcome.hypothesis.failure(link.about.operation?).filter(|failure| failure.lasts)?;
         let (operation, node, none) = (failure.operation, &of.node.meta.name, Message::default());
         let message = if let Sign::Message(message, _) = &failure.sign { message } else { &none };
+        if let Operation::Provision(claim) = operation
+            && let Some(plan) = self.unsupported_access_mode(claim, &message.text)
+        {
+            plans.push(plan);
+            return Some(());
+        }
         let sentence = match (operation, message.what, message.fault) {
             _ if let Some((kind, what)) = message.missing_object() => say!(
                 "同じ Namespace に {kind} {what} を作るか、直す。Pod はその後、自分で起動します。",

@@ -89,11 +89,18 @@ impl Context<'_> {
         }
         let Some(workload) = self.workload(pod) else {
             let owner = WorkloadRef { object: object.clone(), pod: object.clone() };
-            return Some((
-                say!(
+            let place = match pod.controller() {
+                Some((Kind::Job, job)) => say!(
+                    "job/{job} (Pod テンプレートは変更不可) を作り直して",
+                    "Recreate job/{job}, whose pod template is immutable,"
+                ),
+                _ => say!(
                     "{name} のコントローラーの Pod テンプレートを変更して",
                     "Change the pod template of the controller of {name}"
                 ),
+            };
+            return Some((
+                place,
                 [Action::EditTemplate(owner, edit), Action::DeletePod(object)].map(Action::by_hand).into(),
             ));
         };
