@@ -82,6 +82,14 @@ impl Hypothesis {
         put_first(released.take(1).collect(), &mut slice.volumes);
         put_first(pods, &mut slice.pods);
         put_first(claims, &mut slice.claims);
+        // A free PV of another class may be meant for someone else.
+        slice.volumes.retain(|volume| {
+            text(&volume.status) != Some("Available")
+                || slice.claims.iter().any(|claim| {
+                    text(&claim.volume) == Some(&volume.meta.name)
+                        || text(&claim.class) == text(&volume.class)
+                })
+        });
         put_first(volumes, &mut slice.volumes);
         if slice.nodes.len() > MAX_NODES {
             let attachments = slice.volumes.iter().flat_map(|volume| index.attachments(&volume.meta.name));
