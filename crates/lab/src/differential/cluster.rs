@@ -28,10 +28,10 @@ const QUIET_STUCK: Duration = Duration::from_secs(3);
 pub(super) const QUIET_COMMAND: Duration = Duration::from_secs(10);
 /// The same before a mismatch is reported, and while a slow controller is known to have work left.
 pub(super) const QUIET_CONFIRMED: Duration = Duration::from_secs(25);
-/// The same while a volume is attached to a node that does not need it. If the attach/detach controller
-/// missed a pod's deletion, it notices at its next sweep (`DesiredStateOfWorldPopulatorLoopSleepPeriod`).
-const QUIET_SWEEP: Duration = Duration::from_secs(70);
-const TIMEOUT: Duration = Duration::from_secs(240);
+/// The same while the attach/detach controller has work left. It notices a missed pod deletion at its next
+/// sweep (60 s), and waits for a VolumeAttachment that has vanished until `csiTimeout` (120 s).
+const QUIET_ATTACH: Duration = Duration::from_secs(140);
+const TIMEOUT: Duration = Duration::from_secs(360);
 
 /// Kinds that a seed creates in its namespace, owners first.
 pub(super) const NAMESPACED: [Kind; 11] = [
@@ -79,8 +79,8 @@ pub(super) struct Cluster<'a> {
     pub(super) manifests: Vec<Value>,
     /// Every other change and command, with its output.
     pub(super) transcript: String,
-    /// The driver calls that currently fail.
-    failing: Vec<Call>,
+    /// The driver calls that currently fail, and for which object.
+    failing: Vec<(Call, Key)>,
     /// The nodes that were ever powered off or disconnected.
     pub(super) stopped_nodes: Vec<String>,
     start: Instant,
@@ -174,27 +174,30 @@ impl<'a> Cluster<'a> {
         self.lab.switch(node, to)
     }
 
-    /// Makes a driver call fail. The switch is on the Namespace, which is not part of the dump.
-    pub(super) fn fail(&mut self, call: Call) -> Result<()> {
-        self.failing.push(call);
-        self.set_driver_error(call, Some("Internal: the storage backend rejected the request"))
+    /// Makes a driver call fail for a PV, or for a whole Namespace.
+    pub(super) fn fail(&mut self, call: Call, object: &Key) -> Result<()> {
+        self.failing.push((call, object.clone()));
+        self.set_driver_error(call, object, Some("Internal: the storage backend rejected the request"))
     }
 
     pub(super) fn repair_driver(&mut self) -> Result<()> {
-        std::mem::take(&mut self.failing).into_iter().try_for_each(|call| self.set_driver_error(call, None))
+        std::mem::take(&mut self.failing)
+            .into_iter()
+            .try_for_each(|(call, object)| self.set_driver_error(call, &object, None))
     }
 
     /// Clears the driver errors that nothing has run into: no dump reveals that a future call will fail.
     pub(super) fn repair_hidden_errors(&mut self) -> Result<()> {
         let state = self.state();
-        let (visible, hidden) = self.failing.iter().partition(|call| state.waits_for(**call));
+        let (visible, hidden) = self.failing.drain(..).partition(|(call, _)| state.waits_for(*call));
         self.failing = visible;
-        hidden.into_iter().try_for_each(|call| self.set_driver_error(call, None))
+        hidden.into_iter().try_for_each(|(call, object)| self.set_driver_error(call, &object, None))
     }
 
-    fn set_driver_error(&mut self, call: Call, error: Option<&str>) -> Result<()> {
+    fn set_driver_error(&mut self, call: Call, object: &Key, error: Option<&str>) -> Result<()> {
         let patch = json!({"metadata": {"annotations": {call.annotation(): error}}});
-        self.patch(&Kind::Namespace.named(&self.namespace), patch)
+        self.log(format!("annotate {:?} {} {patch}", object.kind, object.name));
+        Ok(unless(404, self.lab.block_on(self.api.patch(object, patch)))?)
     }
 
     /// Waits until nothing changes any more.
@@ -226,8 +229,8 @@ impl<'a> Cluster<'a> {
 
     fn required_quiet(&self, state: &State) -> Duration {
         let terminating = || state.all(Kind::Pod).chain(state.all(Kind::Claim)).any(Object::terminating);
-        if self.failing.is_empty() && state.has_unused_attachment() {
-            QUIET_SWEEP
+        if self.failing.is_empty() && (state.has_unused_attachment() || state.lacks_attachment()) {
+            QUIET_ATTACH
         } else if self.node_change_pending(state)
             || state.has_unprocessed_object()
             || self.controller_pending(state)

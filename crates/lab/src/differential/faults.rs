@@ -231,7 +231,7 @@ impl Injection<'_, '_> {
             // These calls are only made when the pod moves.
             self.cluster.patch(&self.node.key, json!({"spec": {"unschedulable": true}}))?;
         }
-        self.cluster.fail(call)
+        self.cluster.fail(call, &Kind::Volume.named(self.claim.spec["volumeName"].text()))
     }
 
     fn unbound_claim(&mut self) -> Result<()> {
@@ -240,7 +240,7 @@ impl Injection<'_, '_> {
         match self.random.0.u32(..6) {
             0 | 1 => claim["spec"]["storageClassName"] = "dsik".into(),
             2 => claim["spec"]["storageClassName"] = Value::Null,
-            3 => self.cluster.fail(Call::Provision)?,
+            3 => self.cluster.fail(Call::Provision, &Kind::Namespace.named(&self.pod.key.namespace))?,
             4 => claim["spec"]["accessModes"] = json!(["ReadWriteMany"]),
             _ => {
                 self.released_volume("archive")?;

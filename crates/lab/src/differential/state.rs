@@ -137,6 +137,19 @@ impl State {
         })
     }
 
+    /// Whether a Ready node waits for a volume that has no VolumeAttachment on any node.
+    pub(super) fn lacks_attachment(&self) -> bool {
+        let nodes = || self.all(Kind::Node).filter(|node| node.is("Ready"));
+        self.all(Kind::Volume).any(|volume| {
+            nodes()
+                .flat_map(|node| node.status["volumesInUse"].items())
+                .any(|name| *name == volume.unique_name())
+                && !self
+                    .all(Kind::Attachment)
+                    .any(|one| one.spec["source"]["persistentVolumeName"] == volume.name())
+        })
+    }
+
     /// Whether the scheduler or a workload's controller has yet to look at a new object.
     pub(super) fn has_unprocessed_object(&self) -> bool {
         let mut workloads = self.all(Kind::Deployment).chain(self.all(Kind::StatefulSet));
