@@ -102,8 +102,20 @@ impl State {
     pub(super) fn degraded_since(&self, before: &State, name: &str) -> bool {
         let is_stuck = |pod: &&Object| is_active(pod) && !is_ready(pod);
         let stopped = before.pods(name).filter(is_stuck).filter(|pod| !self.find(pod).is_some_and(is_active));
-        let expected =
-            (before.ready(name) + stopped.count() + self.desired(name)).saturating_sub(before.desired(name));
+        let (ready, stopped) = (before.ready(name), stopped.count());
+        let added = self.desired(name).saturating_sub(before.desired(name));
+        let removed = self.desired(name)..before.desired(name);
+        let expected = added
+            + match self.workload(name).map(|workload| workload.key.kind) {
+                // A Deployment that shrinks removes its stuck pods first, and a StatefulSet its highest ordinals.
+                Some(Kind::Deployment) => ready + stopped.saturating_sub(removed.len()),
+                Some(Kind::StatefulSet) => {
+                    let pods =
+                        removed.filter_map(|ordinal| before.get(Kind::Pod, &format!("{name}-{ordinal}")));
+                    (ready + stopped).saturating_sub(pods.filter(|pod| is_active(pod)).count())
+                }
+                _ => (ready + stopped).saturating_sub(removed.len()),
+            };
         self.ready(name) < expected.min(self.desired(name))
             || self.pods(name).filter(is_stuck).any(|pod| before.find(pod).is_none_or(is_ready))
     }
@@ -260,7 +272,8 @@ mod tests {
             ("Ab", 2, "Cb", false),
             ("Ab", 2, "Ac", true),
             ("Ab", 2, "A", true),
-            ("aB", 1, "a", false),
+            ("ab", 1, "a", false),
+            ("A", 1, "", true),
         ] {
             let found = deployment(replicas, after).degraded_since(&deployment(2, before), "web");
             assert_eq!(found, degraded, "{before} -> {after} of {replicas}");
