@@ -351,3 +351,20 @@ fn every_fix_of_every_case_is_safe_to_paste() {
         );
     }
 }
+
+#[test]
+fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
+    for case in ["rwop-holder-cannot-unmount", "terminating-pvc-cannot-unmount"] {
+        for found in answer(&read(&dump(case)), Lang::En).answers {
+            let fix = &found.ways[0];
+            assert!(fix.manual_steps.contains(&ManualStep::RepairDriver), "{found:#?}");
+            assert!(fix.after.is_none() && fix.deletes.is_empty(), "{found:#?}");
+        }
+    }
+}
+
+#[test]
+fn a_new_node_can_satisfy_a_negated_node_affinity() {
+    let fix = &diagnose(&dump("affinity-not-in-zone")).ways[0];
+    assert!(fix.sentence.starts_with("Add a node") && !warns(fix, "does not recover"), "{fix:#?}");
+}

@@ -1,7 +1,8 @@
 //! The cluster as its manifests show it. A hypothesis has just enough objects to explain one wait, but a
 //! fix also affects the other replicas, their volumes and the other pods of a node.
 
-use super::{Failure, Hypothesis, Sign};
+use super::pod::unmounting_since;
+use super::{Failure, Hypothesis, SLOW_CALL, Sign};
 use crate::situation::{Claim, Kind, Node, Object, Pod, Situation, Table, filled, text};
 use crate::unnamed;
 use crate::world::{Index, Slice};
@@ -39,13 +40,25 @@ impl Hypothesis {
             text(&pod.status).is_some_and(|status| status.ends_with("BackOff") || status.contains("Err"))
                 && !pod.finished()
         });
-        let crashing = crashing
+        // It would also let a pod terminate whose unmount is long overdue.
+        let limit = (self.timings.unmount.latest + self.timings.report.latest).as_secs() + SLOW_CALL;
+        let unmounting = (0..).zip(&slice.pods).filter(|(_, pod)| {
+            unmounting_since(pod).is_some_and(|since| since.ago > Some(limit))
+                && slice.nodes.iter().any(|node| !node.silent() && pod.on() == Some(&node.meta.name))
+        });
+        let stuck = crashing
             .map(|(at, _)| Operation::Start(PodId::nth(at)))
-            .filter(|start| self.failure(*start).is_none());
-        let crashing = crashing.map(|operation| Failure { operation, sign: Sign::State, lasts: true });
+            .chain(
+                unmounting
+                    .map(|(at, _)| PodId::nth(at))
+                    .filter(|id| self.failure(Operation::FinalizePod(*id)).is_none())
+                    .map(Operation::Unmount),
+            )
+            .filter(|operation| self.failure(*operation).is_none())
+            .map(|operation| Failure { operation, sign: Sign::State, lasts: true });
         let hypothesis = Hypothesis {
             cluster,
-            failures: failures.cloned().chain(crashing).collect(),
+            failures: failures.cloned().chain(stuck).collect(),
             timings: self.timings.clone(),
             head_start: self.head_start,
             ..Hypothesis::default()

@@ -278,6 +278,10 @@ impl<'a> Context<'a> {
                 self.recover_node(&self.outcome.node(node).meta.name).map(|next| delete.clone().then(next)),
             );
         }
+        let mut ids = holders.iter().filter_map(|pod| ObjectRef::of(*pod).pod(world));
+        if ids.any(|pod| self.for_stuck_unmount(pod, plans)) {
+            return;
+        }
         plans.push(delete);
         if self.outcome.goal == Goal::Claim(id) {
             let sentence = say!(

@@ -6,9 +6,17 @@ use crate::answer::say;
 use crate::hypothesis::Sign;
 use crate::message::{Fault, Message, What};
 use crate::situation::text;
-use tsunagu_model::cluster::{Command, Goal, Link, Operation};
+use tsunagu_model::cluster::{Command, Goal, Link, Operation, PodId};
 
 impl Context<'_> {
+    /// Proposes the repair of a terminating pod's unmount. Returns `false` unless that is failing.
+    pub(super) fn for_stuck_unmount(&self, pod: PodId, plans: &mut Vec<Plan>) -> bool {
+        let cause = self.outcome.world.why(pod).pop();
+        cause.is_some_and(|link| {
+            link.about.operation == Some(Operation::Unmount(pod)) && self.for_failure(&link, plans).is_some()
+        })
+    }
+
     pub(super) fn for_failure(&self, link: &Link, plans: &mut Vec<Plan>) -> Option<()> {
         let of = self.outcome.objects(&link.about);
         let failure =

@@ -234,6 +234,9 @@ impl Context<'_> {
 
     /// A running pod holds the volume for which another waits.
     fn holder(&self, id: PodId, plans: &mut Vec<Plan>) -> Option<()> {
+        if self.for_stuck_unmount(id, plans) {
+            return Some(());
+        }
         let waiting = self.waiting_pod()?;
         let (holder, pod) = (self.pod_like(id)?, self.pod_like(waiting)?);
         let workload = self.workload(holder);
@@ -439,7 +442,9 @@ impl Context<'_> {
             required.map(|one| Label::new(&one.key, one.values.first().map_or("", |value| value))).collect();
         labels.extend(pod.selector.iter().filter(|_| matching).cloned());
         // Otherwise it resembles an existing node, so that it has the topology keys of spread and affinity.
-        let peer = self.outcome.nodes_near(link).first().and_then(|id| self.outcome.world.node(*id));
+        let peers = self.outcome.nodes_near(link).into_iter().filter_map(|id| self.outcome.world.node(id));
+        let peer =
+            peers.min_by_key(|node| !pod.scheduling.matches_node(node.spec.name.as_str(), &node.labels));
         for label in peer.into_iter().flat_map(|node| &node.labels) {
             if *label.key != *HOSTNAME && Label::find(&labels, &label.key).is_none() {
                 labels.push(label.clone());
