@@ -9,6 +9,7 @@ mod scheduling;
 use crate::answer::{Answer, Because, Cause, Ends, Text, say, span};
 use crate::diagnosis::{Diagnosis, Outcome, agreed};
 use crate::evidence::{ClaimLife, Evidence, Life, Subject};
+use crate::hypothesis::LASTING;
 use crate::kubectl::age;
 use crate::message::What;
 use crate::question::{Question, ask};
@@ -43,9 +44,13 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
                 }
                 answer.cause = feared.cause;
             }
+            let waited = evidence.waited(subject);
+            if answer.cause == Cause::SlowButNormal && waited.and_then(|since| since.ago) > Some(LASTING) {
+                answer.cause = Cause::Unknown;
+            }
             let mut questions = diagnosis.deciding(|one| one.ends);
             match questions.first() {
-                Some(question) => answer.outlook = hangs_on(&diagnosis, question, evidence.waited(subject)),
+                Some(question) => answer.outlook = hangs_on(&diagnosis, question, waited),
                 None => {
                     if first.ends == Ends::Unknown {
                         answer.outlook = say!(

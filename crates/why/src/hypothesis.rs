@@ -16,7 +16,7 @@ mod scheduling;
 mod surroundings;
 
 use crate::Lines;
-use crate::evidence::{Evidence, REPEAT_INTERVAL, Subject};
+use crate::evidence::{Evidence, Subject};
 use crate::message::{Fault, Message, What};
 use crate::question::Question;
 use crate::situation::{Event, Kind, Meta, Object, Situation};
@@ -27,13 +27,13 @@ const MOST_QUESTIONS: usize = 6;
 /// How many other pods of a workload or a claim are played, attachments of a volume, volumes for a claim.
 const MOST_NEIGHBOURS: usize = 8;
 /// How long the same error lasts until nobody calls it passing, in seconds.
-const LASTING: u64 = 600;
+pub(crate) const LASTING: u64 = 600;
 /// How long a CSI driver may take to start and register on a new node, in seconds.
 const REGISTERING: u64 = 120;
 /// Seconds from the start of a wait until the first attempt is over: the default timeout of the CSI sidecars.
 const FIRST_ATTEMPT: u64 = 15;
 /// How long a slow driver may take for a call before anybody doubts it, in seconds: the kubelet's own patience.
-const SLOW_CALL: u64 = 120;
+pub(crate) const SLOW_CALL: u64 = 120;
 
 /// One cluster that agrees with what was seen.
 #[derive(Default)]
@@ -193,7 +193,7 @@ impl Draft<'_> {
         );
         let first_attempt = !retried && duration <= Some(1) && age.is_some_and(|age| age < SLOW_CALL);
         match event.message.fault {
-            _ if event.last.ago > Some(REPEAT_INTERVAL) => true,
+            _ if event.outdated() => true,
             Fault::Silent | Fault::Passing | Fault::Busy | Fault::HeldElsewhere => brief,
             Fault::DriverMissing => {
                 first_attempt || age < Some(REGISTERING) && self.node_may_be_new(operation)
@@ -228,6 +228,10 @@ impl Draft<'_> {
             _ => Question::KeepsFailing(event.kind, event.name.clone()),
         };
         let lasts = !self.may_be_transient(operation, event) || self.probably(question);
+        if !lasts && event.outdated() {
+            // It would have been retried long ago, so any wait has another cause.
+            return self.may_fail(operation, Question::HeldUp(event.kind, event.name.clone()));
+        }
         self.failure(operation, event.into(), lasts);
     }
 

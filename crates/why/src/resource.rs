@@ -55,7 +55,9 @@ impl Resource {
             Kind::LimitRange => Facts::LimitRange(seen.limit_ranges.into_last()?.into()),
             Kind::Event => {
                 let relevant = |one: &Event| {
-                    one.message.what != What::Other || one.reason.starts_with("VolumeCondition")
+                    one.message.what != What::Other
+                        || one.unrecognized_failure()
+                        || one.reason.starts_with("VolumeCondition")
                 };
                 Facts::Event(seen.events.pop().filter(relevant)?.into())
             }

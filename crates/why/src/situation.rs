@@ -634,6 +634,16 @@ pub struct Event {
 }
 
 impl Event {
+    /// Whether it is too old to be about an ongoing error.
+    pub(crate) fn outdated(&self) -> bool {
+        self.last.ago > Some(crate::evidence::REPEAT_INTERVAL)
+    }
+
+    /// Whether it reports a failure in words that are not recognized.
+    pub(crate) fn unrecognized_failure(&self) -> bool {
+        self.message.what == What::Other && self.reason.contains("Failed")
+    }
+
     /// Whether it was surely seen before another.
     pub(crate) fn older_than(&self, other: &Event) -> bool {
         self.last.ago.zip(other.last.ago).is_some_and(|(ours, theirs)| ours > theirs)

@@ -88,6 +88,9 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
         ),
         ("db-0  0/1  Completed  0  1h", "pod/db-0"),
         ("db-0  0/1  Error  3  1h", "pod/db-0"),
+        ("db-0  0/1  Evicted  0  1h", "pod/db-0"),
+        ("NAME  STATUS  ROLES\na  NotReady  <none>", "pod/web-0"),
+        ("NAME  ATTACHER  PV  NODE  ATTACHED  AGE\ncsi-1  disk  v  a  false  1h", "volumeattachment/csi-1"),
         ("db-0  1/2  Running  0  1h", "pod/db-0"),
         ("NAME  RECLAIM POLICY  STATUS\nold  Delete  Failed", "pv/old"),
         ("$ kubectl logs web-0\nwrite /data/wal: no space left on device", "pod/web-0"),
@@ -173,4 +176,43 @@ fn the_usual_duration_is_quoted_only_for_a_wait_known_to_be_short() {
     assert!(outlook("61m").contains("61m") && !outlook("61m").contains("usually"));
     let manifest = "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n  name: data\n  creationTimestamp: 2025-03-14T17:27:32Z\nstatus:\n  phase: Pending\n";
     assert!(!diagnose(manifest).outlook.contains("usually"));
+}
+
+#[test]
+fn a_missing_secret_does_not_hide_a_storage_error() {
+    let event = |age, volume, error| {
+        format!(
+            "{age}  Warning  FailedMount  pod/db-0  MountVolume.SetUp failed for volume \"{volume}\" : {error}\n"
+        )
+    };
+    let secret = |age| {
+        format!(
+            "{PODS}db-0  0/1  ContainerCreating  0  58m\n\n{}",
+            event(age, "tls", "secret \"tls\" not found")
+        )
+    };
+    assert_eq!(["5s", "57m"].map(|age| diagnose(&secret(age)).cause), [Cause::NotStorage, Cause::Unknown]);
+    for age in ["5s", "57m"] {
+        let found = diagnose(&(secret(age) + &event("1m", "data", "mount failed: exit status 32")));
+        assert_eq!((found.ends, found.cause), (Ends::Never, Cause::MountFailed));
+    }
+}
+
+#[test]
+fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
+    let ends = |age| {
+        diagnose(&format!("Warning  FailedScheduling  {age}  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.\n")).ends
+    };
+    assert_eq!(["1s", "1s (x9 over 40m)", "55m"].map(ends), [Ends::Unknown, Ends::Never, Ends::Unknown]);
+}
+
+#[test]
+fn a_new_pod_with_an_unrecognized_warning_is_not_just_starting() {
+    let ends = |more| {
+        diagnose(&format!("LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{more}\n$\n")).ends
+    };
+    assert_eq!(
+        ["", "3s  Warning  FailedMount  pod/web  new wording\n"].map(ends),
+        [Ends::Itself, Ends::Unknown]
+    );
 }

@@ -170,6 +170,10 @@ impl<'s> Evidence<'s> {
             event.message.what != What::Attached && !arrived
         });
         let mut troubles: Vec<&Event> = last.into_values().collect();
+        if troubles.iter().any(|event| !event.outdated()) {
+            // Multi-Attach is reported only once, whereas other errors repeat while they last.
+            troubles.retain(|event| !event.outdated() || event.message.what.is_multi_attach());
+        }
         troubles.sort_by_key(|event| (event.last.ago, Reverse(event.lines)));
         troubles
     }

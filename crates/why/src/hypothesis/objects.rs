@@ -3,6 +3,7 @@
 use super::{Draft, Sign};
 use crate::evidence::{Life, NodeLife, owner};
 use crate::message::Message;
+use crate::question::Question;
 use crate::situation::{
     Attachment, Claim, Fact, Node, Object, Pod, Table, TextFact, Volume, When, fact, filled, text,
 };
@@ -174,7 +175,10 @@ impl Draft<'_> {
                 self.so_far.cluster.released.insert((name.into(), node.into()), when);
             }
             if let Some(error) = &one.detach_error {
-                self.fails(Operation::Detach(id), reported(error));
+                let age = one.meta.deleted.as_ref().and_then(|since| since.value.most());
+                let lasts =
+                    age.is_none_or(|age| age > super::FIRST_ATTEMPT) || self.probably(Question::DetachFails);
+                self.failure(Operation::Detach(id), reported(error), lasts);
             }
         }
         id

@@ -3,7 +3,7 @@
 use super::objects::{assume, assumed};
 use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL, Sign};
 use crate::constraints::OUT_OF_SERVICE;
-use crate::evidence::{Life, NodeLife, REPEAT_INTERVAL};
+use crate::evidence::{Life, NodeLife};
 use crate::message::{Fault, Message, What};
 use crate::question::Question;
 use crate::situation::{Event, Kind, Pod, When, fact, filled, lines, many_nodes, text};
@@ -156,7 +156,13 @@ impl Draft<'_> {
         let mut troubles = self.evidence.volume_troubles(pod);
         troubles.truncate(MOST_NEIGHBOURS);
         // What is said of attachments first: a failure to mount takes them for granted.
-        troubles.sort_by_key(|event| matches!(event.message.what, What::MountFailed | What::ConfigMissing));
+        // A missing Secret comes last, so that it does not hide a storage error.
+        troubles.sort_by_key(|event| {
+            (
+                matches!(event.message.what, What::MountFailed | What::ConfigMissing),
+                event.message.missing_object().is_some(),
+            )
+        });
         troubles.iter().for_each(|event| self.trouble(pod, id, node, event));
         if !self.by_attachments(pod, id, node, &troubles) && troubles.is_empty() {
             self.quiet(pod, id, node);
@@ -264,8 +270,7 @@ impl Draft<'_> {
         if let Some(event) = evidence.last(pod, &[What::ChangingOwner]).filter(|_| mounted.is_none()) {
             self.has_its_volumes(id);
             // The kubelet reports its progress every minute while it is at work.
-            let stalled = event.last.ago > Some(REPEAT_INTERVAL)
-                && self.possibly(Question::HeldUp(Kind::Pod, pod.name().into()));
+            let stalled = event.outdated() && self.possibly(Question::HeldUp(Kind::Pod, pod.name().into()));
             return self.failure(
                 Operation::Mount(id),
                 if stalled { Sign::Unseen } else { event.into() },
@@ -285,7 +290,9 @@ impl Draft<'_> {
             if attaching { (&mut timings.attach, SLOW_CALL) } else { (&mut timings.start, SLOW_START) };
         (slow.usual, slow.latest) = (Millis::secs(patience), Millis::secs(patience));
         let since = scheduled.and_then(|event| event.last.most()).or(pod.meta.made.most());
-        let young = timeout.is_none() && since.is_some_and(|since| since < patience);
+        let warning =
+            evidence.newest(pod, |event| event.unrecognized_failure() && event.reason != "FailedScheduling");
+        let young = timeout.or(warning).is_none() && since.is_some_and(|since| since < patience);
         if let Some(event) = scheduled.filter(|_| young) {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }

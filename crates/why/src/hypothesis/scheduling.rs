@@ -3,7 +3,7 @@
 use super::objects::{assume, assumed, seen_or_blank};
 use super::{Draft, Sign};
 use crate::Lines;
-use crate::evidence::{Life, NodeLife, may_finish};
+use crate::evidence::{Life, NodeLife, Subject, may_finish};
 use crate::message::{Message, What};
 use crate::question::Question;
 use crate::schedule::{Reason, reasons};
@@ -16,6 +16,8 @@ use tsunagu_model::volume::Binding;
 
 /// After so many seconds a scheduler that runs has looked at a pod.
 const CONSIDERED: u64 = 10;
+/// Seconds until the cluster-autoscaler notices an unschedulable pod (`--scan-interval`).
+const AUTOSCALER_SCAN: u64 = 10;
 
 impl Draft<'_> {
     pub(super) fn unplaced(&mut self, pod: &Pod) -> PodId {
@@ -23,6 +25,7 @@ impl Draft<'_> {
         let told = self.evidence.scheduler_message(pod).filter(|_| pod.nominated.is_none());
         let (message, at) = told.clone().unwrap_or_default();
         self.cite(Kind::Pod, pod.name(), &message, at);
+        self.check_scheduler_event_age(pod, &message);
         let all = if message.what == What::Unschedulable { reasons(&message.text) } else { Vec::new() };
         let mut reasons: Vec<Reason> = all.iter().map(|(reason, ..)| *reason).collect();
         if reasons.iter().any(|reason| reason.unmodelled()) {
@@ -68,6 +71,22 @@ impl Draft<'_> {
             self.may_fail(schedule, Question::HeldUp(Kind::Pod, pod.name().into()));
         }
         id
+    }
+
+    /// Leaves the answer open if a FailedScheduling event is too old or too fresh to prove a lasting wait.
+    fn check_scheduler_event_age(&mut self, pod: &Pod, message: &Message) {
+        let Some(event) = self.evidence.newest(pod, |event| event.message == *message) else { return };
+        let fresh = event.count == Some(1)
+            && self
+                .evidence
+                .waited(Subject::Pod(pod))
+                .and_then(When::most)
+                .is_some_and(|age| age < AUTOSCALER_SCAN);
+        if pod.status.is_none() && event.outdated() {
+            self.so_far.untried = Some(Question::HeldUp(Kind::Pod, pod.name().into()));
+        } else if fresh && event.message.text.contains("Insufficient") && !self.seen.lists(Kind::Node) {
+            self.so_far.untried = Some(Question::NodeJoins);
+        }
     }
 
     /// Whether no scheduler looks at a pod of which none has said anything.

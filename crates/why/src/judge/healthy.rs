@@ -144,6 +144,29 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
                 ),
             );
     }
+    if pod.on().is_none()
+        && let Some(node) = evidence.seen.nodes.iter().find(|node| node.silent())
+    {
+        let (at, node) = (lines(&node.status), &node.meta.name);
+        let sentence = say!(
+            "{name} は Running と表示されていますが、{node} は NotReady です。",
+            "{name} is shown as Running, but {node} is NotReady."
+        );
+        return Answer::new(of, Ends::Unknown, Cause::Unknown, sentence)
+            .outlook(Text::default())
+            .because(
+                say!(
+                    "到達できないノードの Pod は、Running のまま表示されます。",
+                    "Pods on an unreachable node keep their last status."
+                ),
+                &[],
+                &[at],
+            )
+            .ask(
+                format!("kubectl get pod{} -o wide", in_namespace(&pod.meta.namespace)),
+                say!("{node} にある Pod", "which pods are on {node}"),
+            );
+    }
     let started = pod.status.is_some() && evidence.last(pod, &[What::Started]).is_some();
     let sure = pod.ready.is_some() || started || evidence.seen.all_events_of(Kind::Pod, &pod.meta.name);
     if !sure {

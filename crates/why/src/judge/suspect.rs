@@ -3,10 +3,11 @@
 use super::{MOST, of};
 use crate::Lines;
 use crate::answer::{Answer, Cause, Ends, Text, say};
-use crate::evidence::{Evidence, Life, REPEAT_INTERVAL, Subject, workload_of};
+use crate::evidence::{Evidence, Life, Subject, workload_of};
+use crate::hypothesis::SLOW_CALL;
 use crate::message::What;
 use crate::shell::in_namespace;
-use crate::situation::{Claim, Event, Kind, Meta, Object, Pod, Volume, Workload, lines, text};
+use crate::situation::{Attachment, Claim, Event, Kind, Meta, Object, Pod, Volume, Workload, lines, text};
 use std::collections::HashSet;
 
 /// Answers for the suspect objects that `answers` do not mention yet.
@@ -19,15 +20,11 @@ pub(super) fn unexplained(evidence: &Evidence<'_>, answers: &[Answer]) -> Vec<An
             objects.flat_map(|object| [(answer.namespace.as_str(), object.as_str()), ("", object.as_str())])
         })
         .collect();
-    // Failed pods stay listed after they have been replaced.
-    let leftover = |one: &Pod| {
-        one.terminal == Some(true)
-            || one.finished() && !matches!(text(&one.status), Some("Completed" | "Error"))
-    };
+
     let pods = seen
         .pods
         .iter()
-        .filter(|one| !leftover(one) && !evidence.waits(Subject::Pod(one)))
+        .filter(|one| !is_leftover(evidence, one) && !evidence.waits(Subject::Pod(one)))
         .filter_map(|one| pod(evidence, one));
     let claims = seen.claims.iter().filter_map(|one| abnormal(evidence, one));
     let volumes = seen.volumes.iter().filter(|one| text(&one.status) == Some("Failed")).filter_map(volume);
@@ -38,13 +35,30 @@ pub(super) fn unexplained(evidence: &Evidence<'_>, answers: &[Answer]) -> Vec<An
         .take(MOST)
         .collect();
 
+    if answers.is_empty() {
+        found.extend(seen.attachments.iter().filter_map(|one| attachment(evidence, one)).take(MOST));
+    }
+    found.extend(workloads(evidence, answers.iter().chain(&found)));
+    found
+}
+
+/// Whether a terminated pod is only a record. A StatefulSet cannot replace a pod while it exists.
+fn is_leftover(evidence: &Evidence<'_>, pod: &Pod) -> bool {
+    let owner = || workload_of(evidence.seen, &pod.meta.namespace, &Kind::Pod.object(pod.name()));
+    // In a table, these two are also shown for a container that is about to restart.
+    let ambiguous = pod.terminal.is_none() && matches!(text(&pod.status), Some("Completed" | "Error"));
+    pod.finished() && !ambiguous && !matches!(owner(), Some((Kind::StatefulSet, _)))
+}
+
+/// Answers for the workloads that lack ready replicas, unless one of their pods explains that.
+fn workloads<'a>(evidence: &Evidence<'a>, answers: impl Iterator<Item = &'a Answer>) -> Vec<Answer> {
+    let seen = evidence.seen;
     let waiting = seen
         .pods
         .iter()
         .filter(|one| evidence.waits(Subject::Pod(one)))
         .map(|one| (&one.meta.namespace, Kind::Pod.object(&one.meta.name)));
-    let diagnosed =
-        waiting.chain(answers.iter().chain(&found).map(|one| (&one.namespace, one.object.clone())));
+    let diagnosed = waiting.chain(answers.map(|one| (&one.namespace, one.object.clone())));
     let explained: HashSet<_> = diagnosed
         .filter_map(|(namespace, object)| {
             let (kind, name) = workload_of(seen, namespace, &object)?;
@@ -55,8 +69,29 @@ pub(super) fn unexplained(evidence: &Evidence<'_>, answers: &[Answer]) -> Vec<An
     let workloads = evidence.workloads.iter().filter(|((kind, namespace, name), _)| {
         !explained.contains(&(*kind, (*namespace).into(), (*name).into()))
     });
-    found.extend(workloads.filter_map(|((kind, ..), one)| workload(*kind, one)).take(MOST));
-    found
+    workloads.filter_map(|((kind, ..), one)| workload(*kind, one)).take(MOST).collect()
+}
+
+/// An attach that has failed or is overdue, although no waiting pod is in the input.
+fn attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Answer> {
+    let (volume, node) = (text(&attachment.volume)?, text(&attachment.node)?);
+    let in_scope = evidence.seen.scope.is_none() || evidence.seen.volumes.get("", volume).is_some();
+    let stuck = attachment.attach_error.is_some() || attachment.meta.made.ago > Some(SLOW_CALL);
+    (in_scope && stuck && !attachment.attached.as_ref()?.value).then(|| {
+        undecided(
+            Kind::VolumeAttachment,
+            &attachment.meta,
+            say!(
+                "PV {volume} が {node} にアタッチされていません。",
+                "PV {volume} is not attached to {node}."
+            ),
+            say!(
+                "VolumeAttachment は attached: false のままです。",
+                "Its VolumeAttachment still has attached: false."
+            ),
+            lines(&attachment.attached),
+        )
+    })
 }
 
 /// Why a running or terminated pod cannot be called healthy, if there is a reason.
@@ -153,12 +188,13 @@ fn workload(kind: Kind, workload: &Workload) -> Option<Answer> {
 fn abnormal<T: Object>(evidence: &Evidence<'_>, object: &T) -> Option<Answer> {
     let started = evidence.last(object, &[What::Started]);
     let remount_failed = |event: &Event| {
-        event.message.what == What::MountFailed && started.is_some_and(|started| started.older_than(event))
+        (event.message.what == What::MountFailed || event.reason == "FailedMount")
+            && started.is_some_and(|started| started.older_than(event))
     };
     let event = evidence
         .newest(object, |event| event.reason.starts_with("VolumeCondition") || remount_failed(event))?;
     let (name, message) = (T::KIND.object(&object.meta().name), &event.message.text);
-    (event.reason != "VolumeConditionNormal" && event.last.ago <= Some(REPEAT_INTERVAL)).then(|| {
+    (event.reason != "VolumeConditionNormal" && !event.outdated()).then(|| {
         undecided(
             T::KIND,
             object.meta(),
