@@ -155,9 +155,10 @@ impl Outcome {
             .world
             .passed_over(id)
             .filter(|(volume, _)| released(volume) || by_hand && volume.phase != VolumePhase::Bound);
-        // The later a check, the more the volume has passed.
-        let (volume, rule) =
-            others.max_by_key(|(volume, rule)| (volume.spec.class == claim.spec.class, *rule))?;
+        // A PV of another class may be meant for someone else. The later a check, the more the PV has passed.
+        let (volume, rule) = others
+            .filter(|(volume, _)| volume.spec.class == claim.spec.class)
+            .max_by_key(|(_, rule)| *rule)?;
         seen(&volume.spec.name, rule)
     }
 

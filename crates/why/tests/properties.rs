@@ -44,7 +44,10 @@ fn change(before: &LocalizedAnswer, outputs: &[&str]) -> Option<String> {
             .pop()
             .filter(|_| matches!(before.ends, Ends::Healthy | Ends::Unknown))
     };
-    let summary = |one: &LocalizedAnswer| (one.ends, one.cause, one.within, one.sentence.clone());
+    let summary = |one: &LocalizedAnswer| {
+        let commands: Vec<String> = one.ways.iter().flat_map(|way| way.commands.clone()).collect();
+        (one.ends, one.cause, one.within, one.sentence.clone(), commands)
+    };
     let after = listed.or_else(unlisted).as_ref().map(summary);
     (after != Some(summary(before))).then(|| format!("{:?} became {after:?}", summary(before)))
 }

@@ -133,7 +133,6 @@ fn claims_without_a_volume() {
     site.expect("pvc/idle", "healthy waits-for-first-consumer");
     all.iter().for_each(|(name, .., expected)| site.expect(&format!("pod/{name}"), expected));
 
-    // Only now: a free volume is the nearest one for every claim of the cluster.
     let by_hand =
         |size: &str| merged(class("manual".into()), json!({"resources": {"requests": {"storage": size}}}));
     let csi = json!({"driver": "disk.csi.example", "volumeHandle": "archive"});
