@@ -217,17 +217,16 @@ impl<'s> Evidence<'s> {
     pub(crate) fn left_behind(&self, volume: &Volume) -> Option<&'s Attachment> {
         let all = || self.index.attachments(&volume.meta.name).iter().copied();
         all().find(|one| one.detach_error.is_some()).or_else(|| {
-            let mut attached = all().filter(|one| one.is_attached());
+            let attached = all().filter(|one| one.is_attached());
             let twice =
                 filled(&volume.modes).is_some() && !many_nodes(&volume.modes) && attached.clone().count() > 1;
-            attached.find(|one| {
-                twice
-                    && !self
-                        .seen
-                        .pods
-                        .iter()
-                        .any(|pod| pod.on() == text(&one.node) && self.life(pod) != Life::Stopped)
-            })
+            let claim = text(&volume.claim).and_then(|claim| claim.split_once('/'));
+            let used = |one: &Attachment| {
+                claim.is_some_and(|(namespace, name)| {
+                    self.index.users(namespace, name).any(|pod| pod.on() == text(&one.node))
+                })
+            };
+            attached.filter(|one| twice && !used(one)).max_by_key(|one| one.meta.made.ago)
         })
     }
 }

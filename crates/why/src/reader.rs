@@ -413,10 +413,14 @@ fn named(events: &[Event], what: What, key: &str) -> Option<(String, String)> {
     Some((namespace.into(), name.into()))
 }
 
-/// A table of events without a NAMESPACE column is of one namespace, which the scheduler's messages name.
+/// A table of events without a NAMESPACE column is of one namespace, which some messages name.
 fn infer_namespace(events: &mut [Event]) {
-    let scheduled = events.iter().filter(|event| event.message.what == What::Scheduled);
-    let mut named = scheduled.filter_map(|event| Some(event.message.get("pod")?.split_once('/')?.0));
+    let objects = events.iter().filter_map(|event| match event.message.what {
+        What::Scheduled => event.message.get("pod"),
+        What::Provisioning => event.message.get("claim"),
+        _ => None,
+    });
+    let mut named = objects.filter_map(|object| Some(object.split_once('/')?.0));
     let Some(namespace) = named.next().filter(|first| named.all(|other| other == *first)).map(String::from)
     else {
         return;

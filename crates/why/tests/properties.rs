@@ -44,9 +44,11 @@ fn change(before: &LocalizedAnswer, outputs: &[&str]) -> Option<String> {
             .pop()
             .filter(|_| matches!(before.ends, Ends::Healthy | Ends::Unknown))
     };
+    // Any StorageClass is relevant to a fix that provisions a new volume.
+    let same_fixes = !outputs.last()?.starts_with("$ kubectl get sc ");
     let summary = |one: &LocalizedAnswer| {
         let commands: Vec<String> = one.ways.iter().flat_map(|way| way.commands.clone()).collect();
-        (one.ends, one.cause, one.within, one.sentence.clone(), commands)
+        (one.ends, one.cause, one.within, one.sentence.clone(), same_fixes.then_some(commands))
     };
     let after = listed.or_else(unlisted).as_ref().map(summary);
     (after != Some(summary(before))).then(|| format!("{:?} became {after:?}", summary(before)))

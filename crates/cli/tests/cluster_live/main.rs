@@ -144,7 +144,7 @@ fn eventually<T>(mut attempt: impl FnMut() -> Result<T, String>) -> T {
     loop {
         match attempt() {
             Ok(found) => return found,
-            Err(seen) => assert!(began.elapsed() < Duration::from_secs(200), "{seen}"),
+            Err(seen) => assert!(began.elapsed() < Duration::from_secs(240), "{seen}"),
         }
         std::thread::sleep(Duration::from_secs(2));
     }

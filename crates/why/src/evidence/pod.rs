@@ -223,8 +223,12 @@ impl<'s> Evidence<'s> {
                 event.message.what.is_multi_attach() || event.message.what == What::AttachFailed
             });
             let volume = attaching.and_then(|event| event.message.get("volume"));
-            let fits =
-                |claim: &&Claim| volume.zip(filled(&claim.volume)).is_none_or(|(wanted, has)| wanted == has);
+            let fits = |claim: &&Claim| match (volume, filled(&claim.volume)) {
+                (Some(wanted), Some(has)) => wanted == has,
+                // Fixes would act on its PV, so its namespace must not be a guess as well.
+                (None, Some(_)) => claim.meta.namespace.is_empty() || !pod.meta.namespace.is_empty(),
+                (_, None) => true,
+            };
             return all().filter(fits).take(2).collect();
         }
         // A pod that has started does not use a pending PVC.
