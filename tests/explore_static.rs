@@ -146,5 +146,5 @@ fn static_volumes_and_their_claims() {
     ] {
         assert!(found.seen.contains(&what), "{what:?} was never seen");
     }
-    counts("static volumes, 4 strokes", &found, 18_805, 31_298, 152);
+    counts("static volumes, 4 strokes", &found, 18_880, 31_367, 152);
 }

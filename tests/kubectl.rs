@@ -53,7 +53,8 @@ fn command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
     Some(match words[1..] {
         ["delete", "pod", one, ..] if line.contains("--force") => Command::ForceDeletePod(pod(one)),
         ["uncordon", one] => Command::Uncordon(node(one)),
-        ["taint", "nodes", one, _] => Command::TaintOutOfService(node(one), Effect::NoExecute),
+        ["taint", "nodes", one, "node.kubernetes.io/out-of-service-"] => Command::Untaint(node(one)),
+        ["taint", "nodes", one, _, "--overwrite"] => Command::TaintOutOfService(node(one), Effect::NoExecute),
         ["rollout", "undo", one, ..] => Command::Undo(workload(one)),
         ["scale", _, one, .., count] => {
             Command::Scale(workload(one), count["--replicas=".len()..].parse().unwrap())
@@ -130,7 +131,9 @@ fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut us
     answer.ways.iter().find_map(|way| {
         // Only single commands are translated back.
         let ([line], false) = (&way.commands[..], way.commands.concat().contains('\n')) else { return None };
-        let (command, said) = (command(world, &Name::new(&answer.namespace).unwrap(), line)?, way.after?);
+        let command = command(world, &Name::new(&answer.namespace).unwrap(), line).filter(|_| !way.manual)?;
+        // A fix without a duration still has to work.
+        let said = way.after.unwrap_or([0, u64::MAX]);
         let when = forecast.try_out(goal, vec![command]).map_or(When::Never, |way| way.ready);
         *ways += 1;
         (!meets(when, said)).then(|| format!("{line}: {when:?}, promised {said:?}"))

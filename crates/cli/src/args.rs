@@ -321,7 +321,7 @@ mod tests {
         let root = Cli::command();
         for command in root.get_subcommands().chain([&root]).filter(|command| command.get_name() != "help") {
             let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
-            let examples: Vec<&str> = help.lines().skip(1).collect();
+            let examples: Vec<&str> = help.lines().filter(|line| line.starts_with("  tsunagu ")).collect();
             assert!(examples.len() > 1, "{} has no examples", command.get_name());
             for example in examples {
                 let words = example.split_whitespace().take_while(|word| !["<", ">"].contains(word));

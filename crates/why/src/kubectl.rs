@@ -511,7 +511,7 @@ impl Kubectl {
             if node.ready { ("True", "KubeletReady") } else { ("Unknown", "NodeStatusUnknown") };
         let _ = writeln!(
             text,
-            "status:\n  conditions:\n  - lastHeartbeatTime: \"{}\"\n    lastTransitionTime: \"{}\"\n    reason: {reason}\n    status: \"{status}\"\n    type: Ready",
+            "status:\n  allocatable:\n    pods: \"110\"\n  conditions:\n  - lastHeartbeatTime: \"{}\"\n    lastTransitionTime: \"{}\"\n    reason: {reason}\n    status: \"{status}\"\n    type: Ready",
             date(heard),
             date(node.since),
         );

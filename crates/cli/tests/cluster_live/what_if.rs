@@ -37,7 +37,7 @@ impl Site {
             .map(|pod| format!("{} {}", app(&pod["pod"]), pod["runs"].as_str().unwrap()))
             .collect();
         assert_eq!(short, expected, "{said:#}");
-        let never = pods.iter().any(|pod| pod["runs"] != "yes");
+        let never = pods.iter().any(|pod| pod["runs"] == "never");
         assert_eq!(support::code(&output), i32::from(never));
 
         let (before, began, mut came) = (self.ready(), Instant::now(), BTreeMap::new());
@@ -48,7 +48,7 @@ impl Site {
             for (_, app) in now.iter().filter(|(uid, _)| !before.contains_key(*uid)) {
                 came.entry(app.clone()).or_insert(began.elapsed().as_secs());
             }
-            let all = pods.iter().all(|pod| pod["runs"] != "yes" || came.contains_key(&app(&pod["pod"])));
+            let all = pods.iter().all(|pod| pod["runs"] == "never" || came.contains_key(&app(&pod["pod"])));
             let done = all && (!never || settled.get_or_insert_with(Instant::now).elapsed() > WATCHED);
             if done { Ok(now) } else { Err(format!("{verb}: only {came:?} of {said:#}")) }
         });
@@ -106,10 +106,9 @@ fn scale() {
     let site = Site::new("scale");
     site.workload("Deployment", "web", Null, Null);
     site.workload("StatefulSet", "db", Null, Null);
-    for (verb, expected) in [
-        ("scale statefulset/db --replicas=2", "db yes"),
-        ("scale deployment/web --replicas=2", "web perhaps"),
-    ] {
+    for (verb, expected) in
+        [("scale statefulset/db --replicas=2", "db yes"), ("scale deployment/web --replicas=2", "web never")]
+    {
         site.compare(verb, &[expected], || _ = site.kubectl(verb));
     }
 }

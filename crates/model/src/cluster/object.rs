@@ -256,9 +256,9 @@ pub struct Volume {
     /// Who wrote when. In order of the beginning.
     pub writes: Vec<Session>,
     /// Since when the provisioner has been failing to delete it.
-    pub(crate) delete_failing_since: Option<Millis>,
+    pub delete_failing_since: Option<Millis>,
     /// When the provisioner retries, once the cause of those failures is gone.
-    pub(crate) delete_retry: Option<Millis>,
+    pub delete_retry: Option<Millis>,
 }
 
 /// Where a volume stands.
