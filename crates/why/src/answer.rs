@@ -240,8 +240,21 @@ pub enum ManualStep {
     StartNode,
     /// Remove the cause of a failing volume operation.
     RepairDriver,
-    /// Anything else, such as adding a node or writing a manifest.
+    /// Add a node on which the pod can run.
+    AddNode,
+    /// Raise a ResourceQuota.
+    RaiseQuota,
+    /// Create a missing PVC.
+    CreateClaim,
+    /// Anything else, such as editing a manifest.
     Other,
+}
+
+impl ManualStep {
+    /// Whether it only restores something that has failed, and needs no decision.
+    pub(crate) fn is_repair(self) -> bool {
+        matches!(self, ManualStep::StartNode | ManualStep::RepairDriver)
+    }
 }
 
 /// An open question with its command, in one language.

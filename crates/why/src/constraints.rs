@@ -148,6 +148,11 @@ impl Node {
         })
     }
 
+    /// How many volumes of a driver its CSINode allows (`allocatable.count`), if it sets a limit.
+    pub(crate) fn attach_limit(&self, driver: &str) -> Option<u32> {
+        self.drivers.as_ref()?.value.iter().find(|(name, _)| name == driver)?.1
+    }
+
     /// Whether its CSINode is in the input and does not list a driver.
     pub(crate) fn lacks_driver(&self, driver: &str) -> bool {
         self.drivers.as_ref().is_some_and(|all| all.value.iter().all(|(name, _)| name != driver))

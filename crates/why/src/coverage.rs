@@ -29,6 +29,13 @@ pub(crate) enum Gap {
         pod: String,
         owner: String,
     },
+    /// The workload `object` is owned by a custom resource, whose operator may revert a change.
+    Operator {
+        object: String,
+        owner: String,
+    },
+    /// This pod is about to be scheduled, and competes for the same nodes.
+    Pending(String),
     OutdatedStatus(String),
     /// This object is already failing, for a reason outside the simulation.
     Unhealthy(String),
@@ -95,6 +102,14 @@ impl Gap {
             Gap::CustomController { pod, owner } => say!(
                 "pod/{pod}: metadata.ownerReferences のコントローラー {owner} はシミュレーションの対象外です。",
                 "pod/{pod}: its controller {owner} (metadata.ownerReferences) is of a kind that is not simulated."
+            ),
+            Gap::Operator { object, owner } => say!(
+                "{object} は {owner} (metadata.ownerReferences) に管理されています。そのオペレーターが変更を元に戻す可能性があります。",
+                "{object} is managed by {owner} (metadata.ownerReferences), whose operator may revert the change."
+            ),
+            Gap::Pending(pod) => say!(
+                "pod/{pod} はまもなくスケジュールされ、新しい Pod に必要な空きを使う可能性があります。",
+                "pod/{pod} is about to be scheduled, and may take the capacity that a new pod needs."
             ),
             Gap::OutdatedStatus(object) => say!(
                 "{object}: status がないか、最新ではありません。",
@@ -168,12 +183,17 @@ impl<'a, 's> Coverage<'a, 's> {
             }
             self.index.latest_pod(key).iter().for_each(|latest| self.check_new_pod(latest));
         }
-        if new.constraints.depends_on_host_path
-            && self.feasible_nodes(&new).any(|node| pod.on() != Some(&node.meta.name))
+        self.check_host_path(&new, pod.on());
+        self.check_new_pod(&new);
+    }
+
+    /// Only `proven_node`, on which the pod's predecessor runs, is known to have its `hostPath` volumes.
+    pub(crate) fn check_host_path(&mut self, pod: &Pod, proven_node: Option<&str>) {
+        if pod.constraints.depends_on_host_path
+            && self.feasible_nodes(pod).any(|node| proven_node != Some(&node.meta.name))
         {
             self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.hostPath"));
         }
-        self.check_new_pod(&new);
     }
 
     pub(crate) fn check_finalizers(&mut self, pod: &Pod) {
@@ -370,7 +390,17 @@ impl<'a, 's> Coverage<'a, 's> {
             self.index.seen.quotas.in_namespace(&pod.meta.namespace).flat_map(|quota| quota.hard.iter());
         let limited = quotas
             .any(|(name, _)| name.ends_with("persistentvolumeclaims") || name.ends_with("requests.storage"));
-        if limited || self.class_of(template).is_none_or(|class| class.by_hand() || class.places.is_some()) {
+        let class = self.class_of(template);
+        let driver = class.and_then(|class| text(&class.provisioner)).unwrap_or_default();
+        let needed = pod.ephemeral_templates.len() as u32;
+        let lacks_slots = |node: &Node| {
+            let attached = self.index.attached(&node.meta.name, driver);
+            node.attach_limit(driver).is_some_and(|limit| attached.saturating_add(needed) > limit)
+        };
+        if limited
+            || class.is_none_or(|class| class.by_hand() || class.places.is_some())
+            || self.feasible_nodes(pod).any(lacks_slots)
+        {
             self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.ephemeral"));
         }
         self.check_provisioning(template, pod);

@@ -8,7 +8,7 @@ mod suspect;
 use crate::answer::{Answer, Cause, Ends, say};
 use crate::evidence::{Evidence, Life, Subject};
 use crate::explain;
-use crate::situation::{Kind, Meta, Pod, Situation, text};
+use crate::situation::{Claim, Kind, Meta, Pod, Situation, text};
 use std::collections::HashMap;
 
 /// How many pods, claims and volumes of a paste are answered for, each.
@@ -54,12 +54,15 @@ pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
     let (evidence, subject) = (Evidence::new(seen), Subject::named(seen, "", object)?);
     let answer = wait(&evidence, subject).unwrap_or_else(|| match subject {
         Subject::Pod(pod) => {
-            let mut claims = evidence
+            // The pod runs only until its next restart.
+            let at_risk = |claim: &Claim| {
+                let answer = wait(&evidence, Subject::Claim(claim))?;
+                (is_terminating_or_lost(claim) || !answer.deletes.is_empty()).then_some(answer)
+            };
+            evidence
                 .claims_of(pod)
                 .into_iter()
-                .filter_map(|claim| wait(&evidence, Subject::Claim(claim)));
-            claims
-                .find(|answer| !answer.deletes.is_empty())
+                .find_map(at_risk)
                 .or_else(|| suspect::pod(&evidence, pod))
                 .unwrap_or_else(|| healthy::running(&evidence, pod))
         }
@@ -84,6 +87,10 @@ fn wait(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Answer> {
     Some(of(subject.meta(), answer))
 }
 
+fn is_terminating_or_lost(claim: &Claim) -> bool {
+    matches!(text(&claim.status), Some("Lost" | "Terminating"))
+}
+
 /// An answer with the namespace of its object.
 fn of(object: &Meta, answer: Answer) -> Answer {
     Answer { namespace: object.namespace.clone(), ..answer }
@@ -100,11 +107,7 @@ fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, mos
             answer.because.iter().flat_map(|link| &link.objects).filter(|one| **one != answer.object);
         // One that is Lost or being deleted has a trouble of its own.
         let troubled = |name: &&str| {
-            evidence
-                .seen
-                .claims
-                .get(&pod.meta.namespace, name)
-                .is_some_and(|claim| matches!(text(&claim.status), Some("Lost" | "Terminating")))
+            evidence.seen.claims.get(&pod.meta.namespace, name).is_some_and(is_terminating_or_lost)
         };
         let claims = pod.claim_names().filter(|name| !troubled(name)).map(|claim| Kind::Pvc.object(claim));
         let volumes = evidence

@@ -41,6 +41,11 @@ impl Reason {
         matches!(self, Reason::DriverMissing | Reason::DiskConflict | Reason::NotOwner)
     }
 
+    /// Whether this reason, given in these `words`, can end when another pod leaves the node.
+    pub(crate) fn caused_by_other_pods(self, words: &str) -> bool {
+        self == Reason::TooMany || self == Reason::Other && !words.contains("selector")
+    }
+
     /// Whether it tells of storage, whatever else is in the list.
     pub(crate) fn decides(self) -> bool {
         !matches!(self, Reason::Other | Reason::Taint | Reason::Dead | Reason::Cordoned)

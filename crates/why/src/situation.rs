@@ -372,6 +372,11 @@ objects! {
 }
 
 impl Workload {
+    /// The name of the object that owns a Deployment or StatefulSet. It is usually an operator's custom resource.
+    pub(crate) fn operator(&self) -> Option<&str> {
+        Some(text(&self.owner)?.split_once('/')?.1)
+    }
+
     /// Whether a PVC's name is that of one of the `volumeClaimTemplates`, for any ordinal.
     pub(crate) fn creates_claim(&self, claim: &str) -> bool {
         self.claim_templates.iter().any(|template| {

@@ -282,7 +282,10 @@ fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
         ("a duration for human work", !fix.manual || fix.after.is_none()),
         (
             "half of a sequence",
-            !fix.manual_steps.contains(&ManualStep::Other) || !(has("delete pvc") || has("kubectl scale")),
+            fix.manual_steps
+                .iter()
+                .all(|step| matches!(step, ManualStep::StartNode | ManualStep::RepairDriver))
+                || !(has("delete pvc") || has("kubectl scale")),
         ),
         ("nothing to do", fix.manual || !lines.is_empty()),
         ("unannounced deletion", fix.deletes.is_empty() || warns(fix, "Deletes")),
@@ -316,6 +319,7 @@ fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
                 || has("=Pending")
                 || has("{.spec.volumeName}'=") && warns(fix, "empty volume"),
         ),
+        ("readable manifest", !has("printf") || has("umask 077")),
         ("no fencing", !(has("--force") || has(":NoExecute")) || warns(fix, "powered off")),
     ];
     rules.into_iter().find(|(_, holds)| !holds).map(|(rule, _)| rule)
@@ -367,4 +371,64 @@ fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
 fn a_new_node_can_satisfy_a_negated_node_affinity() {
     let fix = &diagnose(&dump("affinity-not-in-zone")).ways[0];
     assert!(fix.sentence.starts_with("Add a node") && !warns(fix, "does not recover"), "{fix:#?}");
+}
+
+#[test]
+fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
+    let input = dump("whatif-claim-terminating")
+        .replace("persistentVolumeReclaimPolicy: Delete", "persistentVolumeReclaimPolicy: Retain");
+    let answer = answer_about(&read(&input), &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
+    assert_commands(&answer.ways[0], &["deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
+}
+
+#[test]
+fn a_pvc_that_is_only_named_like_a_template_is_recreated() {
+    let input = dump("whatif-claim-terminating")
+        .replace("volumeClaimTemplates:", "unrelated:")
+        .replace("\n      spec:\n        containers:", "\n      spec:\n        volumes:\n        - persistentVolumeClaim:\n            claimName: data-db-0\n        containers:");
+    fix_with(&diagnose(&input), "create -f tsunagu.shop9.pvc.data-db-0.yaml");
+
+    let guessed =
+        diagnose(&dump("whatif-claim-terminating").replace("\n  kind: StatefulSet", "\n  kind: Hidden"));
+    assert!(warns(fix_with(&guessed, "> tsunagu.shop9.pvc.data-db-0.yaml"), "is assumed to come from"));
+}
+
+#[test]
+fn a_workload_that_an_operator_owns_is_not_edited() {
+    let owner =
+        "\n  kind: Deployment\n  metadata:\n    ownerReferences:\n    - kind: Grafana\n      name: main";
+    let answer = diagnose(&dump("way-wrong-zone-deploy").replace("\n  kind: Deployment\n  metadata:", owner));
+    assert!(
+        answer.ways.iter().all(|fix| fix.commands.is_empty() && warns(fix, "managed by main")),
+        "{answer:#?}"
+    );
+}
+
+const HELD_BY_STATEFULSET: &str = r#"$ kubectl get pods -n shop -o wide
+NAME     READY   STATUS              RESTARTS   AGE   IP       NODE
+backup   0/1     ContainerCreating   0          20m   <none>   node-b
+db-0     1/1     Running             0          9d    <none>   node-a
+db-1     1/1     Running             0          9d    <none>   node-c
+
+20m  Warning  FailedAttachVolume  pod/backup  Multi-Attach error for volume "pv-0" Volume is already used by pod(s) db-0
+
+"#;
+
+#[test]
+fn stopping_a_pod_warns_of_pvcs_that_the_input_does_not_show() {
+    let answer = diagnose(HELD_BY_STATEFULSET);
+    assert!(warns(fix_with(&answer, "delete pod db-0"), "kubectl get pvc -n shop"), "{answer:#?}");
+}
+
+#[test]
+fn scaling_down_retains_the_terminating_pvc_of_a_replica_that_is_not_simulated() {
+    let claims = "$ kubectl get pvc -n shop
+NAME        STATUS        VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
+data-db-0   Bound         pv-0     1Gi        RWO            disk           9d
+data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
+";
+    let input = read(&[HELD_BY_STATEFULSET, claims].concat());
+    let answer = answer_about(&input, &["pod/backup"], Lang::En).unwrap().answers.remove(0);
+    let scale = fix_with(&answer, "--replicas=0");
+    assert!(lines(scale)[0].contains("patch pv pv-1") && !warns(scale, "kubectl get pvc"), "{scale:#?}");
 }

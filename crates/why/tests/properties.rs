@@ -1,9 +1,10 @@
-//! How a diagnosis may change when the input grows, checked on every case.
+//! How a diagnosis may change when the input grows.
 
 mod common;
 
 use common::{Case, cases, cases_in};
-use tsunagu_why::{Cause, Ends, LocalizedAnswer, answer, answer_about, read};
+use serde_json::json;
+use tsunagu_why::{Action, Cause, DrainOptions, Ends, LocalizedAnswer, answer, answer_about, read, what_if};
 use tsunagu_words::Lang;
 
 const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
@@ -87,7 +88,53 @@ fn unrelated_objects_do_not_change_a_diagnosis() {
     assert_none(&violations);
 }
 
+/// A healthy application in the same namespace and on the same node, with its own volume.
+fn neighbour(namespace: &str, node: &str) -> String {
+    let metadata = json!({"namespace": namespace, "name": "zz"});
+    let spec = json!({"containers": [{"name": "zz"}], "volumes": [{"name": "zz", "persistentVolumeClaim": {"claimName": "zz"}}]});
+    let (mut pod, bound) =
+        (json!({"kind": "Pod", "metadata": metadata, "spec": spec}), json!({"phase": "Bound"}));
+    pod["metadata"]["ownerReferences"] = json!([{"kind": "DaemonSet", "name": "zz"}]);
+    pod["spec"]["nodeName"] = node.into();
+    pod["status"] =
+        json!({"phase": "Running", "containerStatuses": [{"ready": true, "state": {"running": {}}}]});
+    let volume = json!({"claimRef": metadata, "nfs": {}, "persistentVolumeReclaimPolicy": "Delete"});
+    let items = [
+        pod,
+        json!({"kind": "PersistentVolumeClaim", "metadata": metadata, "spec": {"volumeName": "zz"}, "status": bound}),
+        json!({"kind": "PersistentVolume", "metadata": {"name": "zz"}, "spec": volume, "status": bound}),
+    ];
+    items.map(|item| format!("{item:#}\n")).concat()
+}
+
+#[test]
+fn a_healthy_neighbour_changes_neither_a_diagnosis_nor_a_verdict() {
+    let (mut violations, mut compared) = (Vec::new(), 0);
+    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/live")).expect("dumps") {
+        let path = file.expect("a dump").path();
+        let text = std::fs::read_to_string(&path).expect("a dump");
+        let drain = |outputs: &[&str]| {
+            let action = Action::Drain("node-a".into(), DrainOptions::default());
+            what_if(&read(&session(outputs)), &action, Lang::En).ok()
+        };
+        let Some(verdict) = drain(&[&text]) else { continue };
+        let other = neighbour(&verdict.namespaces[0], "node-b");
+        if drain(&[&text, &other]).as_ref() != Some(&verdict) {
+            violations.push(format!("{}: the verdict changed", path.display()));
+        }
+        for before in diagnoses(&[&text]) {
+            compared += 1;
+            violations.extend(
+                change(&before, &[&text, &other]).map(|change| format!("{}: {change}", path.display())),
+            );
+        }
+    }
+    assert!(compared > 20, "{compared}");
+    assert_none(&violations);
+}
+
 /// The recorded objects are minutes old, so these events are of a predecessor with the same name.
+/// Pastes are left out: their objects can be older than the events.
 #[test]
 fn stale_events_do_not_change_a_diagnosis() {
     const STALE: [(&str, &str, &str); 10] = [

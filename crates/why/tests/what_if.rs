@@ -562,3 +562,125 @@ fn why_does_not_promise_recovery_through_an_unmodelled_field() {
         assert_eq!(waits(&seen, Lang::En)[0].ends, ends, "{scheduler}");
     }
 }
+
+/// Adds `shop/db-N` on `b`, without volumes, and the StatefulSet that has all these replicas.
+fn add_replicas(all: &mut Vec<Value>, ready: &[bool]) {
+    let mut set = controller(&all[POD]);
+    set["spec"]["replicas"] = (ready.len() + 1).into();
+    for (ordinal, ready) in (1..).zip(ready) {
+        let mut pod = stateless(&format!("db-{ordinal}"), "b");
+        pod["metadata"]["ownerReferences"] = all[POD]["metadata"]["ownerReferences"].clone();
+        pod["status"]["containerStatuses"][0]["ready"] = (*ready).into();
+        all.push(pod);
+    }
+    all.push(set);
+}
+
+#[test]
+fn an_ordered_scale_down_removes_only_the_first_unhealthy_pod() {
+    for (ready, allowed) in [([true, false], true), ([false, true], true), ([false, false], false)] {
+        assert_allowed(
+            predict(&scale("shop", 1), |all| add_replicas(all, &ready)),
+            allowed,
+            "does not reach",
+        );
+    }
+}
+
+#[test]
+fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
+    let finalizer = predict(&scale("shop", 1), |all| {
+        add_replicas(all, &[true]);
+        all.iter_mut().nth_back(1).unwrap()["metadata"]["finalizers"] = json!(["example.com/hold"]);
+    });
+    assert_verdict(finalizer, Verdict::Unknown, "metadata.finalizers");
+    let operator = predict(&scale("shop", 0), |all| {
+        all.push_mut(controller(&all[POD]))["metadata"]["ownerReferences"] =
+            json!([{"apiVersion": "example.com/v1", "kind": "Database", "name": "main"}]);
+    });
+    assert_verdict(operator, Verdict::Unknown, "managed by main");
+}
+
+#[test]
+fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
+    for (hard, allowed) in [("1", false), ("2", true)] {
+        let found = predict(&scale("shop", 2), |all| {
+            let (mut set, count) =
+                (controller(&all[POD]), "disk.storageclass.storage.k8s.io/persistentvolumeclaims");
+            set["spec"]["template"]["spec"]["volumes"] = json!([]);
+            set["spec"]["volumeClaimTemplates"] =
+                json!([{"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"]}}]);
+            let metadata = json!({"name": "disk", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}});
+            let class = json!({"kind": "StorageClass", "metadata": metadata, "provisioner": "disk", "volumeBindingMode": "WaitForFirstConsumer"});
+            all[POD + 1]["spec"]["storageClassName"] = "disk".into();
+            all.extend([
+                set,
+                class,
+                policy("ResourceQuota", json!({"hard": {count: hard}}), json!({"used": {count: "1"}})),
+            ]);
+        });
+        assert_allowed(found, allowed, "ResourceQuota team");
+    }
+}
+
+#[test]
+fn deleting_a_pod_on_an_unreachable_node_hangs() {
+    for (ready, allowed) in [("True", true), ("Unknown", false)] {
+        let found = predict(&Action::Delete { namespace: "shop".into(), pod: "web".into() }, |all| {
+            all.push(stateless("web", "a"));
+            all[A]["status"]["conditions"][0]["status"] = ready.into();
+        });
+        assert_allowed(found, allowed, "shop/web stays Terminating");
+    }
+}
+
+#[test]
+fn a_generic_ephemeral_volume_needs_an_attachment_slot() {
+    for (count, verdict) in [(1, Verdict::Unknown), (3, Verdict::Safe)] {
+        let found = predict(&Action::Delete { namespace: "shop".into(), pod: "web".into() }, |all| {
+            let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
+            all.push_mut(stateless("web", "a"))["spec"]["volumes"] =
+                json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
+            all.push(json!({"kind": "PersistentVolumeClaim", "metadata": {"namespace": "shop", "name": "web-tmp"}}));
+            all.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
+            let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
+            all.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}));
+        });
+        assert_verdict(found, verdict, if count == 1 { "spec.volumes.ephemeral" } else { "web" });
+    }
+}
+
+#[test]
+fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
+    let kinds = "po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,pdb,quota,limits";
+    for (scope, verdict) in [("-n shop7", Verdict::Unknown), ("", Verdict::Unknown), ("-A", Verdict::Safe)] {
+        let input =
+            format!("$ kubectl get {kinds} {scope} -o yaml\n{}", recorded("whatif-one-namespace-dump"));
+        assert_verdict(what_if(&read(&input), &drain_of("node-a"), Lang::En).unwrap(), verdict, "shop7");
+    }
+}
+
+#[test]
+fn a_scale_down_names_the_retained_pvs_that_lose_their_pvc() {
+    let input = recorded("whatif-scale-down-deletes-claim")
+        .replace("persistentVolumeReclaimPolicy: Delete", "persistentVolumeReclaimPolicy: Retain");
+    let found = what_if(&read(&input), &scale("shop24", 1), Lang::En).unwrap();
+    assert_verdict(found, Verdict::Safe, "their PVCs are deleted: pvc-7d922eee");
+}
+
+#[test]
+fn a_new_replica_may_lack_its_host_path() {
+    let found = predict(&scale("shop", 2), |all| {
+        all[POD]["spec"]["volumes"] = json!([{"name": "data", "hostPath": {"type": "Directory"}}]);
+    });
+    assert_verdict(found, Verdict::Unknown, "spec.volumes.hostPath");
+}
+
+#[test]
+fn a_nominated_pod_competes_for_the_remaining_node() {
+    let found = drain(|all| {
+        all.push_mut(stateless("batch", ""))["status"] =
+            json!({"phase": "Pending", "nominatedNodeName": "b"});
+    });
+    assert_verdict(found, Verdict::Unknown, "pod/batch is about to be scheduled");
+}

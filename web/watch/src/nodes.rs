@@ -159,6 +159,13 @@ fn what_if(view: &View, node: &NodeOverview, trial: Trial) -> Html {
             if found.pods.len() > LISTED {
                 <p>{ words::more(found.pods.len() - LISTED, lang) }</p>
             }
+            if !found.protect.is_empty() {
+                <p>{ Label::Protect.text(lang) }</p>
+                <pre>{ found.protect.join("\n") }</pre>
+            }
+            if let Some(rebind) = &found.rebind {
+                <p>{ rebind }</p>
+            }
             <p class="caption">{ notes.join(" ") }</p>
         </div>
     }

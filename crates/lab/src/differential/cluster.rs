@@ -16,7 +16,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, thread};
-use tsunagu_model::cluster::{Driver, HOSTNAME, Label, Limit, NodeSpec};
+use tsunagu_model::cluster::{Driver, HOSTNAME, Label, Limit, NodeSpec, ZONE};
 use tsunagu_model::place::Zone;
 
 const POLL: Duration = Duration::from_millis(100);
@@ -142,6 +142,32 @@ impl<'a> Cluster<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Adds a large node in every zone and in a new one, with the labels that a workload's pods select.
+    pub(super) fn add_spare_nodes(&mut self, app: &str) -> Result<()> {
+        let nodes = generate::spare_nodes(&self.namespace);
+        self.add_nodes(&nodes)?;
+        let state = self.state();
+        let selectors = state.pods(app).filter_map(|pod| pod.spec["nodeSelector"].as_object());
+        let labels = selectors.flatten().filter(|(key, _)| ![HOSTNAME, ZONE].contains(&key.as_str()));
+        let labels: Value = labels.map(|(key, value)| (key.clone(), value.clone())).collect();
+        let patch = json!({"metadata": {"labels": labels}});
+        nodes.iter().try_for_each(|node| self.patch(&Kind::Node.named(&node.name), patch.clone()))
+    }
+
+    /// Creates the seed's PVCs again, unless they still exist.
+    pub(super) fn recreate_claims(&mut self) -> Result<()> {
+        let claims = self.manifests.iter().filter(|one| one["kind"] == "PersistentVolumeClaim").cloned();
+        Vec::from_iter(claims).into_iter().try_for_each(|claim| {
+            self.log(format!("create Claim {}", claim["metadata"]["name"]));
+            self.create((Kind::Claim, claim["metadata"]["name"].text().into(), claim))
+        })
+    }
+
+    pub(super) fn delete_quotas(&mut self) -> Result<()> {
+        self.log("delete all ResourceQuotas");
+        Ok(self.lab.block_on(self.api.delete_all(Kind::Quota, &self.namespace))?)
     }
 
     /// Creates an object, unless an earlier fault has created it or added a quota that forbids it.

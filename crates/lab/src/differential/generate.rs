@@ -56,6 +56,20 @@ pub(super) fn nodes(random: &mut Random, seed: u32) -> Vec<Node> {
     ('a'..).zip(zones).take(count).map(node).collect()
 }
 
+/// The nodes that are added when a fix asks for one. Which zone and rack help depends on the pod.
+pub(super) fn spare_nodes(suffix: &str) -> [Node; 4] {
+    [("zone-1", "rack-4"), ("zone-2", "rack-5"), ("zone-3", "rack-6"), ("zone-4", "rack-7")].map(
+        |(zone, rack)| Node {
+            name: format!("spare-{zone}-{suffix}"),
+            zone,
+            rack: Some(rack),
+            size: 16,
+            gpus: 2,
+            dedicated: false,
+        },
+    )
+}
+
 pub(super) fn storage_classes() -> [Manifest; 6] {
     [
         ("disk", "disk", "WaitForFirstConsumer", "Delete"),

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 const MAX_CANNOT_TELL_PERCENT: f64 = 10.0;
+const MAX_FALSE_ALARM_PERCENT: f64 = 5.0;
+const MAX_UNTESTED_FIXES_PERCENT: f64 = 15.0;
 const MIN_WORKING_FIXES_PERCENT: f64 = 95.0;
 const MAX_SETUP_ERROR_PERCENT: f64 = 2.0;
 
@@ -22,6 +24,8 @@ pub enum Finding {
     Perhaps,
     /// `what-if` gave no verdict.
     CannotTell,
+    /// `why` said "healthy" or "resolves by itself", but the pod stayed stuck.
+    FalseRecovery,
     /// The first-ranked fix recovered the pod.
     FirstFixWorked,
     /// The first-ranked fix did not recover the pod, or one of its commands failed.
@@ -46,13 +50,14 @@ pub enum Finding {
 
 use Finding::*;
 
-const LABELS: [(Finding, &str); 16] = [
+const LABELS: [(Finding, &str); 17] = [
     (Safe, "safe, as predicted"),
     (Unsafe, "unsafe, as predicted"),
     (FalseSafe, "false safe"),
     (FalseAlarm, "false alarm"),
     (Perhaps, "\"perhaps\", and was safe"),
     (CannotTell, "cannot tell"),
+    (FalseRecovery, "false \"healthy\" or \"resolves\""),
     (FirstFixWorked, "first-ranked fix worked"),
     (FirstFixFailed, "first-ranked fix failed"),
     (NoFix, "no fix offered"),
@@ -93,23 +98,22 @@ impl Report {
         matching.map(|(seed, _)| *seed).collect()
     }
 
-    /// Whether there was no unannounced data loss, false "safe" or crash, at most 10% of verdicts were
-    /// "cannot tell", at least 95% of first-ranked fixes worked, and at most 2% of seeds could not run.
+    /// Whether every limit in `docs/lab.md` is met.
     #[must_use]
     pub fn passes(&self) -> bool {
-        self.seeds(&[UnannouncedLoss, FalseSafe, NoAnswer]).is_empty()
-            && self.cannot_tell().is_none_or(|percent| percent <= MAX_CANNOT_TELL_PERCENT)
+        let diagnoses = self.seeds(&[FirstFixWorked, FirstFixFailed, NoFix, FirstFixManual]).len();
+        let at_most = |percent: Option<f64>, limit| percent.is_none_or(|percent| percent <= limit);
+        !self.0.is_empty()
+            && self.seeds(&[UnannouncedLoss, FalseSafe, FalseRecovery, NoAnswer]).is_empty()
+            && at_most(self.share_of_verdicts(CannotTell), MAX_CANNOT_TELL_PERCENT)
+            && at_most(self.share_of_verdicts(FalseAlarm), MAX_FALSE_ALARM_PERCENT)
+            && at_most(self.percent(FirstFixManual, diagnoses), MAX_UNTESTED_FIXES_PERCENT)
+            && at_most(self.percent(SetupError, self.0.len()), MAX_SETUP_ERROR_PERCENT)
             && self.working_fixes().is_none_or(|percent| percent >= MIN_WORKING_FIXES_PERCENT)
-            && self
-                .percent(SetupError, self.0.len())
-                .is_some_and(|percent| percent <= MAX_SETUP_ERROR_PERCENT)
     }
 
-    fn cannot_tell(&self) -> Option<f64> {
-        self.percent(
-            CannotTell,
-            self.seeds(&[Safe, Unsafe, FalseSafe, FalseAlarm, Perhaps, CannotTell]).len(),
-        )
+    fn share_of_verdicts(&self, finding: Finding) -> Option<f64> {
+        self.percent(finding, self.seeds(&[Safe, Unsafe, FalseSafe, FalseAlarm, Perhaps, CannotTell]).len())
     }
 
     fn working_fixes(&self) -> Option<f64> {
@@ -132,7 +136,7 @@ impl fmt::Display for Report {
             }
             writeln!(f)?;
         }
-        let [cannot_tell, working] = [self.cannot_tell(), self.working_fixes()]
+        let [cannot_tell, working] = [self.share_of_verdicts(CannotTell), self.working_fixes()]
             .map(|percent| percent.map_or("n/a".to_owned(), |percent| format!("{percent:.1}%")));
         writeln!(f, "\ncannot tell: {cannot_tell} (at most {MAX_CANNOT_TELL_PERCENT}%)")?;
         write!(f, "first-ranked fixes that work: {working} (at least {MIN_WORKING_FIXES_PERCENT}%)")
@@ -155,7 +159,9 @@ mod tests {
         assert!(!passes(&[(FirstFixWorked, 18), (NoFix, 1), (OtherFixWorked, 100)]));
         assert!(!passes(&[(Safe, 10), (SetupError, 1)]));
         assert!(!passes(&[]));
-        for fatal in [FalseSafe, UnannouncedLoss, NoAnswer] {
+        assert!(!passes(&[(Unsafe, 9), (FalseAlarm, 1)]));
+        assert!(!passes(&[(FirstFixWorked, 8), (FirstFixManual, 2)]));
+        for fatal in [FalseSafe, FalseRecovery, UnannouncedLoss, NoAnswer] {
             assert!(!passes(&[(Safe, 1000), (fatal, 1)]), "{fatal:?}");
         }
     }

@@ -138,7 +138,16 @@ impl<'a> Trial<'a> {
     }
 
     /// Judges the settled cluster. A mismatch must outlast the controllers' retry backoff to count.
+    ///
+    /// An error means that the seed is run again, so it must not hide a loss of data.
     pub(super) fn judge(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
+        self.judge_settled(&compare).or_else(|error| {
+            let outcome = compare(&self.cluster.state());
+            if outcome.findings.contains(&Finding::UnannouncedLoss) { Ok(outcome) } else { Err(error) }
+        })
+    }
+
+    fn judge_settled(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
         let agrees = |state: &State| !compare(state).findings.iter().any(|finding| finding.is_mismatch());
         let mut state = self.cluster.settle()?;
         if !agrees(&state) {

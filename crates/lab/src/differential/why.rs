@@ -43,6 +43,9 @@ struct Fix {
 enum ManualStep {
     StartNode,
     RepairDriver,
+    AddNode,
+    RaiseQuota,
+    CreateClaim,
     #[serde(other)]
     Other,
 }
@@ -92,6 +95,8 @@ impl<'a> Target<'a> {
     fn recovered(&self, before: &State, after: &State) -> bool {
         let progressed = after.unavailable(self.app) < before.unavailable(self.app);
         match self.pod.and_then(|pod| after.get(Kind::Pod, pod.name())) {
+            // The diagnosis was that it does not terminate.
+            None if self.pod.is_some_and(|pod| pod.terminating() && pod.finished()) => true,
             Some(pod) => is_ready(pod) || progressed && pod.terminating() && !pod.owned_by("StatefulSet"),
             None => progressed,
         }
@@ -100,10 +105,20 @@ impl<'a> Target<'a> {
 
 /// Returns `None`, without acting, if the cluster is no longer in the state `before`.
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
-    let Some(answers) = ask(trial, before)? else {
-        return Ok(Some(Outcome::new(Finding::NoAnswer, "why".into())));
-    };
+    let no_answer = || Ok(Some(Outcome::new(Finding::NoAnswer, "why".into())));
+    let (question, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
+    let Some((_, mut answers)) = trial.ask::<Answers>(&question, &items)? else { return no_answer() };
+    let is_final = answers.answers.iter().all(|answer| answer.ends == "never")
+        && first_diagnosis(&answers, before).is_some();
+    // A fault is only seconds old here, so "cannot tell yet" can be right. Ask again about a later time.
+    if !is_final && !promises_recovery(&answers, before) {
+        trial.cluster.log("asking again with an aged dump");
+        dump::age(&mut items, before);
+        let Some((_, later)) = trial.ask(&question, &items)? else { return no_answer() };
+        answers = later;
+    }
     let diagnosis = first_diagnosis(&answers, before)
+        .filter(|(answer, _)| answer.ends != "itself")
         .filter(|(answer, _)| answer.ways.first().is_some_and(|fix| !fix.is_incomplete()));
     if diagnosis.is_none() {
         // No fix is needed if the cluster recovers by itself.
@@ -114,21 +129,19 @@ pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outc
     }
     match diagnosis {
         Some((answer, target)) => check_answer(trial, before, answer, &target).map(Some),
+        None if promises_recovery(&answers, before) => {
+            Ok(Some(Outcome::new(Finding::FalseRecovery, "why".into())))
+        }
         None => Ok(Some(Outcome::new(Finding::NoFix, "why".into()))),
     }
 }
 
-/// A fault is only seconds old here, so "wait" can be the right advice. Then asks again about a later time.
-fn ask(trial: &mut Trial<'_>, state: &State) -> Result<Option<Answers>> {
-    let (question, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
-    let Some((_, answers)) = trial.ask(&question, &items)? else { return Ok(None) };
-    let settled = |answers: &Answers| answers.answers.iter().all(|answer| answer.ends == "never");
-    if settled(&answers) && first_diagnosis(&answers, state).is_some() {
-        return Ok(Some(answers));
+/// Whether the answer about an unhealthy cluster is "healthy" or "resolves by itself".
+fn promises_recovery(answers: &Answers, state: &State) -> bool {
+    match first_diagnosis(answers, state) {
+        Some((answer, _)) => answer.ends == "itself",
+        None => !answers.answers.is_empty() && answers.answers.iter().all(|answer| answer.ends == "healthy"),
     }
-    trial.cluster.log("asking again with an aged dump");
-    dump::age(&mut items, state);
-    Ok(trial.ask(&question, &items)?.map(|(_, answers)| answers))
 }
 
 fn first_diagnosis<'a>(answers: &'a Answers, state: &'a State) -> Option<(&'a Answer, Target<'a>)> {
@@ -149,7 +162,7 @@ fn check_answer(
     let Some((rank, fix)) = lower.or(executable().next()) else {
         return Ok(Outcome::new(Finding::FirstFixManual, format!("{question}: {}", answer.ways[0].sentence)));
     };
-    let succeeded = apply(trial, fix)?;
+    let succeeded = apply(trial, fix, target)?;
     let mut outcome = trial.judge(|after| {
         let failure = if succeeded {
             failure(fix, target, before, after)
@@ -183,9 +196,12 @@ fn failure(fix: &Fix, target: &Target<'_>, before: &State, after: &State) -> Opt
     harmed.filter(|_| fix.risk.is_none()).map(|app| format!("{app} lost a pod without a warning"))
 }
 
-/// Runs the commands in order, and returns whether all succeeded. Manual steps are done where the commands
-/// wait for the node, or else at the end.
-fn apply(trial: &mut Trial<'_>, fix: &Fix) -> Result<bool> {
+/// Runs the commands in order, and returns whether all succeeded. A quota is raised first. Other manual steps
+/// are done where the commands wait for the node, or else at the end.
+fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> {
+    if fix.manual_steps.contains(&ManualStep::RaiseQuota) {
+        trial.cluster.delete_quotas()?;
+    }
     let script = fix.commands.join(" &&\n");
     let (first, rest) = script.split_at(script.find("kubectl wait node").unwrap_or(script.len()));
     if !run(trial, first.trim_end_matches(" &&\n"))? {
@@ -193,6 +209,12 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix) -> Result<bool> {
     }
     if fix.manual_steps.contains(&ManualStep::RepairDriver) {
         trial.cluster.repair_driver()?;
+    }
+    if fix.manual_steps.contains(&ManualStep::CreateClaim) {
+        trial.cluster.recreate_claims()?;
+    }
+    if fix.manual_steps.contains(&ManualStep::AddNode) {
+        trial.cluster.add_spare_nodes(target.app)?;
     }
     if fix.manual_steps.contains(&ManualStep::StartNode) {
         for node in trial.cluster.stopped_nodes.clone().iter().filter(|node| fix.sentence.contains(*node)) {

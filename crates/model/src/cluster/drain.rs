@@ -36,7 +36,7 @@ pub enum DrainBlocker {
     Budget(Name),
     /// Several PodDisruptionBudgets cover it, which the eviction API does not support.
     MultipleBudgets,
-    /// It was evicted but stays Terminating.
+    /// It was evicted or deleted, but stays Terminating.
     StuckTerminating,
 }
 

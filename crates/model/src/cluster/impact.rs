@@ -5,14 +5,15 @@ use super::data_loss::DataLoss;
 use super::drain::{DisruptionBudget, DrainBlocker};
 use super::event::What;
 use super::forecast::{Forecast, HORIZON, When};
-use super::id::{PodId, WorkloadId};
-use super::object::Pod;
+use super::id::{PodId, VolumeId, WorkloadId};
+use super::object::{Pod, VolumePhase};
 use super::rule::{Refusal, Rule};
 use super::terms::WorkloadKind;
 use super::why::Link;
 use super::world::{Log, World};
 use crate::Model;
 use crate::time::Millis;
+use crate::volume::Reclaim;
 use alloc::collections::{BTreeMap, BTreeSet};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -33,12 +34,14 @@ pub struct Disruption {
 pub struct Impact {
     /// The pods that stop or are added, except those that their workload no longer needs.
     pub pods: Vec<PodImpact>,
-    /// Evictions that do not complete in at least one run.
+    /// Evictions and pod deletions that do not complete in at least one run.
     pub blocked: BTreeMap<PodId, DrainBlocker>,
     /// A scaled workload that misses its replica count in some run: that run's final state, and the reason.
     pub incomplete_scale: Option<(Arc<World>, Vec<Link>)>,
     /// Data that is lost in at least one run.
     pub data_loss: BTreeSet<DataLoss>,
+    /// PVs that lose their PVC in at least one run, but are kept by the reclaim policy `Retain`.
+    pub released: BTreeSet<VolumeId>,
     /// The highest priority of a new pod that, at some point, found no node and was allowed to preempt.
     pub preemptor_priority: Option<i32>,
     /// Simulated pods that are preempted in at least one run.
@@ -115,7 +118,17 @@ impl Impact {
         self.data_loss.extend(end.data_loss_since(before));
         let blocked = |&id: &PodId| Some((id, end.drain_blocker(id, &disruption.budgets)?));
         self.blocked.extend(disruption.evictions.iter().filter_map(blocked));
+        let released = before.volumes().zip(end.volumes()).filter(|((_, old), (_, new))| {
+            (old.phase, new.phase, new.spec.reclaim)
+                == (VolumePhase::Bound, VolumePhase::Released, Reclaim::Retain)
+        });
+        self.released.extend(released.map(|((id, _), _)| id));
         for command in &disruption.commands {
+            if let Command::DeletePod(id) = *command
+                && !end.pods[id.index()].gone
+            {
+                self.blocked.insert(id, DrainBlocker::StuckTerminating);
+            }
             let Command::Scale(id, replicas) = *command else { continue };
             let workload = &end.workloads[id.index()];
             let active = workload.pods.iter().filter(|pod| end.pods[pod.index()].active()).count() as u32;

@@ -217,7 +217,10 @@ impl World {
         let surplus =
             self.owned(workload).filter(|(id, pod)| self.surplus(*id) && (pod.active() || !policy.parallel));
         if let Some((id, pod)) = surplus.last() {
-            return pod.active().then_some(Step::End(id));
+            // An unready pod is removed only if it is the first unhealthy one (`processCondemned`).
+            let first_unhealthy = self.owned(workload).find(|(_, pod)| !healthy(pod)).map(|(id, _)| id);
+            let in_order = policy.parallel || pod.ready || first_unhealthy == Some(id);
+            return (pod.active() && in_order).then_some(Step::End(id));
         }
         for ordinal in (policy.partition..replicas).rev().filter(|_| !policy.on_delete) {
             let (id, pod) = self.replica(workload, ordinal)?;

@@ -118,20 +118,17 @@ impl<'s> Evidence<'s> {
         Some(self.life(pod)).filter(|life| sure && !matches!(life, Life::Unplaced | Life::Unknown))
     }
 
-    /// The last word of the scheduler on a pod: in an event, or else in its condition.
+    /// The scheduler's latest message about a pod. The PodScheduled condition is preferred: a repeated
+    /// FailedScheduling event keeps its first message even when the reason has changed.
     pub(crate) fn scheduler_message(&self, pod: &Pod) -> Option<(Message, Lines)> {
         use What::{BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable};
         // The scheduler goes on complaining while a machine starts.
         let scaling = self.last(pod, &[ScaleUp]).filter(|event| event.first.ago <= Some(NODE_PROVISION));
-        let event = scaling.or_else(|| {
-            self.last(pod, &[BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, Unschedulable])
-        });
-        let condition =
-            || pod.message.as_ref().map(|said| (Message::read(&said.value), (said.line, said.line)));
-        event
-            .map(|event| (event.message.clone(), event.lines))
-            .or_else(condition)
-            .filter(|(message, _)| message.what != What::Other)
+        let of_event = |event: &Event| (event.message.clone(), event.lines);
+        let event = self.last(pod, &[BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, Unschedulable]);
+        let condition = pod.message.as_ref().map(|said| (Message::read(&said.value), (said.line, said.line)));
+        let condition = condition.filter(|(message, _)| message.what != What::Other);
+        scaling.map(of_event).or(condition).or(event.map(of_event))
     }
 
     /// The event that shows a pod to have got past its volumes: its sandbox is made and images are pulled only after that.

@@ -47,7 +47,11 @@ impl Draft<'_> {
         }
         let pending = self.claims_as_told(pod, id, (&message, at), &reasons);
         let follows = reasons.contains(&Reason::SinglePod) && self.single_pod_claim(pod, id);
-        self.nodes_as_told(id, &reasons);
+        self.nodes_as_told(
+            id,
+            &reasons,
+            all.iter().any(|(reason, _, words)| reason.caused_by_other_pods(words)),
+        );
         let schedule = Operation::Schedule(id);
         let chosen =
             self.evidence.claims_of(pod).iter().any(|claim| claim.selected_node.is_some()) && pending;
@@ -239,8 +243,8 @@ impl Draft<'_> {
         ending
     }
 
-    /// For each reason of the scheduler there is a node of which it is true.
-    fn nodes_as_told(&mut self, id: PodId, reasons: &[Reason]) {
+    /// Adds a node for each of the scheduler's reasons. `crowded`: some reason can end when another pod leaves.
+    fn nodes_as_told(&mut self, id: PodId, reasons: &[Reason], crowded: bool) {
         let has = |reason| reasons.contains(&reason);
         if (has(Reason::VolumePlace) || has(Reason::TooMany)) && self.mounted(id).is_empty() {
             self.mount(id, unnamed::CLAIM);
@@ -274,7 +278,8 @@ impl Draft<'_> {
             .iter()
             .filter(|pod| text(&pod.status) == Some("Terminating"))
             .find(|pod| pod.on().and_then(|node| cluster.nodes.get("", node)).is_some_and(near));
-        let room = (has(Reason::TooMany) || has(Reason::Other))
+        let room = crowded
+            && (has(Reason::TooMany) || has(Reason::Other))
             && leaving.is_some_and(|pod| self.possibly(Question::MakesRoom(pod.name().into())));
         let (unfit, full) =
             ((has(Reason::Other) || has(Reason::Taint)) && !room, has(Reason::TooMany) && !room);

@@ -1,6 +1,6 @@
 //! What the API server has refused. No object came of it, so there is none for the model to continue.
 
-use crate::answer::{Answer, Cause, Ends, say};
+use crate::answer::{Answer, Cause, Ends, ManualStep, Remedy, say};
 use crate::evidence::{Evidence, newest, workload_of};
 use crate::message::What;
 use crate::shell::in_namespace;
@@ -120,12 +120,14 @@ fn not_created(last: &Event, repeated: bool) -> Answer {
                 say!("その後 Pod が作成されたか", "whether the pod has been created since"),
             );
     }
-    answer.advice(
-        say!(
+    let fix = Remedy {
+        sentence: say!(
             "エラーが示すクォータやポリシーを修正する。コントローラーは自動で再試行します。",
             "Fix the quota or policy that the error names. The controller retries automatically."
         ),
-        &[],
-        None,
-    )
+        manual: true,
+        manual_steps: vec![if error.contains("quota") { ManualStep::RaiseQuota } else { ManualStep::Other }],
+        ..Remedy::default()
+    };
+    Answer { ways: vec![fix], ..answer }
 }

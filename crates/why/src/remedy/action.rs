@@ -1,6 +1,7 @@
 //! The steps of a fix. [`super::script`] turns them into commands and [`super::simulation`] runs them.
 
-use crate::situation::{Kind, Object};
+use crate::evidence::workload_of;
+use crate::situation::{Kind, Object, Pod, Situation, text};
 use crate::world;
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
 use tsunagu_model::place::Name;
@@ -146,6 +147,8 @@ pub(crate) enum Action {
         index: usize,
         class: String,
     },
+    /// Human work: writes the manifest of a PVC that does not exist.
+    CreateMissingClaim(ObjectRef),
     /// A step for which the input shows too little to print a command.
     ByHand(Box<Action>),
     /// Human work, such as adding a node, with its assumed effect.
@@ -185,6 +188,39 @@ impl Action {
             | Action::UseRecreateStrategy(workload)
             | Action::RollBack { workload, .. } => Some(&workload.object),
             _ => None,
+        }
+    }
+
+    /// The workload that this step changes.
+    pub(super) fn workload(&self) -> Option<&ObjectRef> {
+        match self {
+            Action::Scale(workload, _)
+            | Action::RetainClaims(workload)
+            | Action::SetTemplateClass { workload, .. } => Some(&workload.object),
+            _ => self.rolls_out(),
+        }
+    }
+
+    /// The node on which this step lets Terminating pods finish.
+    pub(super) fn clears_node(&self) -> Option<&str> {
+        match self {
+            Action::TaintOutOfService(node) | Action::RestartNode(node) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// Whether this step can end a pod of the input.
+    pub(super) fn may_stop(&self, input: &Situation, pod: &Pod) -> bool {
+        let is =
+            |object: &ObjectRef, name: &str| object.name == name && pod.meta.may_be_in(&object.namespace);
+        match self.inner() {
+            Action::DeletePod(object) | Action::ForceDeletePod(object) => is(object, pod.name()),
+            Action::RetainClaims(_) | Action::SetTemplateClass { .. } => false,
+            action if let Some(workload) = action.workload() => {
+                let owner = workload_of(input, &pod.meta.namespace, &Kind::Pod.object(pod.name()));
+                owner.is_some_and(|(kind, name)| kind == workload.kind && is(workload, &name))
+            }
+            action => action.clears_node().is_some_and(|node| text(&pod.node).is_none_or(|on| on == node)),
         }
     }
 

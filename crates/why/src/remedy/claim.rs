@@ -8,7 +8,7 @@ use crate::answer::{Text, listed, say};
 use crate::situation::{self, Claim, Class, Pod, filled, many_nodes, text};
 use crate::unnamed;
 use crate::world::name;
-use tsunagu_model::cluster::seen::{self, Node, Volume};
+use tsunagu_model::cluster::seen::{Node, Volume};
 use tsunagu_model::cluster::{
     self, ClaimId, ClaimSpec, Command, Goal, Label, Link, Operation, PodSpec, Rule, VolumeId, VolumeSpec,
 };
@@ -333,12 +333,12 @@ impl<'a> Context<'a> {
                 [],
             ));
         }
-        let spec = ClaimSpec {
-            class: new_name(),
-            ..seen::Claim::pending(pod.namespace.clone(), missing.clone()).spec
+        let claim = ObjectRef {
+            kind: situation::Kind::Pvc,
+            namespace: pod.namespace.to_string(),
+            name: missing.to_string(),
         };
-        let create = [Command::CreateClass(working_class(new_name()?)?), Command::CreateClaim(spec)]
-            .map(Action::manual);
+        let create = [Action::CreateMissingClaim(claim.clone())];
         let Some(volume) = self.input.retained_volume(pod.namespace.as_str(), missing.as_str()) else {
             let sentence = say!(
                 "その PVC を Pod と同じ Namespace に作るか、Pod の claimName を直す。",
@@ -357,13 +357,9 @@ impl<'a> Context<'a> {
             "Recreate PVC {missing} and rebind it to PV {volume}, which still has its data."
         );
         if self.cluster().volumes.get("", &volume).is_none() {
-            return Some(Plan { warnings: vec![super::rebinding()], ..Plan::new(sentence, create) });
+            let by_hand = create.map(Action::by_hand);
+            return Some(Plan { warnings: vec![super::rebinding()], ..Plan::new(sentence, by_hand) });
         }
-        let claim = ObjectRef {
-            kind: situation::Kind::Pvc,
-            namespace: pod.namespace.to_string(),
-            name: missing.to_string(),
-        };
         Some(Plan::new(sentence, [Action::RebindReleased(VolumeRef { name: volume, claim })]))
     }
 

@@ -47,12 +47,14 @@ impl<'a> Context<'a> {
             .filter(|pod| pod.meta.namespace == claim.meta.namespace && pod.mounts(claim.name()))
     }
 
-    /// The StatefulSet pod for which a PVC was created from `volumeClaimTemplates`.
+    /// The StatefulSet pod for which a PVC was created from `volumeClaimTemplates`. Unless the input has the
+    /// StatefulSet, this is inferred from the names.
     pub(super) fn template_user(&self, claim: &'a Claim) -> Option<&'a Pod> {
         self.users(claim).find(|pod| {
             let owner = self.input_owner(pod).or(text(&pod.owner));
             claim.name().ends_with(&format!("-{}", pod.name()))
                 && owner.is_none_or(|owner| owner.starts_with("statefulset/"))
+                && self.input.controller_of(pod).is_none_or(|set| set.creates_claim(claim.name()))
         })
     }
 

@@ -180,12 +180,6 @@ impl Context<'_> {
         );
         let mut taint = Plan::new(sentence, [Action::TaintOutOfService(node.into())]);
         taint.warn(fencing(node));
-        if self.input.scope.is_some() || !self.input.lists(Kind::Pvc) {
-            taint.warn(say!(
-                "ほかの Terminating の PVC も削除が完了することがあるので、全 Namespace で確認してください。",
-                "Check all namespaces for Terminating PVCs: this can complete their deletion."
-            ));
-        }
         [restart(node), taint]
     }
 
@@ -505,6 +499,13 @@ impl Context<'_> {
             );
             plans.push(Plan::new(sentence, [self.add_node(link, true)?]));
         } else if !unavailable {
+            if relaxed.is_none() && !local {
+                let sentence = say!(
+                    "ボリュームのあるゾーンに、Pod の要件を満たすノードを追加する。",
+                    "Add a node that meets the pod's requirements in the zone of its volume."
+                );
+                plans.push(Plan::new(sentence, [self.add_node(link, true)?]));
+            }
             let sentence = say!(
                 "ボリュームのある場所で Pod を動かす: そこに空きのあるノードを用意し、nodeSelector と affinity を合わせる。",
                 "Run the pod where its volume is: provide a node with capacity there, and a nodeSelector and affinity that allow it."

@@ -3,9 +3,10 @@
 
 use super::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use super::simulation::{Simulation, losses_between};
-use super::{Context, Intent, Plan};
+use super::{Context, Intent, Plan, script};
 use crate::answer::{Text, listed, say};
 use crate::data_loss::Loss;
+use crate::shell::{cluster_options, in_namespace, is_plain};
 use crate::situation::{Claim, Kind, Pod, filled, text};
 use tsunagu_model::cluster::{Command, Goal, PodId, VolumeId, World};
 
@@ -24,6 +25,8 @@ impl Context<'_> {
         let end = if scales { Simulation::run(before, &plan.actions)?.settled() } else { end };
         self.restore_claims(&mut plan, &end);
         self.restore_pods(&mut plan, &end);
+        self.check_operators(&mut plan);
+        plan.warnings.extend(self.unseen_claims(&plan, &end));
         // Nothing is started that a quota would keep from finishing.
         plan.actions.sort_by_key(|action| !matches!(action, Action::Manual(effect) if matches!(**effect, Command::DeleteQuota(..))));
         // The scheduler would reject a pod whose PVC is still missing.
@@ -78,26 +81,64 @@ impl Context<'_> {
         Some(plan)
     }
 
-    /// Retains the PVs of Terminating PVCs that are outside the simulation and may be held by a pod on a node
-    /// that the plan fences or restarts.
+    /// Warns if the plan ends pods whose PVCs may be Terminating, as far as the input shows.
+    fn unseen_claims(&self, plan: &Plan, end: &World) -> Option<Text> {
+        let input = self.input;
+        // A Bound PV does not show whether its PVC is Terminating.
+        let shown = |pod: &Pod, name: &str| {
+            input.claims.get(&pod.meta.namespace, name).is_some_and(|claim| {
+                claim.capacity.is_some() || text(&claim.status).is_some_and(|status| status != "Bound")
+            })
+        };
+        let unseen = |pod: &Pod| match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
+            Some(pod) if pod.claims.is_some() => !pod.claim_names().all(|name| shown(pod, name)),
+            _ => !input.lists(Kind::Pvc),
+        };
+        let mut pods = self.outcome.forecast.world().pods().zip(self.cluster().pods.iter());
+        let ended = pods.find(|((id, old), pod)| {
+            old.on().is_some() && end.pod(*id).is_some_and(|pod| pod.gone) && unseen(pod)
+        });
+        let whole_node = plan.actions.iter().any(|action| action.clears_node().is_some());
+        let scope = match ended {
+            _ if whole_node && (input.scope.is_some() || !input.lists(Kind::Pvc)) => " -A".into(),
+            Some((_, pod)) => in_namespace(
+                Some(pod.meta.namespace.as_str()).filter(|name| is_plain(name)).unwrap_or_default(),
+            ),
+            None => return None,
+        };
+        let command = format!("kubectl get pvc{scope}{}", cluster_options(input));
+        Some(say!(
+            "先に Terminating の PVC がないか確認してください({command})。その Pod が終了すると、再クレームポリシーが Retain でない PV は削除されます。",
+            "Check for Terminating PVCs first ({command}): when their pods end, their PVs are deleted unless the reclaim policy is Retain."
+        ))
+    }
+
+    /// Retains the PVs of Terminating PVCs that are outside the simulation and may be held by a pod that the
+    /// plan stops.
     fn retain_unsimulated(&self, plan: &Plan) -> Option<Plan> {
-        let affected = |node: &str| {
-            plan.has(&Action::TaintOutOfService(node.into())) || plan.has(&Action::RestartNode(node.into()))
+        let input = self.input;
+        let stopped = |pod: &&Pod| plan.actions.iter().any(|action| action.may_stop(input, pod));
+        let stopped = Vec::from_iter(input.pods.iter().filter(stopped));
+        let at_risk = |claim: &Claim| {
+            let may_mount = |pod: &&Pod| {
+                pod.meta.may_be_in(&claim.meta.namespace)
+                    && (pod.claims.is_none() || pod.mounts(claim.name()))
+            };
+            // Without a list of pods, any replica of a workload may be missing from the input.
+            let mut workloads = plan.actions.iter().filter_map(Action::workload);
+            stopped.iter().any(may_mount)
+                || !input.lists(Kind::Pod) && workloads.any(|one| claim.meta.may_be_in(&one.namespace))
         };
         let retain = |claim: &Claim| {
             let name = filled(&claim.volume).filter(|name| self.cluster().volumes.get("", name).is_none())?;
             let policy = self.input.volumes.get("", name).and_then(|volume| text(&volume.reclaim));
-            let mut pods =
-                self.input.pods.iter().filter(|pod| {
-                    pod.meta.may_be_in(&claim.meta.namespace) && pod.on().is_some_and(affected)
-                });
-            (policy != Some("Retain") && pods.any(|pod| pod.claims.is_none() || pod.mounts(claim.name())))
+            (policy != Some("Retain") && at_risk(claim))
                 .then(|| Action::RetainVolume(VolumeRef { name: name.into(), claim: ObjectRef::of(claim) }))
         };
         let terminating = self.input.claims.iter().filter(|claim| text(&claim.status) == Some("Terminating"));
         let sentence = say!(
-            "このノードの Pod が保持しているかもしれない、Terminating の PVC の PV を Retain にする。",
-            "Retain the PVs of Terminating PVCs that pods on this node may be holding."
+            "停止する Pod が保持しているかもしれない、Terminating の PVC の PV を Retain にする。",
+            "Retain the PVs of Terminating PVCs that the affected pods may be holding."
         );
         let mut retain = Plan::new(sentence, terminating.filter_map(retain));
         retain.warn(
@@ -121,6 +162,22 @@ impl Context<'_> {
                 ));
                 *action = action.clone().by_hand();
             }
+        }
+    }
+
+    /// An operator would revert a change to a workload that it owns, so the change belongs in its resource.
+    fn check_operators(&self, plan: &mut Plan) {
+        let owned = plan.actions.iter().filter_map(|action| action.inner().workload()).find_map(|object| {
+            let workload = self.input.workloads(object.kind).get(&object.namespace, &object.name)?;
+            Some((object.kind.object(&object.name), workload.operator()?))
+        });
+        let Some((workload, owner)) = owned else { return };
+        plan.warn(say!(
+            "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、そちらを変更してください。",
+            "{workload} is managed by {owner} (metadata.ownerReferences). Make the change there, or its operator will revert it."
+        ));
+        for action in plan.actions.iter_mut().filter(|action| action.workload().is_some()) {
+            *action = action.clone().by_hand();
         }
     }
 
@@ -162,7 +219,15 @@ impl Context<'_> {
             plan.actions
                 .insert(0, Action::ReserveVolume(VolumeRef { name: volume.into(), claim: object.clone() }));
             let name = claim.name();
-            if self.template_user(claim).is_some() {
+            if let Some(user) = self.template_user(claim) {
+                if self.input.controller_of(user).is_none() {
+                    let file = script::file(&object);
+                    plan.actions.insert(0, Action::Save(Manifest::Claim(object.clone(), ClaimEdit::Rebind)));
+                    plan.warn(say!(
+                        "PVC {name} は volumeClaimTemplates から作られたものと仮定しています。再作成されない場合は、{file} から作ってください。",
+                        "PVC {name} is assumed to come from volumeClaimTemplates. If it is not recreated, create it from {file}."
+                    ));
+                }
                 plan.actions.push(Action::AwaitClaim(object));
                 plan.describe(say!(
                     "先に claimRef.uid を消しておくと、StatefulSet が作り直す PVC {name} は同じ PV に再バインドされます。",

@@ -37,7 +37,7 @@ impl Script {
         // Nothing is deleted or stopped for a fix that somebody still has to work out.
         let open_ended = actions[printable..]
             .iter()
-            .any(|action| kubectl.commands(action).is_none() && manual_step(action) == ManualStep::Other);
+            .any(|action| kubectl.commands(action).is_none() && !manual_step(action).is_repair());
         let printable =
             actions[..printable].iter().take_while(|action| !(open_ended && action.is_destructive())).count();
         let (prefix, rest) = actions.split_at(complete_prefix(actions, printable));
@@ -73,8 +73,11 @@ fn manual_step(action: &Action) -> ManualStep {
             Command::Repair(Provision(_) | Attach(..) | Mount(_) | Expand(_) | Unmount(_) | Detach(_)) => {
                 ManualStep::RepairDriver
             }
+            Command::Join(_) => ManualStep::AddNode,
+            Command::DeleteQuota(..) => ManualStep::RaiseQuota,
             _ => ManualStep::Other,
         },
+        Action::CreateMissingClaim(_) => ManualStep::CreateClaim,
         _ => ManualStep::Other,
     }
 }
@@ -176,7 +179,7 @@ impl Kubectl<'_> {
             Action::SetTemplateClass { workload, index, class } => {
                 return self.set_template_class(&workload.object, *index, class);
             }
-            Action::ByHand(_) | Action::Manual(_) => return None,
+            Action::CreateMissingClaim(_) | Action::ByHand(_) | Action::Manual(_) => return None,
         };
         Some(vec![self.command(&arguments)])
     }
@@ -214,8 +217,12 @@ impl Kubectl<'_> {
     /// Checks first that the PVC is still on its way out: on a second run, the patch would make its successor Lost.
     fn reserve(&self, volume: &VolumeRef) -> Option<Vec<String>> {
         let claim = self.input.claims.get(&volume.claim.namespace, &volume.claim.name);
-        let owned = claim.is_some_and(|claim| claim.meta.deleted.is_none() && claim.owner.is_some());
-        let field = if owned { ".metadata.ownerReferences" } else { ".metadata.deletionTimestamp" };
+        let field = match claim {
+            Some(claim) if claim.meta.deleted.is_none() && claim.owner.is_some() => {
+                r#".metadata.ownerReferences[?(@.kind=="Pod")].name"#
+            }
+            _ => ".metadata.deletionTimestamp",
+        };
         Some(vec![
             format!("test -n {}", self.lookup(&self.object(&volume.claim)?, field)),
             self.command(&patch(&self.volume(volume)?, RESERVE)),
@@ -245,6 +252,7 @@ impl Kubectl<'_> {
     }
 
     /// Goes through a variable so that a second run, after the object is gone, cannot truncate the only copy.
+    /// The file is private because a pod spec can have credentials in `env`.
     fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<Vec<String>> {
         let copy = format!(
             "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
@@ -252,7 +260,7 @@ impl Kubectl<'_> {
         );
         Some(vec![
             format!("manifest=$({})", self.command(&copy)),
-            format!(r#"printf '%s\n' "$manifest" > {}"#, file(object)),
+            format!(r#"(umask 077; printf '%s\n' "$manifest" > {})"#, file(object)),
         ])
     }
 

@@ -244,6 +244,11 @@ impl<'a> Simulation<'a> {
                     }
                 })?
             }
+            Action::CreateMissingClaim(claim) => {
+                let (namespace, claim) = claim.model_name()?;
+                let class = Some(self.class(&unnamed::nth(unnamed::CLASS, 1))?.name);
+                Command::CreateClaim(ClaimSpec { class, ..seen::Claim::pending(namespace, claim).spec })
+            }
             Action::ByHand(action) => return self.perform(action),
             Action::Manual(effect) => Command::clone(effect),
         };

@@ -4,6 +4,7 @@ use super::Action;
 use super::simulation::{Simulation, covering_budgets};
 use super::target::Target;
 use crate::coverage::{Coverage, Gap};
+use crate::shell::Get;
 use crate::situation::{Kind, Pod, Situation, Workload, text};
 use crate::world::Index;
 use tsunagu_model::cluster::PodImpact;
@@ -70,11 +71,23 @@ pub(super) fn of_action<'s>(
         coverage
             .gaps
             .extend(index.is_rolling_out(workload.key()).then(|| Gap::ProportionalScaling(action.object())));
+        coverage.gaps.extend(
+            workload.operator().map(|owner| Gap::Operator { object: action.object(), owner: owner.into() }),
+        );
+        if matches!(action, Action::Scale { replicas, .. } if *replicas < workload.replicas) {
+            index.replicas(workload.key()).iter().for_each(|pod| coverage.check_finalizers(pod));
+        }
     }
     target.pods.iter().filter(|_| !action.is_outage()).for_each(|pod| coverage.check_finalizers(pod));
     for pod in simulation.slice.pods.iter().filter(|pod| pod.meta.deleted.is_some()) {
         coverage.check_finalizers(pod);
         coverage.gaps.extend(is_overdue(seen, pod).then(|| Gap::Unhealthy(Kind::Pod.object(pod.name()))));
+    }
+    if !simulation.likely.pods.is_empty() {
+        let stalled = simulation.unhealthy.iter().filter_map(|id| simulation.pod(*id));
+        coverage
+            .gaps
+            .extend(stalled.filter(|pod| is_being_scheduled(pod)).map(|pod| Gap::Pending(pod.name().into())));
     }
     let simulated = simulation.slice.membership();
     let preempts =
@@ -112,6 +125,7 @@ pub(super) fn of_pod<'s>(
         let mounted = impact.end.pod(impact.pod).into_iter().flat_map(|pod| &pod.spec.claims);
         new.claims = Some(mounted.filter_map(|name| crate::situation::fact(name.as_str(), 0)).collect());
         coverage.check_new_pod(&new);
+        coverage.check_host_path(&new, None);
         if new.claim_names().any(|name| index.seen.claims.get(&new.meta.namespace, name).is_none()) {
             workload.claim_templates.iter().for_each(|template| coverage.check_provisioning(template, &new));
         }
@@ -119,6 +133,12 @@ pub(super) fn of_pod<'s>(
         coverage.gaps.extend(siblings.map(failing));
     }
     coverage.gaps
+}
+
+/// Whether the scheduler has yet to look at a pod, or is making room for it.
+fn is_being_scheduled(pod: &Pod) -> bool {
+    pod.on().is_none()
+        && (pod.nominated.is_some() || pod.considered == Some(false) && pod.other_scheduler().is_none())
 }
 
 /// Whether a pod on a Ready node is still Terminating after its grace period.
@@ -129,10 +149,16 @@ fn is_overdue(seen: &Situation, pod: &Pod) -> bool {
 }
 
 /// The namespace to which the input is known to be limited. PVs are cluster-scoped, so one that is bound to
-/// a PVC outside the input gives a partial dump away.
+/// a PVC outside the input gives a partial dump away. So does a command line without `-A`.
 fn only_namespace(seen: &Situation) -> Option<&str> {
     seen.scope.as_deref().or_else(|| {
         let [only] = super::namespaces(seen)[..] else { return None };
+        let commands = seen.commands.iter().map(|command| Get::read(command));
+        let listings =
+            Vec::from_iter(commands.filter(|get| get.verb == "get" && get.kinds.contains(&Kind::Pod)));
+        if !listings.is_empty() && listings.iter().all(|get| !get.all_namespaces) {
+            return Some(only);
+        }
         let bound = seen.volumes.iter().filter(|volume| text(&volume.status) == Some("Bound"));
         let mut claims = bound.filter_map(|volume| text(&volume.claim)?.split_once('/'));
         claims

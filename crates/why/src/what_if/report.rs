@@ -62,10 +62,7 @@ impl Report<'_, '_> {
             deletes: Vec::from_iter(losses.iter().filter_map(Loss::deletes).collect::<BTreeSet<_>>()),
             data_loss: losses.iter().map(|loss| self.localize(&loss.sentence())).collect(),
             protect: losses.iter().filter_map(|loss| remedy::retain_command(self.index.seen, loss)).collect(),
-            rebind: losses
-                .iter()
-                .any(|loss| loss.kind != LossKind::ConcurrentWriters)
-                .then(|| self.localize(&remedy::rebinding())),
+            rebind: self.rebinding(&losses).map(|text| self.localize(&text)),
             blockers: blockers.iter().map(|text| self.localize(text)).collect(),
             unknown: gaps.iter().map(|gap| self.localize(&gap.sentence())).collect(),
             assumes: self.assumptions(&pods).iter().map(|text| self.localize(text)).collect(),
@@ -100,6 +97,26 @@ impl Report<'_, '_> {
         all.map(|loss| Loss::new(self.index.seen, forecast.world(), *loss))
             .filter(|loss| !loss.ephemeral)
             .collect()
+    }
+
+    /// How to get the data back, if a PV loses its PVC.
+    fn rebinding(&self, losses: &[Loss]) -> Option<Text> {
+        let Simulation { likely, arbitrary, forecast, .. } = self.simulation;
+        let released = likely.released.union(&arbitrary.released);
+        let released =
+            Vec::from_iter(released.filter_map(|id| Some(forecast.world().volume(*id)?.spec.name.as_str())));
+        if released.is_empty() {
+            return losses
+                .iter()
+                .any(|loss| loss.kind != LossKind::ConcurrentWriters)
+                .then(remedy::rebinding);
+        }
+        let volumes = listed(&released);
+        let kept = say!(
+            "次の PV はデータを残したまま Released になり、その PVC は削除されます: {volumes}。同じ名前の新しい PVC は空のボリュームになります。",
+            "These PVs keep their data but become Released, because their PVCs are deleted: {volumes}. A new PVC of the same name gets an empty volume."
+        );
+        Some(kept.and(&remedy::rebinding()))
     }
 
     /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to `all_gaps`.
@@ -295,6 +312,7 @@ impl Report<'_, '_> {
         if !blockers.is_empty() {
             return Some(match self.action {
                 Action::Drain(..) => say!("drain は完了しません。", "the drain would not complete."),
+                Action::Delete { .. } => say!("削除は完了しません。", "the deletion would not complete."),
                 _ => say!("スケーリングは完了しません。", "scaling would not complete."),
             });
         }
@@ -347,8 +365,8 @@ impl Report<'_, '_> {
                 "No autoscaler reacts. Images are pulled and applications start at once."
             ));
             all.push(say!(
-                "Admission Webhook と Pod セキュリティは新しい Pod を許可し、参照先の ConfigMap、Secret、ServiceAccount は存在するものとします。",
-                "Admission webhooks and Pod Security accept the new pods, and their ConfigMaps, Secrets and ServiceAccounts exist."
+                "Admission Webhook と Pod セキュリティは新しい Pod を許可し、参照先の ConfigMap、Secret、ServiceAccount、PriorityClass、RuntimeClass は存在するものとします。",
+                "Admission webhooks and Pod Security accept the new pods, and the ConfigMaps, Secrets, ServiceAccounts, PriorityClasses and RuntimeClasses that they name exist."
             ));
             let kinds =
                 Vec::from_iter(gaps::unlisted_policies(seen, self.action).into_iter().map(Kind::short))
