@@ -280,7 +280,11 @@ fn pod(
     // A generic ephemeral volume has a claim named after pod and volume.
     let ephemeral = entries.windows(2).filter(|pair| pair[1].value.starts_with("EphemeralVolume"));
     if let Some(claims) = &mut pod.claims {
-        claims.extend(ephemeral.filter_map(|pair| fact(format!("{name}-{}", pair[0].key), pair[0].line)));
+        let ephemeral = Vec::from_iter(
+            ephemeral.filter_map(|pair| fact(format!("{name}-{}", pair[0].key), pair[0].line)),
+        );
+        pod.ephemeral = ephemeral.iter().map(|claim| claim.value.clone()).collect();
+        claims.extend(ephemeral);
     }
     pod.meta.described |= top("Events").is_some() && top("Status").is_some();
     pod.meta.deleted = deleted.or(pod.meta.deleted.take());

@@ -143,7 +143,9 @@ fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, mos
     let claims = evidence.seen.claims.iter().map(Subject::Claim).filter(untold);
     let claims = claims.filter_map(|claim| wait(evidence, claim));
     answers.extend(claims.filter(|answer| !waits_with_pod(answer)).take(most));
-    let volumes = evidence.seen.volumes.iter().map(Subject::Volume).filter(untold);
+    // A Terminating PV is a problem of its own, whatever its pod is waiting for.
+    let volumes = evidence.seen.volumes.iter().map(Subject::Volume);
+    let volumes = volumes.filter(|volume| untold(volume) || volume.meta().deleted.is_some());
     answers.extend(volumes.filter_map(|volume| wait(evidence, volume)).take(most));
     answers
 }

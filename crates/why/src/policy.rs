@@ -15,6 +15,8 @@ pub struct JobPolicy {
     pub(crate) retries_left: u32,
     /// `podReplacementPolicy: Failed`: the replacement waits until the old pod has terminated.
     pub(crate) waits_for_termination: bool,
+    /// Whether the Job is deleted once it has failed, by `ttlSecondsAfterFinished` or by its CronJob.
+    pub(crate) deleted_when_finished: bool,
 }
 
 /// One entry of a LimitRange's `spec.limits`.
@@ -38,6 +40,8 @@ impl JobPolicy {
         JobPolicy {
             retries_left: if finishing { 0 } else { limit.saturating_sub(count("failed")) },
             waits_for_termination: job.text_at(&["spec", "podReplacementPolicy"]) == Some("Failed"),
+            deleted_when_finished: job.at(&["spec", "ttlSecondsAfterFinished"]).is_some()
+                || !job.list_at(&["metadata", "ownerReferences"]).is_empty(),
         }
     }
 }

@@ -3,18 +3,20 @@
 use std::ops::Range;
 
 const REDACTED: &str = "[REDACTED]";
-/// Longest value that is examined, in bytes. Keeps the scan linear on hostile input.
+/// How far the scan looks before and after a word, in bytes. Keeps the scan linear on hostile input.
 const MAX_VALUE: usize = 8192;
 /// Suffixes of parameter names whose value is a credential, in lowercase and without punctuation.
-const CREDENTIAL_SUFFIXES: &str = "password password2 passwordin passwd passphrase pwd token signature \
-    credential clientsecret chapsecret keysecret secretkey accesskey accesskeyid accountkey apikey privatekey \
-    userkey adminkey encryptionkey";
+const CREDENTIAL_SUFFIXES: &str = "password passwordin passwd passphrase pwd token signature credential \
+    clientsecret chapsecret keysecret secretkey accesskey accesskeyid accountkey apikey privatekey userkey \
+    adminkey encryptionkey";
+/// How Go and JSON write a delimiter inside a quoted string, after the backslash.
+const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
 
 /// Replaces passwords, keys and tokens with `[REDACTED]`.
 ///
-/// Recognizes `name=value`, `name: value` and `--name value` by the name, as well as user info in URLs,
-/// `Authorization` headers, JWTs and Ceph keys. Names of Secrets, keys within Secrets, and taints are kept.
-/// A credential that none of these patterns marks cannot be recognized.
+/// Recognizes `name=value`, `name: value` and `--name value` by the name, as well as user info in URLs and
+/// DSNs, `Authorization` headers, JWTs, PEM keys, AWS key pairs and Ceph keys. Names of Secrets, keys within
+/// Secrets, and taints are kept. A credential that none of these patterns marks cannot be recognized.
 #[must_use]
 pub fn redact(text: &str) -> String {
     let is_name = |letter: char| letter.is_ascii_alphanumeric() || "_-.".contains(letter);
@@ -22,9 +24,12 @@ pub fn redact(text: &str) -> String {
     while let Some(start) = text[at..].find(is_name).map(|offset| at + offset) {
         at = text[start..].find(|letter| !is_name(letter)).map_or(text.len(), |length| start + length);
         let (word, rest) = (&text[start..at], &text[at..text.floor_char_boundary(at + MAX_VALUE)]);
-        let found = bare_token(&text[start..], word)
-            .map(|length| start..start + length)
-            .or_else(|| credential(&text[..start], word, rest).map(|range| at + range.start..at + range.end));
+        let before = &text[text.ceil_char_boundary(start.saturating_sub(MAX_VALUE))..start];
+        let found = bare_token(&text[start..], word).map(|length| start..start + length).or_else(|| {
+            let range =
+                unnamed_credential(before, word, rest).or_else(|| named_credential(before, word, rest))?;
+            Some(at + range.start..at + range.end)
+        });
         if let Some(range) =
             found.filter(|range| !range.is_empty() && !text[range.start..].starts_with(REDACTED))
         {
@@ -45,37 +50,76 @@ fn bare_token(text: &str, word: &str) -> Option<usize> {
         .map(str::len)
 }
 
-/// The position in `rest` of the credential that the word `name` introduces.
-fn credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
-    if let Some(url) = rest.strip_prefix("://") {
-        return user_info(url).map(|length| 3..3 + length);
+/// The position in `rest` of a credential that only the syntax around `word` marks.
+fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
+    let after = |delimiters: &[char], start| {
+        let range = value(rest, start, false);
+        rest[range.clone()].find(delimiters).map(|at| range.start + at + 1..range.end)
+    };
+    match word {
+        _ if let Some(url) = rest.strip_prefix("://") => user_info(url).map(|length| 3..3 + length),
+        "Bearer" | "bearer" | "Basic" if rest.starts_with(' ') => {
+            Some(value(rest, 1, false)).filter(|range| !is_prose(&rest[range.clone()]))
+        }
+        "-----BEGIN" => {
+            let (label, body) = rest.split_once("-----")?;
+            let start = rest.len() - body.len();
+            label.ends_with("PRIVATE KEY").then(|| start..start + body.find("-----END").unwrap_or(body.len()))
+        }
+        // mount.cifs, smbclient and curl take the password together with the user name.
+        "user" | "username" if rest.starts_with('=') => after(&['%'], 1),
+        "-U" | "-u" | "--user" if rest.starts_with([' ', '=']) => {
+            after(&['%', ':'], 1).filter(|range| rest[range.clone()].parse::<u32>().is_err())
+        }
+        "-p" if before.ends_with("sshpass ") && rest.starts_with(' ') => Some(value(rest, 1, false)),
+        // The password file of s3fs has `ACCESS_KEY_ID:SECRET`.
+        _ if word.len() == 20 && word.starts_with("AKIA") && rest.starts_with(':') => {
+            Some(value(rest, 1, false))
+        }
+        // `//user:password@host/share`, and Go's `user:password@tcp(host)/database`.
+        _ => {
+            let (password, host) = rest.strip_prefix(':')?.split(' ').next()?.rsplit_once('@')?;
+            let marked =
+                before.ends_with("//") || ["tcp(", "unix(", "("].iter().any(|one| host.starts_with(one));
+            (marked && !password.contains('/')).then(|| 1..1 + password.len())
+        }
     }
-    if matches!(name, "Bearer" | "bearer" | "Basic") && rest.starts_with(' ') {
-        return Some(value(rest, 1)).filter(|range| !is_prose(&rest[range.clone()]));
-    }
+}
+
+/// The position in `rest` of the value of the parameter `name`, if that is a credential.
+fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
     let separator = separator(name, rest)?;
-    let plain = name.to_ascii_lowercase().replace(['_', '-', '.'], "");
-    if matches!(plain.as_str(), "user" | "username") {
-        // mount.cifs accepts `user=name%password`.
-        let range = value(rest, separator.len());
-        return rest[range.clone()].find('%').map(|at| range.start + at + 1..range.end);
-    }
-    let last_part = name.rsplit(['_', '-', '.']).next()?;
+    let unescaped =
+        ESCAPES.iter().find_map(|escape| name.strip_prefix(escape).filter(|_| before.ends_with('\\')));
+    let last_part = unescaped.unwrap_or(name).rsplit(['_', '-', '.']).next()?;
+    // A line break, which has become a space, may have split the name of a mount option.
+    let fragment =
+        before.strip_suffix(' ').and_then(|before| before.rsplit(' ').next()?.rsplit_once(',')).unzip().1;
+    let plain =
+        [fragment.unwrap_or_default(), name].concat().to_ascii_lowercase().replace(['_', '-', '.'], "");
+    let plain = plain.trim_end_matches(|letter: char| letter.is_ascii_digit());
     let certain = CREDENTIAL_SUFFIXES.split(' ').any(|suffix| plain.ends_with(suffix))
         || ["pass", "sig"].iter().any(|part| last_part.eq_ignore_ascii_case(part));
     // `secret` and `key` also introduce the name of a Secret and the key of a taint.
     if !(certain || plain.ends_with("secret") || plain.ends_with("key")) {
         return None;
     }
-    let range = value(rest, separator.len());
+    let range =
+        value(rest, separator.len(), before.ends_with(',') || fragment.is_some_and(|one| !one.is_empty()));
     let (value, quoted) = (&rest[range.clone()], range.start > separator.len());
     let taint = value.ends_with("NoSchedule") || value.ends_with("NoExecute") || before.ends_with("taint {");
     let marked = if separator.contains(':') {
         // A colon also follows object names, image names and the clauses of a Go error.
-        let field = !name.contains('-') && (plain == "password" || separator == ":" || !is_prose(value));
-        certain && (quoted || field)
+        let in_map =
+            separator == ":" && before.rfind(['[', ']']).is_some_and(|at| before[..=at].ends_with("map["));
+        let may_be_field = !name.contains('-') || name.starts_with("X-") || in_map;
+        certain && (quoted || may_be_field && (plain == "password" || separator == ":" || !is_prose(value)))
     } else {
-        certain || name.starts_with("--") || before.ends_with([',', ';', '?', '&']) || before.ends_with("-o ")
+        certain
+            || name.starts_with("--")
+            || plain.ends_with("secret") && !quoted
+            || before.ends_with([',', ';', '?', '&'])
+            || before.ends_with("-o ")
     };
     (!taint && (marked && !before.ends_with('/') || looks_random(value))).then_some(range)
 }
@@ -83,35 +127,44 @@ fn credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
 /// What separates a parameter's name from its value at the start of `rest`.
 fn separator<'t>(name: &str, rest: &'t str) -> Option<&'t str> {
     let unquoted = rest.trim_start_matches(['\\', '"', '\'']);
-    // iscsiadm takes `-n name -v value`.
-    let value = (["=", " = ", " -v "].iter().find_map(|separator| rest.strip_prefix(separator)))
-        .or_else(|| unquoted.strip_prefix(':').map(str::trim_start))
+    // iscsiadm takes `-n name -v value`, and a protobuf map prints as `key:"name" value:"value"`.
+    let value = (["=", " = ", " -v ", " --value "].iter().find_map(|separator| rest.strip_prefix(separator)))
+        .or_else(|| unquoted.strip_prefix(':').or(unquoted.strip_prefix(" value:")).map(str::trim_start))
         .or_else(|| {
-            rest.strip_prefix(' ').filter(|value| name.starts_with("--") && !value.starts_with('-'))
+            let next = unquoted.strip_prefix([' ', ',']).map(str::trim_start);
+            next.filter(|value| {
+                name.starts_with("--") && !value.trim_start_matches(['\\', '"']).starts_with('-')
+            })
         })?;
     Some(&rest[..rest.len() - value.len()])
 }
 
-/// The value that begins at byte `start`, without its quotation marks.
-fn value(text: &str, start: usize) -> Range<usize> {
+/// The value that begins at byte `start`, without its quotation marks. In a comma-separated list of
+/// `mount_options`, it may contain spaces if another option follows.
+fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
     let text = &text[start..];
-    for quote in ["\\\"", "\"", "'"] {
-        if let Some(inner) = text.strip_prefix(quote) {
-            let close = inner.match_indices(quote).find(|(at, _)| !inner[..*at].ends_with('\\'));
-            let start = start + quote.len();
-            return start..start + close.map_or(inner.len(), |(at, _)| at);
+    for (open, close) in [("\\\"", "\\\""), ("\"", "\""), ("'", "'"), ("{", "}")] {
+        if let Some(inner) = text.strip_prefix(open) {
+            let end = inner.match_indices(close).find(|(at, _)| !inner[..*at].ends_with('\\'));
+            let start = start + open.len();
+            return start..start + end.map_or(inner.len(), |(at, _)| at);
         }
     }
-    let word = text.split(char::is_whitespace).next().unwrap_or_default();
     // A password may contain a delimiter, so only one that starts another `name=` ends it.
-    let next_option = word.match_indices([',', ';', '&']).map(|(at, _)| at).find(|at| {
-        word[at + 1..]
-            .trim_start_matches(|letter: char| letter.is_alphanumeric() || "_-".contains(letter))
-            .starts_with('=')
-    });
-    start
-        ..start
-            + next_option.unwrap_or(word.trim_end_matches(['"', '\'', '\\', ')', ']', '}', ',', ':']).len())
+    let next_option = |text: &str, delimiters: &[char]| {
+        text.match_indices(delimiters).map(|(at, _)| at).find(|at| {
+            text[at + 1..]
+                .trim_start_matches(|letter: char| letter.is_alphanumeric() || "_-".contains(letter))
+                .starts_with('=')
+        })
+    };
+    let options =
+        [" /", " -"].iter().filter_map(|argument| text.find(argument)).min().map_or(text, |end| &text[..end]);
+    let word = text.split(char::is_whitespace).next().unwrap_or_default();
+    let length = (mount_options.then(|| next_option(options, &[','])).flatten())
+        .or_else(|| next_option(word, &[',', ';', '&']))
+        .unwrap_or(word.trim_end_matches(['"', '\'', '\\', ')', ']', '}', ',', ':']).len());
+    start..start + length
 }
 
 /// The length of `user:password` or of a token before the `@` of a URL without its scheme.
@@ -162,6 +215,21 @@ mod tests {
             "map[password:§ user:bob]",
             "PASSWORD: § was refused",
             "Authorization: Bearer §",
+            r#"{"url":"https://a.example/c?sv=2020\u0026sig=§"}"#,
+            r"failed\nsecret=§",
+            "map[bucket:b secret-key:§ storage:minio]",
+            "X-Auth-Token: § was refused",
+            r#"["juicefs","format","--secret-key","§","--bucket","b"]"#,
+            r#"["mount" "--s3-secret-access-key" "§" "--daemon"]"#,
+            "juicefs auth --secretkey2=§",
+            "iscsiadm --name node.session.auth.password --value § failed",
+            r#"secrets:<key:"password" value:"§" >"#,
+            "smbclient //files/share -U bob%§ failed",
+            "curl -u admin:§ https://array/api",
+            "sshpass -p § sshfs",
+            "AKIAIOSFODNN7EXAMPLE:§ is invalid",
+            "-----BEGIN RSA PRIVATE KEY-----§-----END RSA PRIVATE KEY----- is invalid",
+            "-o username=bob,pass word=§,vers=3.0",
         ];
         for template in templates {
             for secret in ["hunter2", "p@ss,,w;rd&!x", "wJalr/K7MDENG+bPx==", "pässwört1"] {
@@ -174,6 +242,10 @@ mod tests {
             ("redis://§@cache:6379/1", ":p@ss"),
             ("s3://§@bucket/path", "AKIA:wJalr/K7"),
             ("password='§' refused", "two words"),
+            ("-o username=bob,password=§,vers=3.0 //files/share", "two words;x=1"),
+            ("token = {§} expired", r#""access_token": "a", "refresh_token": "b""#),
+            ("open root:§@tcp(mysql:3306)/jfs", "p@ss"),
+            ("//bob:§@files/share", "hunter2"),
             ("rejected § as expired", "eyJhbGciOiJ.eyJzdWIi.c2ln"),
             ("auth with § failed", "AQBm3ldf/AAAABAAk9+7Qx0pZ1c2Vy3Rlc3Qxw=="),
             ("using key: §", "9f86d081884c7d659a2feaa0c55ad015"),
@@ -188,6 +260,7 @@ mod tests {
             r#"failed for volume "db-password" : secret "db-password" not found"#,
             r#"couldn't get secret shop/api-token: secrets "api-token": Get "https://10.0.0.1:443/api""#,
             "references non-existent secret key: S3_SECRET_ACCESS_KEY",
+            "docker run -u 1000:1000 app:1.2@sha256:9f86",
             "couldn't find key password in Secret shop/db",
             r#"secret="shop/ceph-1" secretName=ceph -o secretfile=/etc/ceph/key,credentials=/etc/cifs"#,
             "had untolerated taint {key: value}, taint {token: gpu-a100}",

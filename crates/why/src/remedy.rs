@@ -63,7 +63,7 @@ pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, answer: &
     let headlines = volumes.iter().map(|(_, loss)| loss.headline());
     answer.sentence = join(headlines.chain([answer.sentence.clone()])).unwrap_or_default();
     answer.deletes = volumes.iter().filter_map(|(_, loss)| loss.deletes()).collect();
-    if answer.ways.first().is_none_or(|fix| !fix.deletes.is_empty()) {
+    if answer.ways.first().is_none_or(|fix| fix.loses_data) {
         retain.warn(rebinding());
         answer.ways.insert(0, Remedy { manual: true, ..context.remedy(retain) });
     }
@@ -94,6 +94,8 @@ enum Intent {
     KeepData,
     /// Continues on another volume. The old PV is still retained.
     AbandonVolume,
+    /// Lets a PVC be recreated on a new volume, because it could not bind to its PV again. That is still retained.
+    SkipRebinding,
     /// Completes a deletion that somebody has requested, without protective steps.
     FinishDeletion,
 }
@@ -144,6 +146,10 @@ impl Plan {
         let rest = other.actions.iter().filter(|action| !matches!(action, Action::DeletePod(_)));
         self.intent >= other.intent
             && essential.into_iter().flatten().chain(rest).all(|action| self.actions.contains(action))
+    }
+
+    fn reserves(&self, volume: &str) -> bool {
+        self.actions.iter().any(|action| matches!(action, Action::ReserveVolume(pv) if pv.name == volume))
     }
 
     fn needs_fencing(&self) -> bool {
@@ -244,7 +250,10 @@ impl Context<'_> {
     fn simulate_as_is(&self, proposed: Plan) -> Option<Candidate> {
         let protected = self.protect(proposed.clone())?;
         let trial = Trial::run(self.outcome, &protected.actions)?;
-        let losses = trial.losses.iter().filter_map(|loss| self.loss(*loss)).collect();
+        let losses: Vec<Loss> = trial.losses.iter().filter_map(|loss| self.loss(*loss)).collect();
+        if losses.iter().any(|loss| loss.kind == LossKind::Replaced && protected.reserves(&loss.volume)) {
+            return self.simulate_as_is(Plan { intent: Intent::SkipRebinding, ..proposed });
+        }
         let manual = !Script::new(self.input, &protected.actions).manual_steps.is_empty();
         Some(Candidate { proposed, protected, trial, losses, manual })
     }
@@ -297,6 +306,8 @@ impl Context<'_> {
         let mut remedy = self.remedy(plan);
         remedy.deletes = losses.iter().filter_map(Loss::deletes).collect();
         remedy.deletes.dedup();
+        remedy.loses_data =
+            losses.iter().any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);
         remedy.manual |= trial.stuck.is_some();
         if let (When::Within(earliest, latest), false) = (trial.ready, remedy.manual) {
             remedy.after = Some([earliest.as_secs(), latest.as_secs() + delay]);
@@ -312,6 +323,14 @@ impl Context<'_> {
         let stopped = names(&trial.stopped).map(|pods| say!("{pods} は停止します。", "Stops {pods}."));
         let restarted = names(&(&trial.restarted - &trial.stopped))
             .map(|pods| say!("{pods} は再起動します。", "Restarts {pods}."));
+        let mut stopped_pods = trial.stopped.iter().filter_map(|id| self.pod(*id));
+        let failed_job = stopped_pods.find(|pod| self.input.last_attempt(pod).is_some()).and_then(|pod| {
+            let (_, job) = pod.controller()?;
+            Some(say!(
+                "job/{job} は再試行が残っていない(backoffLimit)ため、失敗します。",
+                "job/{job} then fails, because it has no retries left (backoffLimit)."
+            ))
+        });
         let incomplete = trial.stuck.as_ref().map(|_| match trial.ready {
             When::Perhaps(..) => say!(
                 "Pod がスケジュールされる順序とノードによっては、復旧しません。",
@@ -322,7 +341,7 @@ impl Context<'_> {
                 "This alone does not recover the workload. Run the diagnosis again afterwards."
             ),
         });
-        [stopped, restarted, incomplete].into_iter().flatten()
+        [stopped, failed_job, restarted, incomplete].into_iter().flatten()
     }
 
     fn remedy(&self, mut plan: Plan) -> Remedy {
@@ -331,6 +350,12 @@ impl Context<'_> {
             plan.warn(say!(
                 "先にコマンドを実行し、待機している間にノードを再起動してください。",
                 "Start the commands first, and restart the node while they wait for it."
+            ));
+        }
+        if script.defers_commands {
+            plan.warn(say!(
+                "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
+                "Commands that depend on the manual work are left out: run the diagnosis again afterwards."
             ));
         }
         if script.namespace_unknown {

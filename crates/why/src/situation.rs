@@ -871,16 +871,18 @@ impl Situation {
         self.all_followed || self.followed.contains(&(kind, name.to_owned()))
     }
 
-    /// The newest Released PV that still holds the data of a PVC that no longer exists.
-    pub(crate) fn retained_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
-        if self.claims.get(namespace, claim).is_some() {
+    /// The newest PV whose `claimRef` still names a PVC that no longer exists. It is Available if the UID has
+    /// been cleared, as after an interrupted rebinding.
+    pub(crate) fn former_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
+        // A PVC without a status is only named by events, which outlive it.
+        if self.claims.get(namespace, claim).is_some_and(|claim| claim.status.is_some()) {
             return None;
         }
         let retained = self.volumes.iter().filter(|volume| {
-            (text(&volume.status), text(&volume.reclaim)) == (Some("Released"), Some("Retain"))
+            matches!(text(&volume.status), Some("Released" | "Available"))
                 && text(&volume.claim).and_then(|name| name.split_once('/')) == Some((namespace, claim))
         });
-        retained.min_by_key(|volume| volume.meta.made.ago)
+        retained.min_by_key(|volume| (text(&volume.reclaim) != Some("Retain"), volume.meta.made.ago))
     }
 
     pub(crate) fn default_class(&self) -> Option<&Class> {

@@ -17,7 +17,7 @@ pub(crate) use workloads::{key as workload_key, ordinal};
 
 use crate::situation::{self, Situation, text};
 use objects::{NOW, at, driver_name};
-use tsunagu_model::cluster::seen::{Attachment, Claim, Node, Pod, Seen};
+use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimOwner, Node, Pod, Seen};
 use tsunagu_model::cluster::{ClaimName, Driver, Forecast, ManyNodes, PodId, PodPhase, VolumePhase};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
@@ -78,7 +78,10 @@ impl<'s> Index<'s> {
         }
         for claim in &slice.claims {
             let volume = self.volume_of(claim).and_then(|volume| name(&volume.meta.name));
-            world.claims.push(objects::claim(claim, volume)?);
+            let converted = world.claims.push_mut(objects::claim(claim, volume)?);
+            if let Some(pod) = self.owning_pod(claim) {
+                converted.owner = name(&pod.meta.name).map(ClaimOwner::Pod);
+            }
         }
         // A claim that only its volume names.
         for volume in world.volumes.iter().filter(|volume| volume.phase == VolumePhase::Bound) {

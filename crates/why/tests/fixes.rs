@@ -53,6 +53,7 @@ fn a_class_typo_is_corrected_in_the_volume_claim_template() {
             "wait pvc data-db-0 -n class-typo-sts --for=jsonpath='{.status.phase}'=Pending",
             r#"/spec/volumeClaimTemplates/0/spec/storageClassName","value":"disk""#,
             "> tsunagu.class-typo-sts.statefulset.db.yaml",
+            "create --dry-run=server",
             "delete statefulset db -n class-typo-sts --cascade=orphan",
             "create -f tsunagu.class-typo-sts.statefulset.db.yaml",
             "delete pvc data-db-0",
@@ -216,6 +217,7 @@ fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
             RETAIN,
             "patch pvc data",
             "printf",
+            "create --dry-run=server",
             "deletionTimestamp",
             "uid",
             "delete pod",
@@ -319,6 +321,7 @@ fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
                 || has("=Pending")
                 || has("{.spec.volumeName}'=") && warns(fix, "empty volume"),
         ),
+        ("no admission check", !has("create -f tsunagu") || has("--dry-run=server")),
         ("readable manifest", !has("printf") || has("umask 077")),
         ("no fencing", !(has("--force") || has(":NoExecute")) || warns(fix, "powered off")),
     ];
@@ -417,7 +420,7 @@ db-1     1/1     Running             0          9d    <none>   node-c
 #[test]
 fn stopping_a_pod_warns_of_pvcs_that_the_input_does_not_show() {
     let answer = diagnose(HELD_BY_STATEFULSET);
-    assert!(warns(fix_with(&answer, "delete pod db-0"), "kubectl get pvc -n shop"), "{answer:#?}");
+    assert!(warns(fix_with(&answer, "delete pod db-0"), "kubectl get pvc,pv -n shop"), "{answer:#?}");
 }
 
 #[test]
@@ -430,5 +433,85 @@ data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
     let input = read(&[HELD_BY_STATEFULSET, claims].concat());
     let answer = answer_about(&input, &["pod/backup"], Lang::En).unwrap().answers.remove(0);
     let scale = fix_with(&answer, "--replicas=0");
-    assert!(lines(scale)[0].contains("patch pv pv-1") && !warns(scale, "kubectl get pvc"), "{scale:#?}");
+    assert!(lines(scale)[0].contains("patch pv pv-1"), "{scale:#?}");
+}
+
+#[test]
+fn a_job_without_retries_fails_and_takes_the_pvcs_that_it_owns() {
+    let first_fix = |input: &str| diagnose(input).ways.remove(0);
+    let retained = |fix: &LocalizedRemedy| lines(fix).iter().filter(|line| line.contains(RETAIN)).count();
+    let input = dump("job-owns-pvc");
+    let fix = first_fix(&input);
+    assert!(retained(&fix) == 2 && warns(&fix, "job/migrate then fails"), "{fix:#?}");
+    assert_eq!(retained(&first_fix(&input.replace("ttlSecondsAfterFinished", "activeDeadlineSeconds"))), 1);
+    let retried = first_fix(&input.replace("backoffLimit: 0", "backoffLimit: 6"));
+    assert!(retained(&retried) == 1 && warns(&retried, "Restarts"), "{retried:#?}");
+}
+
+#[test]
+fn a_described_bare_pod_may_own_its_pvcs() {
+    let holder = "$ kubectl describe pod db-0 -n shop
+Name:         db-0
+Namespace:    shop
+Node:         node-a/
+Status:       Running
+Volumes:
+  data:
+    Type:       PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)
+    ClaimName:  data
+  scratch:
+    Type:       EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)
+QoS Class:    BestEffort
+";
+    let answer = diagnose(&[HELD_BY_STATEFULSET, holder].concat());
+    let fix = fix_with(&answer, "delete pod db-0");
+    assert!(lines(fix)[0].contains(RETAIN) && warns(fix, "Deletes the PV of PVC db-0-scratch"), "{fix:#?}");
+}
+
+#[test]
+fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
+    let finalizer = "- kubernetes.io/pvc-protection";
+    let input = dump("deployment-pvc-terminating")
+        .replace(finalizer, &format!("{finalizer}\n    - example.com/backup"));
+    let fix = &diagnose(&input).ways[0];
+    assert_commands(fix, &[RETAIN]);
+    assert!(fix.after.is_none() && warns(fix, "example.com/backup"), "{fix:#?}");
+}
+
+#[test]
+fn an_interrupted_rebinding_is_resumed() {
+    let answer = diagnose(&dump("interrupted-rebinding"));
+    assert_commands(&answer.ways[0], &["=Available", "| kubectl create -f - -n limitrange", r#""uid":null"#]);
+}
+
+#[test]
+fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
+    let input = dump("pvc-deleted-pv-retained").replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
+    assert_commands(&diagnose(&input).ways[0], &[RETAIN]);
+}
+
+#[test]
+fn a_released_pv_goes_to_the_pvc_that_was_asked_about() {
+    let input = read(&dump("two-pvcs-one-released-pv"));
+    for claim in ["data", "aaa"] {
+        let answer = answer_about(&input, &[&format!("pvc/{claim}")], Lang::En).unwrap().answers.remove(0);
+        fix_with(&answer, &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#));
+    }
+}
+
+#[test]
+fn rebinding_is_not_promised_if_the_template_no_longer_matches_the_pv() {
+    let answer = diagnose(&dump("template-larger-than-pv"));
+    assert_commands(&answer.ways[0], &[RETAIN]);
+    assert_commands(&answer.ways[1], &[RETAIN, "delete pod db-0"]);
+    assert!(warns(&answer.ways[1], "empty volume"), "{answer:#?}");
+}
+
+#[test]
+fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
+    let name = "    name: pvc-1c075674-ce9c-4678-a75f-6a1c02289cf6\n";
+    let input = dump("way-rollout-twice-undo")
+        .replace(name, &format!("{name}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"));
+    let answers = answer(&read(&input), Lang::En).answers;
+    assert!(answers.iter().any(|one| one.object.starts_with("pv/pvc-1c075674")), "{answers:#?}");
 }

@@ -82,15 +82,16 @@ impl Hypothesis {
         // Fencing or restarting a node also ends the unrelated pods that keep a PVC from being deleted.
         let unreachable =
             |pod: &&Pod| nodes.iter().any(|node| node.silent() && pod.on() == Some(&node.meta.name));
-        let bystanders =
-            input.claims.iter().filter(|claim| ends_with_pod(claim)).flat_map(users).filter(unreachable);
+        let ends_with_pod =
+            |claim: &&Claim| claim.meta.deleted.is_some() || index.owning_pod(claim).is_some();
+        let bystanders = input.claims.iter().filter(ends_with_pod).flat_map(users).filter(unreachable);
         let wanted = pods.iter().copied().chain(claims.iter().copied().flat_map(users)).chain(bystanders);
         let mut slice = index.slice(wanted.collect(), None);
         if slice.pods.len() > MAX_PODS {
             return None;
         }
         let released = pods.iter().flat_map(|pod| {
-            pod.claim_names().filter_map(|claim| input.retained_volume(&pod.meta.namespace, claim))
+            pod.claim_names().filter_map(|claim| input.former_volume(&pod.meta.namespace, claim))
         });
         put_first(released.take(1).collect(), &mut slice.volumes);
         put_first(pods, &mut slice.pods);
@@ -98,6 +99,7 @@ impl Hypothesis {
         // A free PV of another class may be meant for someone else.
         slice.volumes.retain(|volume| {
             text(&volume.status) != Some("Available")
+                || filled(&volume.claim).is_some()
                 || slice.claims.iter().any(|claim| {
                     text(&claim.volume) == Some(&volume.meta.name)
                         || text(&claim.class) == text(&volume.class)
@@ -113,10 +115,6 @@ impl Hypothesis {
         put_first(nodes, &mut slice.nodes);
         Some(slice)
     }
-}
-
-fn ends_with_pod(claim: &Claim) -> bool {
-    claim.meta.deleted.is_some() || text(&claim.owner).is_some_and(|owner| owner.starts_with("pod/"))
 }
 
 fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {

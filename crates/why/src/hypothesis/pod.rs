@@ -110,7 +110,10 @@ impl Draft<'_> {
             {
                 self.fails(Operation::Unmount(id), Sign::State);
             }
-        } else if deleted.is_none_or(|ago| ago > limit) {
+        } else if deleted.is_none_or(|ago| ago > limit)
+            // The last timestamp of a dump may be this pod's own, however long ago that was.
+            || unmounting_since(pod).is_some_and(|since| since.most() != since.ago)
+        {
             self.may_fail(Operation::Unmount(id), Question::HeldUp(Kind::Pod, pod.name().into()));
         }
     }

@@ -180,8 +180,8 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
             );
     }
     let sentence = say!(
-        "{name} は動いています。ストレージを待っているものはありません。",
-        "{name} runs. Nothing waits for storage."
+        "{name} は動いていて、ボリュームを待っていません。",
+        "{name} is running and is not waiting for a volume."
     );
     let answer = Answer::new(of, Ends::Healthy, Cause::Healthy, sentence).because(
         say!("{name} は Running です。", "{name} is Running."),
@@ -212,10 +212,7 @@ pub(super) fn at_rest(kind: Kind, name: &str, status: &TextFact) -> Answer {
 /// A claim that is as it should be.
 pub(super) fn has_volume(claim: &Claim) -> Answer {
     let name = claim.name();
-    let sentence = say!(
-        "PVC {name} にはボリュームがあり、何も待っていません。",
-        "The claim {name} has its volume. Nothing waits."
-    );
+    let sentence = say!("PVC {name} は PV にバインドされています。", "PVC {name} is bound to a PV.");
     Answer::new(Kind::Pvc.object(&claim.meta.name), Ends::Healthy, Cause::Healthy, sentence).because(
         say!("{name} は Bound です。", "{name} is Bound."),
         &[],

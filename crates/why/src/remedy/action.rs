@@ -101,9 +101,9 @@ pub(crate) enum Action {
     /// Removes the UID from `claimRef`, which reserves the PV for the next PVC of the same name. Doing so
     /// before the old PVC is gone leaves no moment in which its successor could get an empty volume.
     ReserveVolume(VolumeRef),
-    /// Removes the `claimRef` of a Released PV.
-    ClearClaimRef(String),
-    /// Creates the missing PVC of a Released PV, from the fields of that PV, and binds the two.
+    /// Points the `claimRef` of a Released PV at a Pending PVC.
+    AssignReleased(VolumeRef),
+    /// Creates the missing PVC of a retained PV, from the fields of that PV, and binds the two.
     RebindReleased(VolumeRef),
     SetDefaultClass(String),
     /// Aborts the fix if a PVC has been bound since the input was captured.
@@ -198,6 +198,16 @@ impl Action {
             | Action::RetainClaims(workload)
             | Action::SetTemplateClass { workload, .. } => Some(&workload.object),
             _ => self.rolls_out(),
+        }
+    }
+
+    /// The PVC whose deletion this step waits for.
+    pub(super) fn awaited_claim(&self) -> Option<&ObjectRef> {
+        match self.inner() {
+            Action::DeleteClaim(claim)
+            | Action::AwaitClaim(claim)
+            | Action::Create(Manifest::Claim(claim, _)) => Some(claim),
+            _ => None,
         }
     }
 

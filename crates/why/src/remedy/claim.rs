@@ -339,7 +339,7 @@ impl<'a> Context<'a> {
             name: missing.to_string(),
         };
         let create = [Action::CreateMissingClaim(claim.clone())];
-        let Some(volume) = self.input.retained_volume(pod.namespace.as_str(), missing.as_str()) else {
+        let Some(volume) = self.input.former_volume(pod.namespace.as_str(), missing.as_str()) else {
             let sentence = say!(
                 "その PVC を Pod と同じ Namespace に作るか、Pod の claimName を直す。",
                 "Create the PVC in the pod's namespace, or correct the pod's claimName."
@@ -351,7 +351,16 @@ impl<'a> Context<'a> {
             ));
             return Some(plan);
         };
-        let volume = volume.meta.name.clone();
+        let (retained, volume) = (text(&volume.reclaim) == Some("Retain"), volume.meta.name.clone());
+        if !retained {
+            let sentence = say!(
+                "PV {volume} は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。再クレームポリシーを Retain にして、再バインドする。",
+                "PV {volume} is being deleted, but may still have the data of PVC {missing}. Set its reclaim policy to Retain, then rebind it."
+            );
+            let retain = Action::RetainVolume(VolumeRef { name: volume, claim });
+            let actions = [retain].into_iter().chain(create.map(Action::by_hand));
+            return Some(Plan { warnings: vec![super::rebinding()], ..Plan::new(sentence, actions) });
+        }
         let sentence = say!(
             "PVC {missing} を作り直し、データの残っている PV {volume} に再バインドする。",
             "Recreate PVC {missing} and rebind it to PV {volume}, which still has its data."
@@ -376,10 +385,12 @@ impl<'a> Context<'a> {
         plans.extend(create_volume(spec).filter(|_| spec.volume.is_none()));
         if text(&shown.status) == Some("Released") {
             let sentence = say!(
-                "{name} から古い claimRef を消す。データは残ります。",
-                "Remove the stale claimRef from {name}. Its data is kept."
+                "{name} の古い claimRef を、この PVC に書き換える。データは残ります。",
+                "Point the stale claimRef of {name} at this PVC. Its data is kept."
             );
-            plans.push_mut(Plan::new(sentence, [Action::ClearClaimRef(name.clone())])).warn(say!(
+            let assign =
+                Action::AssignReleased(VolumeRef { name: name.clone(), claim: ObjectRef::of(claim) });
+            plans.push_mut(Plan::new(sentence, [assign])).warn(say!(
                 "この PVC から、前の所有者のデータを読み書きできるようになります。",
                 "This PVC can then read and overwrite the previous owner's data."
             ));

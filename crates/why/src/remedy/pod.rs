@@ -307,6 +307,10 @@ impl Context<'_> {
             "ほかのレプリカはなくなります。複数必要なら、ReadWriteMany のストレージか StatefulSet の volumeClaimTemplates を使います。",
             "The other replicas are removed. To run several, use ReadWriteMany storage or a StatefulSet's volumeClaimTemplates."
         ));
+        plan.warn(say!(
+            "HorizontalPodAutoscaler があれば、先に maxReplicas を 1 にしてください。",
+            "If it has a HorizontalPodAutoscaler, set maxReplicas to 1 first."
+        ));
         // Where each replica is simulated on its own, scaling the set down means stopping the one that waits.
         if owner(waiting)?.workload != owner(holder)?.workload {
             plan.actions.insert(0, Action::manual(Command::Scale(owner(waiting)?.workload, 0)));

@@ -8,6 +8,7 @@ use crate::answer::{Text, listed, say};
 use crate::data_loss::Loss;
 use crate::shell::{cluster_options, in_namespace, is_plain};
 use crate::situation::{Claim, Kind, Pod, filled, text};
+use crate::unnamed;
 use tsunagu_model::cluster::{Command, Goal, PodId, VolumeId, World};
 
 impl Context<'_> {
@@ -23,9 +24,12 @@ impl Context<'_> {
 
         let scales = self.retain_claims(&mut plan);
         let end = if scales { Simulation::run(before, &plan.actions)?.settled() } else { end };
-        self.restore_claims(&mut plan, &end);
+        if plan.intent != Intent::SkipRebinding {
+            self.restore_claims(&mut plan, &end);
+        }
         self.restore_pods(&mut plan, &end);
         self.check_operators(&mut plan);
+        self.check_finalizers(&mut plan);
         plan.warnings.extend(self.unseen_claims(&plan, &end));
         // Nothing is started that a quota would keep from finishing.
         plan.actions.sort_by_key(|action| !matches!(action, Action::Manual(effect) if matches!(**effect, Command::DeleteQuota(..))));
@@ -33,20 +37,16 @@ impl Context<'_> {
         if plan.actions.iter().any(|action| matches!(action, Action::ReserveVolume(_))) {
             plan.actions.sort_by_key(|action| matches!(action.inner(), Action::Create(Manifest::Pod(..))));
         }
-        let reserved = |name: &str| {
-            plan.actions.iter().any(|one| matches!(one, Action::ReserveVolume(pv) if pv.name == name))
-        };
-        let released = !scales && deleted.iter().any(|(_, loss)| !reserved(&loss.volume));
-        if released || plan.intent == Intent::AbandonVolume && !losses_between(before, &end).is_empty() {
+        let released = !scales && deleted.iter().any(|(_, loss)| !plan.reserves(&loss.volume));
+        if released || plan.intent != Intent::KeepData && !losses_between(before, &end).is_empty() {
             plan.warn(super::rebinding());
         }
-        if let Some(retain) = self.retain_unsimulated(&plan) {
-            plan = retain.then(plan);
-        }
-        if let Some(retain) = self.retain_volumes(&deleted) {
-            plan = retain.then(plan);
-        }
-        Some(plan)
+        let retain = [
+            self.retain_possibly_owned(&end, &deleted),
+            self.retain_unsimulated(&plan),
+            self.retain_volumes(&deleted),
+        ];
+        Some(retain.into_iter().flatten().fold(plan, |plan, retain| retain.then(plan)))
     }
 
     /// The PVs that are deleted or doomed in `end`, except generic ephemeral volumes.
@@ -81,35 +81,66 @@ impl Context<'_> {
         Some(plan)
     }
 
-    /// Warns if the plan ends pods whose PVCs may be Terminating, as far as the input shows.
+    /// Only its manifest shows whether a PVC is owned by a pod or Job, and is garbage-collected with it. That is
+    /// assumed for a bare pod or a Job's pod that is gone in `end`.
+    fn retain_possibly_owned(&self, end: &World, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
+        let (input, cluster) = (self.input, self.cluster());
+        let may_own = |pod: &&Pod| {
+            self.input_owner(pod).is_some_and(|owner| owner.is_empty() || owner.starts_with("job/"))
+        };
+        let retain = |(pod, name): (&Pod, &str)| {
+            let claim =
+                cluster.claims.get(&pod.meta.namespace, name).filter(|claim| !self.is_unbound(claim))?;
+            let volume = filled(&claim.volume).filter(|volume| !unnamed::is(volume) || !unnamed::is(name))?;
+            let known =
+                input.claims.get(&pod.meta.namespace, name).is_some_and(|claim| claim.request.is_some());
+            let retained =
+                input.volumes.get("", volume).is_some_and(|pv| text(&pv.reclaim) == Some("Retain"))
+                    || deleted.iter().any(|(_, loss)| loss.volume == volume);
+            (!known && !retained && !pod.ephemeral.iter().any(|own| own == name))
+                .then(|| Action::RetainVolume(VolumeRef { name: volume.into(), claim: ObjectRef::of(claim) }))
+        };
+        let claims = self
+            .ended_pods(end)
+            .filter(may_own)
+            .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
+        let sentence = say!(
+            "PV の再クレームポリシーを Retain にする。PVC が Pod とともに削除される(ownerReferences)かどうかが、入力から分からないためです。",
+            "Set the PV's reclaim policy to Retain: the input does not show whether its PVC is deleted with the pod (ownerReferences)."
+        );
+        Some(Plan::new(sentence, claims.filter_map(retain))).filter(|retain| !retain.actions.is_empty())
+    }
+
+    /// Warns if the plan ends pods whose PVCs or PVs may be Terminating, as far as the input shows.
     fn unseen_claims(&self, plan: &Plan, end: &World) -> Option<Text> {
         let input = self.input;
         // A Bound PV does not show whether its PVC is Terminating.
         let shown = |pod: &Pod, name: &str| {
             input.claims.get(&pod.meta.namespace, name).is_some_and(|claim| {
-                claim.capacity.is_some() || text(&claim.status).is_some_and(|status| status != "Bound")
+                let volume = input.volumes.get("", text(&claim.volume).unwrap_or_default());
+                self.is_unbound(claim)
+                    || (claim.capacity.is_some()
+                        || text(&claim.status).is_some_and(|status| status != "Bound"))
+                        && (volume.is_some_and(|volume| volume.status.is_some()) || input.lists(Kind::Pv))
             })
         };
         let unseen = |pod: &Pod| match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
             Some(pod) if pod.claims.is_some() => !pod.claim_names().all(|name| shown(pod, name)),
-            _ => !input.lists(Kind::Pvc),
+            _ => !input.lists(Kind::Pvc) || !input.lists(Kind::Pv),
         };
-        let mut pods = self.outcome.forecast.world().pods().zip(self.cluster().pods.iter());
-        let ended = pods.find(|((id, old), pod)| {
-            old.on().is_some() && end.pod(*id).is_some_and(|pod| pod.gone) && unseen(pod)
-        });
+        let ended = self.ended_pods(end).find(|pod| unseen(pod));
         let whole_node = plan.actions.iter().any(|action| action.clears_node().is_some());
         let scope = match ended {
             _ if whole_node && (input.scope.is_some() || !input.lists(Kind::Pvc)) => " -A".into(),
-            Some((_, pod)) => in_namespace(
+            Some(pod) => in_namespace(
                 Some(pod.meta.namespace.as_str()).filter(|name| is_plain(name)).unwrap_or_default(),
             ),
             None => return None,
         };
-        let command = format!("kubectl get pvc{scope}{}", cluster_options(input));
+        let command = format!("kubectl get pvc,pv{scope}{}", cluster_options(input));
         Some(say!(
-            "先に Terminating の PVC がないか確認してください({command})。その Pod が終了すると、再クレームポリシーが Retain でない PV は削除されます。",
-            "Check for Terminating PVCs first ({command}): when their pods end, their PVs are deleted unless the reclaim policy is Retain."
+            "先に Terminating の PVC や PV がないか確認してください({command})。Pod が止まると、そのボリュームは失われるおそれがあります。",
+            "Check first that no PVC or PV is Terminating ({command}): its data can be lost once its pod stops."
         ))
     }
 
@@ -181,6 +212,22 @@ impl Context<'_> {
         }
     }
 
+    /// A PVC with another controller's finalizer may never go away, so no pod is stopped to wait for that.
+    fn check_finalizers(&self, plan: &mut Plan) {
+        let held = plan.actions.iter().filter_map(Action::awaited_claim).find_map(|object| {
+            let claim = self.input.claims.get(&object.namespace, &object.name)?;
+            Some((claim.name(), claim.meta.foreign_finalizers()?))
+        });
+        let Some((claim, finalizers)) = held else { return };
+        plan.warn(say!(
+            "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが外すのを待ってから、もう一度診断してください。",
+            "PVC {claim} has the finalizer {finalizers}. Wait until its controller removes it, then run the diagnosis again."
+        ));
+        for action in plan.actions.iter_mut().filter(|action| !action.is_independent()) {
+            *action = action.clone().by_hand();
+        }
+    }
+
     /// Keeps the PVCs of a StatefulSet that is scaled down, including those of replicas that the input does not
     /// show. Returns whether that was necessary.
     fn retain_claims(&self, plan: &mut Plan) -> bool {
@@ -212,7 +259,10 @@ impl Context<'_> {
             let disappears = old.bound && !before.lost(id) && end.claim(id).is_some_and(|claim| claim.gone);
             let needed =
                 self.users(claim).any(|pod| !pod.finished() && !pod.ephemeral.contains(&object.name));
-            if !disappears || !needed || plan.has(&Action::DeleteClaim(object.clone())) {
+            // It is deleted only some time after its Job has failed.
+            let owned_by_job = claim.meta.deleted.is_none()
+                && text(&claim.owner).is_some_and(|owner| owner.starts_with("job/"));
+            if !disappears || !needed || owned_by_job || plan.has(&Action::DeleteClaim(object.clone())) {
                 continue;
             }
             let Some(volume) = filled(&claim.volume).filter(|_| !self.is_unbound(claim)) else { continue };
@@ -224,8 +274,8 @@ impl Context<'_> {
                     let file = script::file(&object);
                     plan.actions.insert(0, Action::Save(Manifest::Claim(object.clone(), ClaimEdit::Rebind)));
                     plan.warn(say!(
-                        "PVC {name} は volumeClaimTemplates から作られたものと仮定しています。再作成されない場合は、{file} から作ってください。",
-                        "PVC {name} is assumed to come from volumeClaimTemplates. If it is not recreated, create it from {file}."
+                        "PVC {name} は、今も PV と一致する volumeClaimTemplates から作られたものと仮定しています。再作成されない場合は、{file} から作ってください。",
+                        "PVC {name} is assumed to come from volumeClaimTemplates that still match its PV. If it is not recreated, create it from {file}."
                     ));
                 }
                 plan.actions.push(Action::AwaitClaim(object));
@@ -279,6 +329,13 @@ impl Context<'_> {
                 "Save and recreate pods that have no controller ({names})."
             ));
         }
+    }
+
+    /// The scheduled pods that are gone in `end`.
+    fn ended_pods(&self, end: &World) -> impl Iterator<Item = &Pod> {
+        let pods = self.outcome.forecast.world().pods().zip(self.cluster().pods.iter());
+        pods.filter(|((id, old), _)| old.on().is_some() && end.pod(*id).is_some_and(|pod| pod.gone))
+            .map(|(_, pod)| pod)
     }
 
     fn shares_claim(&self, id: PodId, other: &Pod) -> bool {

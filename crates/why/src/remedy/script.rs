@@ -7,7 +7,7 @@ use super::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::answer::ManualStep;
 use crate::constraints::OUT_OF_SERVICE;
 use crate::shell::{cluster_options, is_plain};
-use crate::situation::{Kind, Situation};
+use crate::situation::{Kind, Situation, text};
 use crate::unnamed;
 use std::cell::Cell;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
@@ -28,6 +28,8 @@ pub(super) struct Script {
     pub(super) namespace_unknown: bool,
     /// Whether the commands pause until somebody has restarted a node.
     pub(super) waits_for_node: bool,
+    /// Whether some commands are left out because they depend on a manual step.
+    pub(super) defers_commands: bool,
 }
 
 impl Script {
@@ -47,16 +49,22 @@ impl Script {
         {
         }
 
-        kubectl.namespace_unknown.set(false);
-        let lines: Vec<String> =
-            printed.iter().filter_map(|action| kubectl.commands(action)).flatten().collect();
         let restarts = |action: &Action| matches!(action, Action::RestartNode(_));
-        let omitted =
-            rest.iter().filter(|action| !action.is_independent() || kubectl.commands(action).is_none());
+        let omitted = rest.iter().filter(|action| {
+            !matches!(action, Action::AwaitClaim(_))
+                && (!action.is_independent() || kubectl.commands(action).is_none())
+        });
+        let defers_commands =
+            omitted.clone().any(|action| !restarts(action) && kubectl.commands(action).is_some());
         let mut manual_steps: Vec<_> =
             prefix.iter().filter(|action| restarts(action)).chain(omitted).map(manual_step).collect();
         manual_steps.dedup();
+
+        kubectl.namespace_unknown.set(false);
+        let lines: Vec<String> =
+            printed.iter().filter_map(|action| kubectl.commands(action)).flatten().collect();
         Script {
+            defers_commands,
             text: (!lines.is_empty()).then(|| lines.join(" &&\n")),
             manual_steps,
             namespace_unknown: kubectl.namespace_unknown.get(),
@@ -113,13 +121,7 @@ impl Kubectl<'_> {
                 patch(&self.volume(volume)?, r#"{"persistentVolumeReclaimPolicy":"Retain"}"#)
             }
             Action::ReserveVolume(volume) => return self.reserve(volume),
-            Action::ClearClaimRef(volume) => {
-                let volume = format!("pv {}", name(volume)?);
-                return Some(vec![
-                    self.check_phase(&volume, "Released"),
-                    self.command(&patch(&volume, r#"{"claimRef":null}"#)),
-                ]);
-            }
+            Action::AssignReleased(volume) => return self.assign_released(volume),
             Action::RebindReleased(volume) => return self.rebind_released(volume),
             Action::CheckBound(volume) => format!(
                 "wait {} --for=jsonpath='{{.spec.volumeName}}'={} --timeout=10s",
@@ -234,6 +236,19 @@ impl Kubectl<'_> {
         self.command(&format!("wait {object} --for=jsonpath='{{.status.phase}}'={phase} --timeout=10s"))
     }
 
+    /// Names the PVC in the `claimRef`: without one, any other Pending PVC could take the PV and its data.
+    fn assign_released(&self, VolumeRef { name: volume, claim }: &VolumeRef) -> Option<Vec<String>> {
+        let namespace = match name(&claim.namespace) {
+            Some(namespace) => namespace.into(),
+            None => format!("'{}'", self.lookup(&self.object(claim)?, ".metadata.namespace")),
+        };
+        let (volume, claim) = (format!("pv {}", name(volume)?), name(&claim.name)?);
+        let reference = format!(
+            r#"{{"claimRef":{{"namespace":"{namespace}","name":"{claim}","uid":null,"resourceVersion":null}}}}"#
+        );
+        Some(vec![self.check_phase(&volume, "Released"), self.command(&patch(&volume, &reference))])
+    }
+
     /// Creates the PVC first, so that the PV stays untouched if that fails.
     fn rebind_released(&self, volume: &VolumeRef) -> Option<Vec<String>> {
         const SPEC: &str = r#"volumeName: "{{.metadata.name}}", storageClassName: "{{or .spec.storageClassName ""}}", volumeMode: {{.spec.volumeMode}}, accessModes: [{{range .spec.accessModes}}{{.}},{{end}}], resources: {requests: {storage: "{{.spec.capacity.storage}}"}}"#;
@@ -244,8 +259,9 @@ impl Kubectl<'_> {
         );
         let render = self.command(&format!("get {object} -o go-template='{template}'"));
         let create = self.command(&format!("create -f -{}", self.namespace(&volume.claim)?));
+        let phase = text(&self.input.volumes.get("", &volume.name)?.status).and_then(name)?;
         Some(vec![
-            self.check_phase(&object, "Released"),
+            self.check_phase(&object, phase),
             format!("{render} | {create}"),
             self.command(&patch(&object, RESERVE)),
         ])
@@ -253,14 +269,20 @@ impl Kubectl<'_> {
 
     /// Goes through a variable so that a second run, after the object is gone, cannot truncate the only copy.
     /// The file is private because a pod spec can have credentials in `env`.
+    ///
+    /// A server-side dry run then makes sure that RBAC and admission accept the copy, before the original is
+    /// deleted. It fails on any message but those that the original itself causes.
     fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<Vec<String>> {
         let copy = format!(
             "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
             self.object(object)?
         );
+        let dry_run =
+            self.command(&format!("create --dry-run=server -f {}{}", file(object), self.namespace(object)?));
         Some(vec![
             format!("manifest=$({})", self.command(&copy)),
             format!(r#"(umask 077; printf '%s\n' "$manifest" > {})"#, file(object)),
+            format!("(! {dry_run} 2>&1 | grep -vE 'AlreadyExists|exceeded quota|^Warning|dry run')"),
         ])
     }
 

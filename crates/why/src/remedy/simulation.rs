@@ -173,7 +173,7 @@ impl<'a> Simulation<'a> {
             Action::RetainVolume(pv) if volume(&pv.name).is_none() => return Some(()),
             Action::RetainVolume(pv) => Command::SetReclaim(volume(&pv.name)?, Reclaim::Retain),
             Action::ReserveVolume(pv) => Command::ClearClaimRef(volume(&pv.name)?, true),
-            Action::ClearClaimRef(pv) => Command::ClearClaimRef(volume(pv)?, false),
+            Action::AssignReleased(pv) => Command::ClearClaimRef(volume(&pv.name)?, false),
             Action::RebindReleased(pv) => {
                 let (id, (namespace, claim)) = (volume(&pv.name)?, pv.claim.model_name()?);
                 let VolumeSpec { name, class, size, modes, block, .. } = self.before.volume(id)?.spec.clone();

@@ -152,6 +152,26 @@ impl<'s> Index<'s> {
         self.seen.volumes.get("", text(&claim.volume)?)
     }
 
+    /// The pod with whose deletion a PVC is garbage-collected: its owner, or the last attempt of a Job that
+    /// owns it and is deleted after failing.
+    pub(crate) fn owning_pod(&self, claim: &Claim) -> Option<&'s Pod> {
+        let (seen, namespace) = (self.seen, &claim.meta.namespace);
+        let Some(owner) = text(&claim.owner) else {
+            return self
+                .users(namespace, &claim.meta.name)
+                .find(|pod| pod.ephemeral.contains(&claim.meta.name));
+        };
+        match owner.split_once('/')? {
+            ("pod", name) => seen.pods.get(namespace, name),
+            ("job", _) => seen.pods.in_namespace(namespace).find(|pod| {
+                text(&pod.owner) == Some(owner)
+                    && !pod.finished()
+                    && seen.last_attempt(pod).is_some_and(|job| job.deleted_when_finished)
+            }),
+            _ => None,
+        }
+    }
+
     /// When the last pod that used an attachment was seen to go.
     pub(crate) fn released(&self, one: &Attachment) -> Option<When> {
         self.seen.released.get(&(text(&one.volume)?.into(), text(&one.node)?.into())).copied()
@@ -191,9 +211,7 @@ impl<'s> Index<'s> {
         }
         // A PVC is garbage-collected with the pod that owns it, even if that pod does not mount it.
         for claim in self.seen.claims.iter() {
-            let owner = text(&claim.owner)
-                .and_then(|owner| self.seen.pods.get(&claim.meta.namespace, owner.strip_prefix("pod/")?));
-            if owner.is_some_and(|pod| pods.contains(&ptr::from_ref(pod)))
+            if self.owning_pod(claim).is_some_and(|pod| pods.contains(&ptr::from_ref(pod)))
                 && claims.insert(ptr::from_ref(claim))
             {
                 slice.claims.push(claim);

@@ -125,7 +125,6 @@ pub(super) fn claim(claim: &situation::Claim, volume: Option<Name>) -> Option<Cl
     found.spec.modes = modes(text(&claim.modes));
     found.spec.class = text(&claim.class).and_then(name);
     found.owner = match text(&claim.owner).and_then(|owner| owner.split_once('/')) {
-        Some(("pod", pod)) => name(pod).map(ClaimOwner::Pod),
         Some(("statefulset" | "deployment", workload)) => name(workload).map(ClaimOwner::Workload),
         _ => None,
     };

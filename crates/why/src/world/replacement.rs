@@ -4,7 +4,7 @@
 //! running pod is the only evidence of what admission adds: priority, sidecars, a RuntimeClass's selector.
 
 use super::Index;
-use crate::situation::{Kind, Pod, Situation, Workload, text};
+use crate::situation::{JobPolicy, Kind, Pod, Situation, Workload, text};
 use std::sync::Arc;
 use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, Requirement, Term, Toleration};
 
@@ -22,6 +22,11 @@ impl Situation {
     pub(crate) fn controller_of(&self, pod: &Pod) -> Option<&Workload> {
         let (kind, name) = pod.controller()?;
         self.manifest(kind, &pod.meta.namespace, name)
+    }
+
+    /// The policy of a pod's Job, if deleting the pod would fail that Job.
+    pub(crate) fn last_attempt(&self, pod: &Pod) -> Option<JobPolicy> {
+        self.controller_of(pod)?.job.filter(|job| job.retries_left == 0)
     }
 }
 

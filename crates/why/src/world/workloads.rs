@@ -221,7 +221,7 @@ pub(super) fn add<'s>(
         added.insert(key, (model_name, revisions));
     }
     let owner = |&pod: &&'s Pod| {
-        if pod.finished() {
+        if pod.finished() || index.seen.last_attempt(pod).is_some() {
             return None;
         }
         if index.is_independent(pod) {
