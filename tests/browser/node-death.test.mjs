@@ -58,12 +58,15 @@ test('by keyboard alone: guess, act, choose', { url: at('ja') }, async ({ page }
     }
     assert.fail(`Tab never comes to ${wanted}`);
   };
+  // A key press returns before Yew has rendered its result.
+  const reaches = slug => root(page).and(page.locator(`[data-outcome="${slug}"]`)).waitFor();
+  await reaches('unconfirmed-end');
   await tab('out-of-service');
   await page.keyboard.press('Enter');
-  assert.equal(await outcome(page), 'ok');
+  await reaches('ok');
   await tab('power');
   await page.keyboard.press('ArrowRight');
-  assert.equal(await outcome(page), 'two-writers');
+  await reaches('two-writers');
 });
 
 test('a link comes back whole, in the other language', { url: at('ja'), permissions: ['clipboard-read', 'clipboard-write'] }, async ({ page, room }) => {

@@ -70,6 +70,8 @@ test('in 10,000 lines a cause leads to its line, which can be changed', why, asy
   assert.equal((await paste(page, long(10_000).replaceAll('\n', '\r\n'))).cause, 'node-dead');
   assert.ok((await page.locator('textarea').count()) < 5, 'only what is near is in the page');
   await page.locator('.long textarea').first().press('ControlOrMeta+End');
+  // Scrolling to the end of this chunk renders the next one.
+  await page.locator('.long textarea:focus + textarea').waitFor({ state: 'attached' });
   await page.keyboard.press('ArrowDown');
   await page.locator('.long textarea + textarea:focus').waitFor();
   await page.locator('.causes button').last().focus();
