@@ -108,8 +108,8 @@ pub use resources::ResourceList;
 pub use rule::{Refusal, Rule};
 pub use scheduler::{SinglePods, VolumeZones};
 pub use scheduling::{
-    Background, BackgroundPod, HostPort, NAMESPACE_NAME_LABEL, NODE_NAME_FIELD, PodAffinityTerm, PodSelector,
-    Scheduling, SpreadConstraint, Taint, Toleration,
+    Background, BackgroundPod, HostPort, NAMESPACE_NAME_LABEL, NODE_NAME_FIELD, POD_INDEX_LABEL,
+    POD_NAME_LABEL, PodAffinityTerm, PodSelector, Scheduling, SpreadConstraint, Taint, Toleration,
 };
 pub use selector::{Operator, Requirement, Term, one_of};
 pub use snapshot::{Snapshot, SnapshotClass, SnapshotSpec, Taken};

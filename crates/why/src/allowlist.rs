@@ -21,7 +21,7 @@ const POD: &[Rule] = &[
         "activeDeadlineSeconds affinity automountServiceAccountToken containers dnsConfig dnsPolicy \
          enableServiceLinks ephemeralContainers hostAliases hostIPC hostNetwork hostPID hostUsers hostname \
          hostnameOverride imagePullSecrets initContainers nodeName nodeSelector os overhead preemptionPolicy \
-         priority priorityClassName resources restartPolicy runtimeClassName \
+         priority priorityClassName readinessGates resources restartPolicy runtimeClassName \
          schedulerName=default-scheduler securityContext serviceAccount serviceAccountName \
          setHostnameAsFQDN shareProcessNamespace subdomain terminationGracePeriodSeconds tolerations \
          topologySpreadConstraints volumes",

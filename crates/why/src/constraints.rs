@@ -4,7 +4,7 @@ mod resources;
 mod scheduling;
 
 pub(crate) use resources::{PodResources, Requirements, resource_list};
-pub(crate) use scheduling::optional_selector;
+pub(crate) use scheduling::{PER_POD_LABELS, optional_selector};
 
 use crate::situation::{Kind, Node, Pod};
 use crate::{allowlist, tree};
@@ -30,6 +30,10 @@ pub struct Constraints {
     pub(crate) priority: i32,
     pub(crate) priority_class: Option<String>,
     pub(crate) has_runtime_class: bool,
+    /// Whether the LimitRanger admission plugin has filled in requests or limits.
+    pub(crate) has_limit_range_defaults: bool,
+    /// Whether the spec has changed since the pod was created, as it does in an in-place resize.
+    pub(crate) edited: bool,
     has_deadline: bool,
     /// `terminationGracePeriodSeconds`
     pub(crate) grace: u32,
@@ -58,6 +62,10 @@ impl Constraints {
             priority: spec.parsed_at(&["priority"]).unwrap_or(0),
             priority_class: spec.text_at(&["priorityClassName"]).map(Into::into),
             has_runtime_class: spec.text_at(&["runtimeClassName"]).is_some(),
+            has_limit_range_defaults: pod
+                .at(&["metadata", "annotations", "kubernetes.io/limit-ranger"])
+                .is_some(),
+            edited: pod.parsed_at::<u64>(&["metadata", "generation"]) > Some(1),
             has_deadline: spec.at(&["activeDeadlineSeconds"]).is_some(),
             grace: spec.parsed_at(&["terminationGracePeriodSeconds"]).unwrap_or(30),
             has_empty_dir: volumes.iter().any(|volume| volume.at(&["emptyDir"]).is_some()),

@@ -4,9 +4,10 @@
 //! objects that it depends on, and adds the gaps that only show in combination.
 
 use crate::answer::{Text, say};
+use crate::constraints::PER_POD_LABELS;
 use crate::situation::{Claim, Class, Kind, Node, Pod, Volume, filled, text};
 use crate::world::{Index, reaches, workload_key};
-use tsunagu_model::cluster::Effect;
+use tsunagu_model::cluster::{Effect, Requirement};
 
 /// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -17,6 +18,8 @@ pub(crate) enum Gap {
     MissingObject(String),
     /// The input covers only this namespace.
     SingleNamespace(String),
+    /// A List is cut off.
+    Truncated,
     /// The pods come from tables or descriptions.
     NoManifests,
     /// The state of this object contradicts the rest of the input.
@@ -87,6 +90,7 @@ impl Gap {
                 "入力は Namespace {name} だけです。ほかの Namespace の Pod もノードを使うので、-A で取得してください。",
                 "The input covers only namespace {name}. Pods of other namespaces share the nodes, so use -A."
             ),
+            Gap::Truncated => say!("入力の List が途中で切れています。", "A List in the input is truncated."),
             Gap::NoManifests => say!(
                 "表や describe の出力には Pod の spec がありません。-o yaml を使ってください。",
                 "Tables and descriptions omit the pod spec. Use -o yaml."
@@ -159,11 +163,13 @@ impl Gap {
 pub(crate) struct Coverage<'a, 's> {
     index: &'a Index<'s>,
     pub(crate) gaps: Vec<Gap>,
+    /// How many generic ephemeral volumes are created at the same time, at worst on one node.
+    pub(crate) new_ephemeral_volumes: usize,
 }
 
 impl<'a, 's> Coverage<'a, 's> {
     pub(crate) fn new(index: &'a Index<'s>) -> Coverage<'a, 's> {
-        Coverage { index, gaps: Vec::new() }
+        Coverage { index, gaps: Vec::new(), new_ephemeral_volumes: 0 }
     }
 
     /// Checks the deletion of a pod and the creation of its replacement.
@@ -225,32 +231,32 @@ impl<'a, 's> Coverage<'a, 's> {
         self.gaps.push(if listed { Gap::MissingObject(kind.object(name)) } else { Gap::MissingKind(kind) });
     }
 
-    /// Checks that the input has the PVCs, PVs and VolumeAttachments that an existing pod uses.
+    /// Checks that the input has the PV of a bound PVC.
+    pub(crate) fn check_volume_is_present(&mut self, claim: &Claim) {
+        let name = filled(&claim.volume).filter(|_| !matches!(text(&claim.status), Some("Pending" | "Lost")));
+        if let Some(name) = name.filter(|_| self.index.volume_of(claim).is_none()) {
+            self.missing(Kind::Pv, name);
+        }
+    }
+
+    /// Checks that the input has the PVCs and VolumeAttachments that an existing pod uses.
     pub(crate) fn check_storage_is_complete(&mut self, pod: &Pod) {
         let seen = self.index.seen;
         for name in pod.claim_names() {
             // Without a list, a PVC may only have been inferred from its PV.
             let Some(claim) = seen.claims.get(&pod.meta.namespace, name).filter(|_| seen.lists(Kind::Pvc))
             else {
-                if pod.phase_running {
+                if pod.phase_running || pod.on().is_some() && !seen.lists(Kind::Pvc) {
                     self.missing(Kind::Pvc, name);
                 }
                 continue;
             };
-            let Some(name) =
-                filled(&claim.volume).filter(|_| !matches!(text(&claim.status), Some("Pending" | "Lost")))
-            else {
-                continue;
-            };
-            let Some(volume) = seen.volumes.get("", name) else {
-                self.missing(Kind::Pv, name);
-                continue;
-            };
+            let Some(volume) = self.index.volume_of(claim) else { continue };
             let attaches =
                 |driver| seen.drivers.get("", driver).is_none_or(|driver| driver.attaches != Some(false));
             if pod.is_ready()
                 && text(&volume.driver).is_some_and(attaches)
-                && self.index.attachments(name).is_empty()
+                && self.index.attachments(&volume.meta.name).is_empty()
             {
                 self.gaps.push(Gap::MissingKind(Kind::VolumeAttachment));
                 self.gaps.extend((!seen.lists(Kind::CsiDriver)).then_some(Gap::MissingKind(Kind::CsiDriver)));
@@ -275,6 +281,12 @@ impl<'a, 's> Coverage<'a, 's> {
         let seen = self.index.seen;
         for quota in seen.quotas.in_namespace(&pod.meta.namespace) {
             self.gaps.extend(Gap::fields(Kind::ResourceQuota, &quota.meta.name, &quota.meta.unmodelled));
+            // Without the defaults that its predecessor got, the quota would reject the pod.
+            let limits_compute =
+                quota.hard.iter().any(|(name, _)| name.ends_with(".cpu") || name.ends_with(".memory"));
+            if limits_compute && pod.constraints.has_limit_range_defaults && !seen.lists(Kind::LimitRange) {
+                self.gaps.push(Gap::MissingKind(Kind::LimitRange));
+            }
             if quota.status_outdated() {
                 self.gaps.push(Gap::OutdatedStatus(Kind::ResourceQuota.object(&quota.meta.name)));
             }
@@ -318,7 +330,9 @@ impl<'a, 's> Coverage<'a, 's> {
                 .pod_anti_affinity
                 .iter()
                 .filter_map(|term| term.pods.labels.as_ref());
-            if selectors.any(|selector| selector.iter().all(|one| one.holds(&scheduling.labels))) {
+            let may_hold =
+                |one: &Requirement| one.holds(&scheduling.labels) || PER_POD_LABELS.contains(&&*one.key);
+            if selectors.any(|selector| selector.iter().all(may_hold)) {
                 let paths =
                     other.constraints.unmodelled.iter().filter(|path| path.contains("podAntiAffinity"));
                 self.gaps.extend(paths.map(|path| Gap::field(Kind::Pod, other.name(), path)));
@@ -359,6 +373,7 @@ impl<'a, 's> Coverage<'a, 's> {
         }
         let Some(class) = self.class_of(claim).filter(|class| !class.by_hand()) else { return };
         let (name, driver) = (&class.meta.name, text(&class.provisioner).unwrap_or_default());
+        self.gaps.extend(Gap::fields(Kind::StorageClass, name, &class.meta.unmodelled));
         if let Some(object) = seen.drivers.get("", driver) {
             self.gaps.extend(Gap::fields(Kind::CsiDriver, driver, &object.meta.unmodelled));
         }
@@ -392,7 +407,7 @@ impl<'a, 's> Coverage<'a, 's> {
             .any(|(name, _)| name.ends_with("persistentvolumeclaims") || name.ends_with("requests.storage"));
         let class = self.class_of(template);
         let driver = class.and_then(|class| text(&class.provisioner)).unwrap_or_default();
-        let needed = pod.ephemeral_templates.len() as u32;
+        let needed = pod.ephemeral_templates.len().max(self.new_ephemeral_volumes) as u32;
         let lacks_slots = |node: &Node| {
             let attached = self.index.attached(&node.meta.name, driver);
             node.attach_limit(driver).is_some_and(|limit| attached.saturating_add(needed) > limit)

@@ -13,7 +13,11 @@ use tsunagu_model::cluster::{Label, ResourceList, StatefulSetPolicy, WorkloadKin
 
 /// Takes one object over and says its kind: `List` for one whose beginning and end were seen.
 pub(crate) fn take<'n>(node: &'n Node<'_>, seen: &mut Situation) -> &'n str {
-    let Some(word) = node.text_at(&["kind"]) else { return "" };
+    let Some(word) = node.text_at(&["kind"]) else {
+        // kubectl prints the kind of a List after its items.
+        seen.has_truncated_list |= node.at(&["items"]).is_some();
+        return "";
+    };
     object(node, built_in_kind(node), seen);
     if word.ends_with("List") && node.at(&["items"]).is_none() { "" } else { word }
 }
@@ -59,7 +63,11 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
             class.grows = Some(node.text_at(&["allowVolumeExpansion"]) == Some("true"));
             let terms = node.list_at(&["allowedTopologies"]).iter();
             let places: Vec<_> =
-                terms.flat_map(|term| places(term.list_at(&["matchLabelExpressions"]))).collect();
+                terms.clone().flat_map(|term| places(term.list_at(&["matchLabelExpressions"]))).collect();
+            // `places` are alternatives, so they cannot express a term that needs several labels at once.
+            if terms.clone().any(|term| term.list_at(&["matchLabelExpressions"]).len() > 1) {
+                class.meta.unmodelled.push("allowedTopologies".into());
+            }
             class.places = (!places.is_empty()).then_some(Fact { value: places, line });
         }
         Kind::VolumeAttachment => {
@@ -257,7 +265,10 @@ fn replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
 fn claim(node: &Node<'_>, claim: &mut Claim) {
     meta(node, &mut claim.meta);
     claim.meta.unmodelled = unmodelled(Kind::Pvc, node);
-    claim.owner = owner(node);
+    // A PVC stays while any owner does. Only pods and Jobs are deleted as a side effect.
+    let owners = node.list_at(&["metadata", "ownerReferences"]);
+    let lasting = owners.iter().find(|owner| !matches!(built_in_kind(owner), Kind::Pod | Kind::Job));
+    claim.owner = lasting.or(owners.first()).and_then(owner_reference);
     let spec = node.at(&["spec"]).map_or(node.line, |spec| spec.line);
     claim.status = match &claim.meta.deleted {
         Some(deleted) => fact("Terminating", deleted.line),

@@ -365,7 +365,7 @@ impl<'t> Reader<'t> {
         let message = if last > 0 { Message::read(&whole) } else { message };
         match message.what {
             What::Other => self.unread.push(number),
-            What::Forbidden => {}
+            What::Forbidden => self.seen.forbidden.push(Kind::named(message.get("kind").unwrap_or_default())),
             What::NotFound | What::ForceDeleted => {
                 let kind = Kind::named(message.get("kind").unwrap_or("pod"));
                 let name = message.get("name").unwrap_or_default();

@@ -819,6 +819,10 @@ pub struct Situation {
     /// Whether the input says which kinds were requested. If so, a kind missing from `listed` was not
     /// read. Otherwise it may simply have no objects.
     pub(crate) request_known: bool,
+    /// The kinds that kubectl was not allowed to list.
+    pub(crate) forbidden: Vec<Kind>,
+    /// Whether a List in YAML or JSON ends before its last item does.
+    pub(crate) has_truncated_list: bool,
     /// When the last pod with a volume left a node, by both names. No object says that: only who
     /// watched knows it.
     pub(crate) released: HashMap<(String, String), When>,

@@ -4,7 +4,9 @@ mod common;
 
 use common::{Case, cases, cases_in};
 use serde_json::json;
-use tsunagu_why::{Action, Cause, DrainOptions, Ends, LocalizedAnswer, answer, answer_about, read, what_if};
+use tsunagu_why::{
+    Action, Cause, DrainOptions, Ends, LocalizedAnswer, Verdict, answer, answer_about, read, what_if,
+};
 use tsunagu_words::Lang;
 
 const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
@@ -104,7 +106,7 @@ fn neighbour(namespace: &str, node: &str) -> String {
         json!({"kind": "PersistentVolumeClaim", "metadata": metadata, "spec": {"volumeName": "zz"}, "status": bound}),
         json!({"kind": "PersistentVolume", "metadata": {"name": "zz"}, "spec": volume, "status": bound}),
     ];
-    items.map(|item| format!("{item:#}\n")).concat()
+    format!("{:#}\n", json!({"items": items, "kind": "List"}))
 }
 
 #[test]
@@ -119,7 +121,8 @@ fn a_healthy_neighbour_changes_neither_a_diagnosis_nor_a_verdict() {
         };
         let Some(verdict) = drain(&[&text]) else { continue };
         let other = neighbour(&verdict.namespaces[0], "node-b");
-        if drain(&[&text, &other]).as_ref() != Some(&verdict) {
+        // The neighbour can supply a kind that an undecided dump lacks.
+        if verdict.verdict != Verdict::Unknown && drain(&[&text, &other]).as_ref() != Some(&verdict) {
             violations.push(format!("{}: the verdict changed", path.display()));
         }
         for before in diagnoses(&[&text]) {

@@ -684,3 +684,117 @@ fn a_nominated_pod_competes_for_the_remaining_node() {
     });
     assert_verdict(found, Verdict::Unknown, "pod/batch is about to be scheduled");
 }
+
+#[test]
+fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
+    let without = |kind: &str| {
+        drain(|all| {
+            all[POD]["spec"]["volumes"] = json!([]);
+            all[POD + 1]["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
+            all.retain(|item| item["kind"] != kind);
+        })
+    };
+    assert_eq!(without("").deletes, ["pv/shop"]);
+    assert_verdict(without("PersistentVolume"), Verdict::Unknown, "kind pv.");
+    assert_verdict(without("PersistentVolumeClaim"), Verdict::Unknown, "kind pvc.");
+}
+
+#[test]
+fn a_pvc_survives_while_another_owner_exists() {
+    let owners = json!([{"kind": "Pod", "name": "db-0"}, {"kind": "ConfigMap", "name": "keeper"}]);
+    assert_verdict(drain(|all| all[POD + 1]["metadata"]["ownerReferences"] = owners), Verdict::Safe, "db-0");
+}
+
+#[test]
+fn a_failed_job_that_is_cleaned_up_takes_its_pvc() {
+    let deletes = |ttl: Option<u32>| {
+        let found = drain(|all| {
+            all[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
+            all[POD + 1]["metadata"]["ownerReferences"] = all[POD]["metadata"]["ownerReferences"].clone();
+            let spec = &mut all.push_mut(controller(&all[POD]))["spec"];
+            spec["backoffLimit"] = 0.into();
+            ttl.into_iter().for_each(|ttl| spec["ttlSecondsAfterFinished"] = ttl.into());
+        });
+        found.deletes
+    };
+    assert_eq!(deletes(Some(60)), ["pv/shop"]);
+    assert!(deletes(None).is_empty());
+}
+
+#[test]
+fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
+    for (tail, reason) in [
+        (
+            "Error from server (Forbidden): poddisruptionbudgets.policy is forbidden: User \"dev\" cannot list\n",
+            "kind pdb",
+        ),
+        ("apiVersion: v1\nitems:\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n", "truncated"),
+    ] {
+        let input = read(&(dump(&objects(|_| ())) + tail));
+        assert_verdict(what_if(&input, &drain_of("a"), Lang::En).unwrap(), Verdict::Unknown, reason);
+    }
+}
+
+#[test]
+fn a_replacement_inherits_resources_from_a_webhook_but_not_from_an_old_limit_range_or_a_resize() {
+    // Its template requests 500m, and only 1500m is free on `b`.
+    let with_2_cpus = |change: fn(&mut Value)| {
+        drain(|all| {
+            let mut set = controller(&all[POD]);
+            set["status"] = json!({"currentRevision": "1", "updateRevision": "1"});
+            all[POD]["metadata"]["labels"]["controller-revision-hash"] = "1".into();
+            all[POD]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2".into();
+            change(&mut all[POD]["metadata"]);
+            all.extend([set, policy("LimitRange", json!({}), json!({}))]);
+        })
+    };
+    assert_verdict(with_2_cpus(|_| ()), Verdict::Unsafe, "insufficient resources");
+    let defaulted =
+        with_2_cpus(|metadata| metadata["annotations"]["kubernetes.io/limit-ranger"] = "set".into());
+    assert_verdict(defaulted, Verdict::Safe, "db-0");
+    assert_verdict(
+        with_2_cpus(|metadata| metadata["generation"] = 2.into()),
+        Verdict::Unknown,
+        "containers.resources",
+    );
+}
+
+#[test]
+fn a_pod_level_limit_is_a_request_only_if_no_container_has_one() {
+    for (requests, allowed) in [(json!({"cpu": "500m"}), true), (json!({}), false)] {
+        let found = drain(|all| {
+            all[POD]["spec"]["resources"] = json!({"limits": {"cpu": "2"}});
+            all[POD]["spec"]["containers"][0]["resources"]["requests"] = requests;
+        });
+        assert_allowed(found, allowed, "insufficient resources");
+    }
+}
+
+#[test]
+fn a_statefulset_pod_comes_back_with_its_name_label() {
+    let selector = json!({"matchLabels": {"statefulset.kubernetes.io/pod-name": "db-0"}});
+    let found = drain(|all| {
+        let set = controller(&all[POD]);
+        all[POD]["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] = "db-0".into();
+        all.push_mut(stateless("guard", "b"))["spec"]["affinity"]["podAntiAffinity"][REQUIRED] =
+            json!([{"topologyKey": "rack", "labelSelector": selector}]);
+        all.push(set);
+    });
+    assert_verdict(found, Verdict::Unsafe, "anti-affinity");
+}
+
+#[test]
+fn a_scale_up_is_not_promised_with_allowed_topologies_of_several_keys() {
+    let input = recorded("whatif-scale-down-deletes-claim").replace(
+        "\n  kind: StorageClass\n",
+        "\n  kind: StorageClass\n  allowedTopologies:\n  - matchLabelExpressions:\n    \
+         - {key: topology.kubernetes.io/zone, values: [zone-1]}\n    - {key: pool, values: [fast]}\n",
+    );
+    let found = what_if(&read(&input), &scale("shop24", 3), Lang::En).unwrap();
+    assert_verdict(found, Verdict::Unknown, "allowedTopologies");
+}
+
+#[test]
+fn a_scale_down_states_that_no_autoscaler_reacts() {
+    assert_eq!(predict(&scale("shop", 0), |_| ()).assumes, ["No autoscaler reacts."]);
+}

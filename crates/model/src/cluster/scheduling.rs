@@ -14,6 +14,10 @@ use alloc::vec::Vec;
 pub const NODE_NAME_FIELD: &str = "metadata.name";
 /// The label that the API server sets on every namespace to its name.
 pub const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
+/// The label that holds the name of a StatefulSet's pod.
+pub const POD_NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
+/// The label that holds the ordinal of a StatefulSet's pod.
+pub const POD_INDEX_LABEL: &str = "apps.kubernetes.io/pod-index";
 
 /// The scheduling constraints of a pod, other than its volumes and `nodeSelector`. The default has none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]

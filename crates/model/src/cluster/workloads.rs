@@ -12,11 +12,12 @@ use super::id::{PodId, WorkloadId};
 use super::object::{Owner, Pod, PodPhase, ReplicaSet, Workload};
 use super::rule::Rule;
 use super::run::Plans;
-use super::terms::{ClaimSpec, PodSpec, WorkloadKind};
+use super::scheduling::{POD_INDEX_LABEL, POD_NAME_LABEL};
+use super::terms::{ClaimSpec, Label, PodSpec, WorkloadKind};
 use super::world::{Log, World};
 use crate::place::Name;
 use crate::time::Millis;
-use alloc::string::String;
+use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
@@ -278,6 +279,15 @@ impl World {
             let own = templates.iter().map(|template| own_claim(template, &name));
             let own: Vec<Name> = own.collect();
             Arc::make_mut(&mut spec).claims.extend(own);
+        }
+        // Lessons and stories have no labels, and keep sharing the template.
+        if stateful && !spec.scheduling.labels.is_empty() {
+            let labels = &mut Arc::make_mut(&mut Arc::make_mut(&mut spec).scheduling).labels;
+            labels.retain(|label| ![POD_NAME_LABEL, POD_INDEX_LABEL].contains(&&*label.key));
+            labels.extend([
+                Label::new(POD_NAME_LABEL, name.as_str()),
+                Label::new(POD_INDEX_LABEL, &ordinal.to_string()),
+            ]);
         }
         let pod = self.add_pod(name, spec, Some(owner), Actor::Workloads, log);
         self.count_in(id, pod, ordinal);

@@ -45,11 +45,9 @@ pub(crate) fn resource_list(node: Option<&Node<'_>>) -> ResourceList {
 }
 
 impl Requirements {
-    /// A missing request defaults to its limit, as it does when the pod is created.
     fn read(parent: &Node<'_>) -> Requirements {
-        let [mut requests, limits] =
+        let [requests, limits] =
             ["requests", "limits"].map(|key| resource_list(parent.at(&["resources", key])));
-        requests.default_to(&limits);
         Requirements { requests, limits }
     }
 
@@ -71,10 +69,11 @@ impl Requirements {
 
 impl PodResources {
     pub(super) fn read(spec: &Node<'_>) -> PodResources {
-        let container = |node: &Node<'_>, kind| Container {
-            name: node.text_at(&["name"]).unwrap_or_default().into(),
-            kind,
-            resources: Requirements::read(node),
+        let container = |node: &Node<'_>, kind| {
+            let mut resources = Requirements::read(node);
+            // A missing request defaults to its limit when the pod is created.
+            resources.requests.default_to(&resources.limits);
+            Container { name: node.text_at(&["name"]).unwrap_or_default().into(), kind, resources }
         };
         let init =
             spec.list_at(&["initContainers"]).iter().map(|node| match node.text_at(&["restartPolicy"]) {
@@ -115,13 +114,15 @@ impl PodResources {
         }
         let mut total = select(&self.pod_level).clone();
         total.default_to(&peak);
+        // A pod-level limit stands in for a request only if no container has one.
+        total.default_to(&self.pod_level.limits);
         total.add(&self.overhead);
         total
     }
 
     /// The CPU and memory requests and limits that some container omits. Pod-level resources waive them.
     pub(super) fn unspecified(&self) -> Vec<&'static str> {
-        let waived = self.pod_level.requests.iter().next().is_some();
+        let waived = self.pod_level.compute().iter().any(|(_, amount)| amount.is_some());
         let amounts = self.containers.iter().flat_map(|container| container.resources.compute());
         amounts.filter(|(_, amount)| amount.is_none() && !waived).map(|(name, _)| name).collect()
     }

@@ -3,19 +3,16 @@
 use super::{requirement, selector};
 use crate::tree::{Node, Value};
 use tsunagu_model::cluster::{
-    Effect, HostPort, Label, NAMESPACE_NAME_LABEL, Operator, PodAffinityTerm, PodSelector, Requirement,
-    Scheduling, SpreadConstraint, Term, Toleration,
+    Effect, HostPort, Label, NAMESPACE_NAME_LABEL, Operator, POD_INDEX_LABEL, POD_NAME_LABEL,
+    PodAffinityTerm, PodSelector, Requirement, Scheduling, SpreadConstraint, Term, Toleration,
 };
 use tsunagu_model::place::Name;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
-/// Labels that differ between the pods of one template, and that simulated replacements therefore lack.
-const PER_POD_LABELS: [&str; 3] = [
-    "statefulset.kubernetes.io/pod-name",
-    "apps.kubernetes.io/pod-index",
-    "batch.kubernetes.io/job-completion-index",
-];
+/// Labels that differ between the pods of one template, so that it does not show which pods a selector matches.
+pub(crate) const PER_POD_LABELS: [&str; 3] =
+    [POD_NAME_LABEL, POD_INDEX_LABEL, "batch.kubernetes.io/job-completion-index"];
 
 /// Resolves selectors against the pod that declares them.
 pub(super) struct SchedulingReader<'a> {

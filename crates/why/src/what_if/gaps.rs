@@ -25,8 +25,12 @@ pub(super) fn prerequisites(seen: &Situation, action: &Action) -> Vec<Gap> {
             seen.manifest(*kind, namespace, name).is_some_and(provisions).then_some(Kind::StorageClass),
         );
     }
+    // A pod can own a PVC without mounting it.
+    let has_bound_volumes = seen.volumes.iter().any(|volume| text(&volume.status) == Some("Bound"));
+    kinds.extend(has_bound_volumes.then_some(Kind::Pvc));
     let mut gaps: Vec<Gap> =
         kinds.into_iter().filter(|kind| !seen.lists(*kind)).map(Gap::MissingKind).collect();
+    gaps.extend(seen.has_truncated_list.then_some(Gap::Truncated));
     if seen.pods.iter().any(|pod| pod.status.is_some() && !pod.constraints.from_manifest) {
         gaps.push(Gap::NoManifests);
     }
@@ -56,6 +60,8 @@ pub(super) fn of_action<'s>(
     if seen.request_known {
         coverage.gaps.extend(unlisted_policies(seen, action).into_iter().map(Gap::MissingKind));
     }
+    let forbidden = unlisted_policies(seen, action).into_iter().filter(|kind| seen.forbidden.contains(kind));
+    coverage.gaps.extend(forbidden.map(Gap::MissingKind));
     for budget in covering_budgets(index, target).filter(|_| action.uses_eviction()) {
         let (kind, name) = (Kind::DisruptionBudget, &budget.meta.name);
         coverage.gaps.extend(Gap::fields(kind, name, &budget.meta.unmodelled));
@@ -74,6 +80,10 @@ pub(super) fn of_action<'s>(
         coverage.gaps.extend(
             workload.operator().map(|owner| Gap::Operator { object: action.object(), owner: owner.into() }),
         );
+        // A paused Deployment resizes its ReplicaSets, but creates none.
+        if workload.paused && index.newest_set(workload.key()).is_none() {
+            coverage.gaps.push(Gap::field(Kind::Deployment, &workload.meta.name, "spec.paused"));
+        }
         if matches!(action, Action::Scale { replicas, .. } if *replicas < workload.replicas) {
             index.replicas(workload.key()).iter().for_each(|pod| coverage.check_finalizers(pod));
         }
@@ -106,6 +116,7 @@ pub(super) fn of_pod<'s>(
     impact: &PodImpact,
 ) -> Vec<Gap> {
     let mut coverage = Coverage::new(index);
+    coverage.new_ephemeral_volumes = simulation.new_ephemeral_volumes;
     let unhealthy = simulation.unhealthy.iter().filter_map(|id| simulation.pod(*id));
     let failing = |pod: &Pod| Gap::Unhealthy(Kind::Pod.object(pod.name()));
     if let Some(pod) = simulation.pod(impact.pod) {

@@ -359,14 +359,21 @@ impl Report<'_, '_> {
     fn assumptions(&self, pods: &[PodOutcome]) -> Vec<Text> {
         let seen = self.index.seen;
         let mut all = Vec::new();
+        if !pods.is_empty() || self.target.scaled.is_some() {
+            all.push(say!("オートスケーラーは動作しないものとします。", "No autoscaler reacts."));
+        }
         if !pods.is_empty() {
             all.push(say!(
-                "オートスケーラーは動作せず、イメージの取得とアプリケーションの起動はすぐに成功するものとします。",
-                "No autoscaler reacts. Images are pulled and applications start at once."
+                "イメージの取得に成功し、アプリケーションはすぐに Ready になるものとします。",
+                "Images are pulled and applications become Ready at once."
             ));
             all.push(say!(
-                "Admission Webhook と Pod セキュリティは新しい Pod を許可し、参照先の ConfigMap、Secret、ServiceAccount、PriorityClass、RuntimeClass は存在するものとします。",
-                "Admission webhooks and Pod Security accept the new pods, and the ConfigMaps, Secrets, ServiceAccounts, PriorityClasses and RuntimeClasses that they name exist."
+                "Admission Webhook と Pod セキュリティは、新しい Pod を許可するものとします。",
+                "Admission webhooks and Pod Security accept the new pods."
+            ));
+            all.push(say!(
+                "ConfigMap、Secret、ServiceAccount、PriorityClass、RuntimeClass は、今の Pod の作成時から変わっていないものとします。",
+                "ConfigMaps, Secrets, ServiceAccounts, PriorityClasses and RuntimeClasses have not changed since the current pods were created."
             ));
             let kinds =
                 Vec::from_iter(gaps::unlisted_policies(seen, self.action).into_iter().map(Kind::short))

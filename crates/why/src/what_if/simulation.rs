@@ -3,10 +3,10 @@
 use super::Action;
 use super::target::Target;
 use crate::coverage::{Coverage, Gap};
-use crate::situation::{self, Kind, Pod};
+use crate::situation::{self, Kind, Pod, text};
 use crate::world::{self, Index, Slice};
 use std::ptr;
-use tsunagu_model::cluster::seen::Seen;
+use tsunagu_model::cluster::seen::{ClaimOwner, Seen};
 use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase, PodSelector,
 };
@@ -28,6 +28,8 @@ pub(super) struct Simulation<'s> {
     pub(super) arbitrary: Impact,
     /// Pods that are not Ready for a reason outside the simulation. They are assumed to stay that way.
     pub(super) unhealthy: Vec<PodId>,
+    /// How many generic ephemeral volumes the new pods need. Those are not simulated.
+    pub(super) new_ephemeral_volumes: usize,
 }
 
 impl<'s> Simulation<'s> {
@@ -58,6 +60,7 @@ impl<'s> Simulation<'s> {
         let slice = index.slice(pods, target.scaled);
         let mut coverage = Coverage::new(index);
         slice.pods.iter().for_each(|pod| coverage.check_storage_is_complete(pod));
+        slice.claims.iter().for_each(|claim| coverage.check_volume_is_present(claim));
         if !coverage.gaps.is_empty() {
             return Err(coverage.gaps);
         }
@@ -74,7 +77,11 @@ impl<'s> Simulation<'s> {
         let runs = (PLACEMENT_BUDGET / slice.pods.len().max(likely.pods.len()).max(1)).min(MAX_PLACEMENTS);
         let arbitrary =
             forecast.with_arbitrary_placement(runs as u32).impact(&disruption).map_err(|_| failed())?;
-        Ok(Simulation { slice, forecast, likely, arbitrary, unhealthy })
+        let templates = likely.pods.iter().filter_map(|impact| {
+            slice.pods.get(impact.pod.index()).copied().or(target.scaled.map(|workload| &workload.template))
+        });
+        let new_ephemeral_volumes = templates.map(|pod| pod.ephemeral_templates.len()).sum();
+        Ok(Simulation { slice, forecast, likely, arbitrary, unhealthy, new_ephemeral_volumes })
     }
 
     /// The input's pod with this id; `None` for one that the simulation created.
@@ -102,6 +109,18 @@ fn initial_state<'s>(index: &Index<'s>, slice: &Slice<'s>, target: &Target<'s>) 
         {
             let job = (&converted.spec.namespace, &owner.workload);
             state.workloads.retain(|one| (&one.spec.template.namespace, &one.spec.template.name) != job);
+            if index
+                .seen
+                .controller_of(pod)
+                .and_then(|owner| owner.job)
+                .is_some_and(|job| job.deleted_when_finished)
+            {
+                let claims = slice.claims.iter().zip(&mut state.claims);
+                let owned = claims.filter(|(claim, _)| {
+                    claim.meta.namespace == pod.meta.namespace && text(&claim.owner) == text(&pod.owner)
+                });
+                owned.for_each(|(_, claim)| claim.owner = Some(ClaimOwner::Pod(converted.spec.name.clone())));
+            }
         }
     }
     Some(state)

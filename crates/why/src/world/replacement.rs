@@ -111,21 +111,34 @@ impl Index<'_> {
         new.unmodelled.extend(new.has_runtime_class.then(|| "spec.runtimeClassName".into()));
     }
 
-    /// Applies LimitRange defaults, and what else admission added to the resources of `twin`.
+    /// Applies the current LimitRange defaults. Whatever else `twin` has beyond its template is taken to come
+    /// from an admission webhook, which will add it again.
     fn admit(&self, mut new: Pod, twin: Option<&Pod>) -> Pod {
         let resources = &mut new.constraints.resources;
         self.seen
             .limit_ranges
             .in_namespace(&new.meta.namespace)
             .for_each(|range| range.apply_defaults(resources));
-        for old in twin.iter().flat_map(|twin| &twin.constraints.resources.containers) {
-            match resources.containers.iter_mut().find(|container| container.name == old.name) {
-                Some(container) => {
-                    container.resources.default_to(&old.resources);
-                    container.resources.requests.raise_to(&old.resources.requests);
-                    container.resources.limits.raise_to(&old.resources.limits);
+        if let Some(twin) = twin.map(|twin| &twin.constraints) {
+            let ranges_known = self.seen.lists(Kind::LimitRange);
+            new.constraints.has_limit_range_defaults = twin.has_limit_range_defaults;
+            for old in &twin.resources.containers {
+                match resources.containers.iter_mut().find(|container| container.name == old.name) {
+                    None => resources.containers.push(old.clone()),
+                    Some(_) if twin.has_limit_range_defaults && ranges_known => {}
+                    // After an in-place resize, what admission had set is no longer visible.
+                    Some(container) if twin.edited => {
+                        let resized = container.resources.requests != old.resources.requests;
+                        new.constraints
+                            .unmodelled
+                            .extend(resized.then(|| "spec.containers.resources".into()));
+                    }
+                    Some(container) => {
+                        container.resources.default_to(&old.resources);
+                        container.resources.requests.raise_to(&old.resources.requests);
+                        container.resources.limits.raise_to(&old.resources.limits);
+                    }
                 }
-                None => resources.containers.push(old.clone()),
             }
         }
         Arc::make_mut(&mut new.constraints.scheduling).requests = resources.node_requests();

@@ -197,8 +197,8 @@ texts! {
         NoDeleter: "{volume} のディスクを消せる者がいない。", "Nobody can delete the disk of {volume}.";
         ClaimInUse: "要求 {claim} は {pod} が使っている。", "The claim {claim} is used by {pod}.";
         UnconfirmedEnd:
-            "{pod} は消される途中だが、終わったと {node} がまだ言っていない。",
-            "{pod} is Terminating, and {node} has not said that it ended.";
+            "{pod} は Terminating だが、{node} の kubelet が停止を確認していない。",
+            "{pod} is Terminating, and the kubelet on {node} has not confirmed that it stopped.";
         OldPodRemains:
             "同じ名前の {other} が残っているので、{workload} は次を作らない。",
             "{workload} makes no pod while {other} is still there under its name.";
