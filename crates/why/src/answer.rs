@@ -123,8 +123,8 @@ pub(crate) struct Remedy {
     pub(crate) risk: Option<Text>,
     /// See [`LocalizedRemedy::deletes`].
     pub(crate) deletes: Vec<String>,
-    /// Whether it deletes a PV or moves a pod to an empty volume.
-    pub(crate) loses_data: bool,
+    /// Whether it loses data, or stops a running pod without recovering the workload.
+    pub(crate) harmful: bool,
     /// See [`LocalizedRemedy::manual`].
     pub(crate) manual: bool,
     /// See [`LocalizedRemedy::manual_steps`].

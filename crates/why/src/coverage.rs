@@ -16,8 +16,8 @@ pub(crate) enum Gap {
     MissingKind(Kind),
     /// The input refers to this object but does not contain it.
     MissingObject(String),
-    /// The input covers only this namespace.
-    SingleNamespace(String),
+    /// The input covers only these namespaces.
+    LimitedScope(String),
     /// A List is cut off.
     Truncated,
     /// The pods come from tables or descriptions.
@@ -60,6 +60,8 @@ pub(crate) enum Gap {
         node: String,
     },
     ProportionalScaling(String),
+    /// A ResourceQuota rejects the pods of this workload, which may get the quota that the action frees.
+    QuotaContender(String),
     QuotaResync {
         pod: String,
     },
@@ -86,7 +88,7 @@ impl Gap {
             Gap::MissingObject(object) => {
                 say!("{object} が入力にありません。", "{object} is missing from the input.")
             }
-            Gap::SingleNamespace(name) => say!(
+            Gap::LimitedScope(name) => say!(
                 "入力は Namespace {name} だけです。ほかの Namespace の Pod もノードを使うので、-A で取得してください。",
                 "The input covers only namespace {name}. Pods of other namespaces share the nodes, so use -A."
             ),
@@ -150,6 +152,10 @@ impl Gap {
             Gap::ProportionalScaling(object) => say!(
                 "{object} はロールアウト中です。比例スケーリングはシミュレーションの対象外です。",
                 "{object} is in the middle of a rollout. Proportional scaling is not simulated."
+            ),
+            Gap::QuotaContender(object) => say!(
+                "{object} は ResourceQuota の空きを待っており、新しい Pod より先にそれを使う可能性があります。",
+                "{object} is waiting for ResourceQuota, and may take it before a replacement pod does."
             ),
             Gap::QuotaResync { pod } => say!(
                 "ResourceQuota は、再同期されるまで Terminating の {pod} を数え続けます。再同期はシミュレーションの対象外です。",

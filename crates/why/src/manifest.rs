@@ -216,6 +216,7 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
         }
     });
     workload.replicas = replicas;
+    workload.lacks_pods = lacks_pods(node, kind, replicas);
     // The API server omits `readyReplicas` when it is zero.
     workload.ready_replicas = node.at(&["status", "replicas"]).map(|current| Fact {
         value: node.parsed_at(&["status", "readyReplicas"]).unwrap_or(0),
@@ -234,6 +235,21 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
     };
     workload.claim_templates =
         node.list_at(&["spec", "volumeClaimTemplates"]).iter().filter_map(claim_template).collect();
+}
+
+fn lacks_pods(node: &Node<'_>, kind: Kind, replicas: u32) -> bool {
+    let count = |key| node.parsed_at(&["status", key]).unwrap_or(0_u32);
+    node.at(&["status"]).is_some()
+        && match kind {
+            Kind::DaemonSet => count("currentNumberScheduled") < count("desiredNumberScheduled"),
+            // A Job has a true condition once it is suspended, complete or failed.
+            Kind::Job => {
+                let mut conditions = node.list_at(&["status", "conditions"]).iter();
+                count("active") < node.parsed_at(&["spec", "parallelism"]).unwrap_or(1)
+                    && conditions.all(|one| one.text_at(&["status"]) != Some("True"))
+            }
+            _ => count("replicas") < replicas,
+        }
 }
 
 /// Reads the fields that decide whether, when and from which template a pod is replaced.

@@ -16,7 +16,7 @@ const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
 ///
 /// Recognizes `name=value`, `name: value` and `--name value` by the name, as well as user info in URLs and
 /// DSNs, `Authorization` headers, JWTs, PEM keys, AWS key pairs and Ceph keys. Names of Secrets, keys within
-/// Secrets, and taints are kept. A credential that none of these patterns marks cannot be recognized.
+/// Secrets, and taints are kept, except after an unquoted `secret=`. A credential that none of these patterns marks cannot be recognized.
 #[must_use]
 pub fn redact(text: &str) -> String {
     let is_name = |letter: char| letter.is_ascii_alphanumeric() || "_-.".contains(letter);
@@ -67,7 +67,11 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
             label.ends_with("PRIVATE KEY").then(|| start..start + body.find("-----END").unwrap_or(body.len()))
         }
         // mount.cifs, smbclient and curl take the password together with the user name.
-        "user" | "username" if rest.starts_with('=') => after(&['%'], 1),
+        _ if ["user", "username"].iter().any(|name| word.eq_ignore_ascii_case(name))
+            && let Some(separator) = separator(word, rest) =>
+        {
+            after(&['%'], separator.len())
+        }
         "-U" | "-u" | "--user" if rest.starts_with([' ', '=']) => {
             after(&['%', ':'], 1).filter(|range| rest[range.clone()].parse::<u32>().is_err())
         }
@@ -79,8 +83,8 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
         // `//user:password@host/share`, and Go's `user:password@tcp(host)/database`.
         _ => {
             let (password, host) = rest.strip_prefix(':')?.split(' ').next()?.rsplit_once('@')?;
-            let marked =
-                before.ends_with("//") || ["tcp(", "unix(", "("].iter().any(|one| host.starts_with(one));
+            let marked = before.trim_end_matches(char::is_alphanumeric).ends_with("//")
+                || ["tcp(", "unix(", "("].iter().any(|one| host.starts_with(one));
             (marked && !password.contains('/')).then(|| 1..1 + password.len())
         }
     }
@@ -97,8 +101,8 @@ fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>
         before.strip_suffix(' ').and_then(|before| before.rsplit(' ').next()?.rsplit_once(',')).unzip().1;
     let plain =
         [fragment.unwrap_or_default(), name].concat().to_ascii_lowercase().replace(['_', '-', '.'], "");
-    let plain = plain.trim_end_matches(|letter: char| letter.is_ascii_digit());
-    let certain = CREDENTIAL_SUFFIXES.split(' ').any(|suffix| plain.ends_with(suffix))
+    let unnumbered = plain.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let certain = CREDENTIAL_SUFFIXES.split(' ').any(|suffix| unnumbered.ends_with(suffix))
         || ["pass", "sig"].iter().any(|part| last_part.eq_ignore_ascii_case(part));
     // `secret` and `key` also introduce the name of a Secret and the key of a taint.
     if !(certain || plain.ends_with("secret") || plain.ends_with("key")) {
@@ -117,7 +121,7 @@ fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>
     } else {
         certain
             || name.starts_with("--")
-            || plain.ends_with("secret") && !quoted
+            || unescaped.unwrap_or(name) == "secret" && !quoted
             || before.ends_with([',', ';', '?', '&'])
             || before.ends_with("-o ")
     };
@@ -131,7 +135,10 @@ fn separator<'t>(name: &str, rest: &'t str) -> Option<&'t str> {
     let value = (["=", " = ", " -v ", " --value "].iter().find_map(|separator| rest.strip_prefix(separator)))
         .or_else(|| unquoted.strip_prefix(':').or(unquoted.strip_prefix(" value:")).map(str::trim_start))
         .or_else(|| {
-            let next = unquoted.strip_prefix([' ', ',']).map(str::trim_start);
+            let next = unquoted
+                .strip_prefix(' ')
+                .or(unquoted.strip_prefix(',').filter(|_| unquoted != rest))
+                .map(str::trim_start);
             next.filter(|value| {
                 name.starts_with("--") && !value.trim_start_matches(['\\', '"']).starts_with('-')
             })
@@ -146,6 +153,10 @@ fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
     for (open, close) in [("\\\"", "\\\""), ("\"", "\""), ("'", "'"), ("{", "}")] {
         if let Some(inner) = text.strip_prefix(open) {
             let end = inner.match_indices(close).find(|(at, _)| !inner[..*at].ends_with('\\'));
+            // A password can begin with braces too.
+            if open == "{" && end.is_some_and(|(at, _)| inner[at + 1..].starts_with(char::is_alphanumeric)) {
+                break;
+            }
             let start = start + open.len();
             return start..start + end.map_or(inner.len(), |(at, _)| at);
         }
@@ -158,8 +169,11 @@ fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
                 .starts_with('=')
         })
     };
-    let options =
-        [" /", " -"].iter().filter_map(|argument| text.find(argument)).min().map_or(text, |end| &text[..end]);
+    let options = [" /", " -", ": ", "; "]
+        .iter()
+        .filter_map(|argument| text.find(argument))
+        .min()
+        .map_or(text, |end| &text[..end]);
     let word = text.split(char::is_whitespace).next().unwrap_or_default();
     let length = (mount_options.then(|| next_option(options, &[','])).flatten())
         .or_else(|| next_option(word, &[',', ';', '&']))
@@ -245,7 +259,11 @@ mod tests {
             ("-o username=bob,password=§,vers=3.0 //files/share", "two words;x=1"),
             ("token = {§} expired", r#""access_token": "a", "refresh_token": "b""#),
             ("open root:§@tcp(mysql:3306)/jfs", "p@ss"),
-            ("//bob:§@files/share", "hunter2"),
+            ("//józef:§@files/share", "hunter2"),
+            ("USER=bob%§ smbclient", "hunter2"),
+            ("username: bob%§", "hunter2"),
+            ("password=§,vers=3.0", "{x7}Kp9zzQ"),
+            ("-o user=bob,password=§ failed: Permission denied; tried vers=3.0,sec=ntlm", "hunter2"),
             ("rejected § as expired", "eyJhbGciOiJ.eyJzdWIi.c2ln"),
             ("auth with § failed", "AQBm3ldf/AAAABAAk9+7Qx0pZ1c2Vy3Rlc3Qxw=="),
             ("using key: §", "9f86d081884c7d659a2feaa0c55ad015"),
@@ -260,6 +278,7 @@ mod tests {
             r#"failed for volume "db-password" : secret "db-password" not found"#,
             r#"couldn't get secret shop/api-token: secrets "api-token": Get "https://10.0.0.1:443/api""#,
             "references non-existent secret key: S3_SECRET_ACCESS_KEY",
+            "imagePullSecret=regcred key1=value1,key2=value2 missing flag --token, exiting",
             "docker run -u 1000:1000 app:1.2@sha256:9f86",
             "couldn't find key password in Secret shop/db",
             r#"secret="shop/ceph-1" secretName=ceph -o secretfile=/etc/ceph/key,credentials=/etc/cifs"#,

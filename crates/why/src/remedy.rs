@@ -63,7 +63,7 @@ pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, answer: &
     let headlines = volumes.iter().map(|(_, loss)| loss.headline());
     answer.sentence = join(headlines.chain([answer.sentence.clone()])).unwrap_or_default();
     answer.deletes = volumes.iter().filter_map(|(_, loss)| loss.deletes()).collect();
-    if answer.ways.first().is_none_or(|fix| fix.loses_data) {
+    if answer.ways.first().is_none_or(|fix| fix.harmful) {
         retain.warn(rebinding());
         answer.ways.insert(0, Remedy { manual: true, ..context.remedy(retain) });
     }
@@ -94,8 +94,6 @@ enum Intent {
     KeepData,
     /// Continues on another volume. The old PV is still retained.
     AbandonVolume,
-    /// Lets a PVC be recreated on a new volume, because it could not bind to its PV again. That is still retained.
-    SkipRebinding,
     /// Completes a deletion that somebody has requested, without protective steps.
     FinishDeletion,
 }
@@ -108,6 +106,8 @@ struct Plan {
     /// Preconditions and side effects outside the simulation.
     warnings: Vec<Text>,
     intent: Intent,
+    /// The PVs to which a recreated PVC did not bind again in an earlier simulation of this plan.
+    cannot_rebind: Vec<String>,
 }
 
 impl Plan {
@@ -117,6 +117,7 @@ impl Plan {
             actions: actions.into_iter().collect(),
             warnings: Vec::new(),
             intent: Intent::KeepData,
+            cannot_rebind: Vec::new(),
         }
     }
 
@@ -251,8 +252,11 @@ impl Context<'_> {
         let protected = self.protect(proposed.clone())?;
         let trial = Trial::run(self.outcome, &protected.actions)?;
         let losses: Vec<Loss> = trial.losses.iter().filter_map(|loss| self.loss(*loss)).collect();
-        if losses.iter().any(|loss| loss.kind == LossKind::Replaced && protected.reserves(&loss.volume)) {
-            return self.simulate_as_is(Plan { intent: Intent::SkipRebinding, ..proposed });
+        if let Some(loss) =
+            losses.iter().find(|loss| loss.kind == LossKind::Replaced && protected.reserves(&loss.volume))
+        {
+            let cannot_rebind = [&proposed.cannot_rebind[..], std::slice::from_ref(&loss.volume)].concat();
+            return self.simulate_as_is(Plan { intent: Intent::AbandonVolume, cannot_rebind, ..proposed });
         }
         let manual = !Script::new(self.input, &protected.actions).manual_steps.is_empty();
         Some(Candidate { proposed, protected, trial, losses, manual })
@@ -306,8 +310,8 @@ impl Context<'_> {
         let mut remedy = self.remedy(plan);
         remedy.deletes = losses.iter().filter_map(Loss::deletes).collect();
         remedy.deletes.dedup();
-        remedy.loses_data =
-            losses.iter().any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);
+        remedy.harmful = trial.stuck.is_some() && !trial.stopped.is_empty()
+            || losses.iter().any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);
         remedy.manual |= trial.stuck.is_some();
         if let (When::Within(earliest, latest), false) = (trial.ready, remedy.manual) {
             remedy.after = Some([earliest.as_secs(), latest.as_secs() + delay]);

@@ -199,6 +199,8 @@ objects! {
         replicas: u32,
         /// `status.readyReplicas`, if its status was seen.
         ready_replicas: Option<Fact<u32>>,
+        /// Whether its status shows fewer pods than it wants, Ready or not.
+        lacks_pods: bool,
         /// How it renews them.
         strategy: Option<WorkloadKind>,
         /// How a StatefulSet orders and updates its pods.

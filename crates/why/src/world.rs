@@ -79,7 +79,15 @@ impl<'s> Index<'s> {
         for claim in &slice.claims {
             let volume = self.volume_of(claim).and_then(|volume| name(&volume.meta.name));
             let converted = world.claims.push_mut(objects::claim(claim, volume)?);
-            if let Some(pod) = self.owning_pod(claim) {
+            let owned_by_job = text(&claim.owner).is_some_and(|owner| owner.starts_with("job/"));
+            let owners = self.owning_pods(claim);
+            let is_owner = |pod: &&&situation::Pod| {
+                owners.iter().any(|owner| std::ptr::eq(*owner, **pod))
+                    && (!owned_by_job || self.seen.last_attempt(pod).is_some())
+            };
+            if !owners.is_empty()
+                && let Some(pod) = slice.pods.iter().find(is_owner)
+            {
                 converted.owner = name(&pod.meta.name).map(ClaimOwner::Pod);
             }
         }

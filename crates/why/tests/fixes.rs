@@ -402,7 +402,7 @@ fn a_workload_that_an_operator_owns_is_not_edited() {
         "\n  kind: Deployment\n  metadata:\n    ownerReferences:\n    - kind: Grafana\n      name: main";
     let answer = diagnose(&dump("way-wrong-zone-deploy").replace("\n  kind: Deployment\n  metadata:", owner));
     assert!(
-        answer.ways.iter().all(|fix| fix.commands.is_empty() && warns(fix, "managed by main")),
+        warns(&answer.ways[0], "managed by main") && answer.ways.iter().all(|fix| fix.commands.is_empty()),
         "{answer:#?}"
     );
 }
@@ -514,4 +514,41 @@ fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
         .replace(name, &format!("{name}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"));
     let answers = answer(&read(&input), Lang::En).answers;
     assert!(answers.iter().any(|one| one.object.starts_with("pv/pvc-1c075674")), "{answers:#?}");
+}
+
+#[test]
+fn a_pvc_is_rebound_for_the_replacement_of_a_pod_that_has_already_exited() {
+    let answer = diagnose(&dump("exited-pod-terminating-pvc"));
+    assert_commands(&answer.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#]);
+}
+
+#[test]
+fn any_pod_of_a_job_can_make_it_fail() {
+    let sibling = "- kind: Pod
+  metadata:
+    name: migrate-aaaaa
+    namespace: job-term
+    ownerReferences:
+    - {kind: Job, name: migrate}
+  spec: {nodeName: node-b}
+  status: {phase: Running}
+";
+    let answer = diagnose(&dump("job-owns-pvc").replacen("items:\n", &format!("items:\n{sibling}"), 1));
+    assert_eq!(lines(&answer.ways[0]).iter().filter(|line| line.contains(RETAIN)).count(), 2, "{answer:#?}");
+}
+
+#[cfg(unix)]
+#[test]
+fn the_admission_check_fails_only_if_the_copy_is_rejected() {
+    let answer = diagnose(&dump("deployment-pvc-terminating"));
+    let check = lines(&answer.ways[0]).into_iter().find(|line| line.contains("--dry-run=server")).unwrap();
+    for options in ["", "set -o pipefail;"] {
+        for (error, passes) in [("AlreadyExists", true), ("Forbidden", false)] {
+            let script = format!(
+                "{options} kubectl() {{ echo 'Error from server ({error})' >&2; return 1; }}; {check}"
+            );
+            let output = std::process::Command::new("bash").args(["-c", &script]).output().unwrap();
+            assert_eq!((output.status.success(), output.stdout.is_empty()), (passes, passes), "{script}");
+        }
+    }
 }

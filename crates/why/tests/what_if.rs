@@ -656,7 +656,8 @@ fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
     for (scope, verdict) in [("-n shop7", Verdict::Unknown), ("", Verdict::Unknown), ("-A", Verdict::Safe)] {
         let input =
             format!("$ kubectl get {kinds} {scope} -o yaml\n{}", recorded("whatif-one-namespace-dump"));
-        assert_verdict(what_if(&read(&input), &drain_of("node-a"), Lang::En).unwrap(), verdict, "shop7");
+        let reason = if verdict == Verdict::Safe { "db-0" } else { "only namespace shop7" };
+        assert_verdict(what_if(&read(&input), &drain_of("node-a"), Lang::En).unwrap(), verdict, reason);
     }
 }
 
@@ -737,26 +738,41 @@ fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
 
 #[test]
 fn a_replacement_inherits_resources_from_a_webhook_but_not_from_an_old_limit_range_or_a_resize() {
-    // Its template requests 500m, and only 1500m is free on `b`.
-    let with_2_cpus = |change: fn(&mut Value)| {
+    // The running pod requests 2 CPUs, and only 1500m is free on `b`.
+    let predict = |template: Value, metadata: Value| {
         drain(|all| {
+            all[POD]["spec"]["containers"][0]["resources"]["requests"] = template;
             let mut set = controller(&all[POD]);
             set["status"] = json!({"currentRevision": "1", "updateRevision": "1"});
             all[POD]["metadata"]["labels"]["controller-revision-hash"] = "1".into();
+            all[POD]["metadata"].as_object_mut().unwrap().extend(metadata.as_object().cloned().unwrap());
             all[POD]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2".into();
-            change(&mut all[POD]["metadata"]);
             all.extend([set, policy("LimitRange", json!({}), json!({}))]);
         })
     };
-    assert_verdict(with_2_cpus(|_| ()), Verdict::Unsafe, "insufficient resources");
-    let defaulted =
-        with_2_cpus(|metadata| metadata["annotations"]["kubernetes.io/limit-ranger"] = "set".into());
-    assert_verdict(defaulted, Verdict::Safe, "db-0");
-    assert_verdict(
-        with_2_cpus(|metadata| metadata["generation"] = 2.into()),
-        Verdict::Unknown,
-        "containers.resources",
-    );
+    let (small, defaulted) =
+        (json!({"cpu": "500m"}), json!({"annotations": {"kubernetes.io/limit-ranger": "set"}}));
+    assert_verdict(predict(json!({}), json!({})), Verdict::Unsafe, "insufficient resources");
+    assert_verdict(predict(json!({}), defaulted.clone()), Verdict::Safe, "db-0");
+    assert_verdict(predict(small.clone(), defaulted), Verdict::Unsafe, "insufficient resources");
+    assert_verdict(predict(small, json!({"generation": 2})), Verdict::Unknown, "containers.resources");
+}
+
+#[test]
+fn a_workload_that_waits_for_quota_may_take_it_first() {
+    for (pods, verdict, reason) in
+        [("1", Verdict::Unknown, "replicaset/web is waiting"), ("2", Verdict::Safe, "db-0")]
+    {
+        let found = drain(|all| {
+            all.push_mut(controller(&stateless("web", "")))["status"] = json!({"replicas": 0});
+            all.push(policy(
+                "ResourceQuota",
+                json!({"hard": {"pods": pods}}),
+                json!({"used": {"pods": "1"}}),
+            ));
+        });
+        assert_verdict(found, verdict, reason);
+    }
 }
 
 #[test]

@@ -56,6 +56,17 @@ impl Requirements {
         self.limits.default_to(&defaults.limits);
     }
 
+    /// Only those requests and limits that `other` has too.
+    pub(crate) fn restricted_to(&self, other: &Requirements) -> Requirements {
+        let shared = |ours: &ResourceList, theirs: &ResourceList| {
+            ours.iter().filter(|(name, _)| theirs.get(name).is_some()).collect()
+        };
+        Requirements {
+            requests: shared(&self.requests, &other.requests),
+            limits: shared(&self.limits, &other.limits),
+        }
+    }
+
     /// The CPU and memory amounts, by their names in a ResourceQuota.
     fn compute(&self) -> [(&'static str, Option<u64>); 4] {
         [

@@ -83,7 +83,7 @@ impl Hypothesis {
         let unreachable =
             |pod: &&Pod| nodes.iter().any(|node| node.silent() && pod.on() == Some(&node.meta.name));
         let ends_with_pod =
-            |claim: &&Claim| claim.meta.deleted.is_some() || index.owning_pod(claim).is_some();
+            |claim: &&Claim| claim.meta.deleted.is_some() || !index.owning_pods(claim).is_empty();
         let bystanders = input.claims.iter().filter(ends_with_pod).flat_map(users).filter(unreachable);
         let wanted = pods.iter().copied().chain(claims.iter().copied().flat_map(users)).chain(bystanders);
         let mut slice = index.slice(wanted.collect(), None);
@@ -95,6 +95,8 @@ impl Hypothesis {
         });
         put_first(released.take(1).collect(), &mut slice.volumes);
         put_first(pods, &mut slice.pods);
+        // Events can name a PVC that no longer exists.
+        slice.claims.retain(|claim| claim.status.is_some());
         put_first(claims, &mut slice.claims);
         // A free PV of another class may be meant for someone else.
         slice.volumes.retain(|volume| {

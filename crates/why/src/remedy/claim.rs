@@ -351,8 +351,9 @@ impl<'a> Context<'a> {
             ));
             return Some(plan);
         };
-        let (retained, volume) = (text(&volume.reclaim) == Some("Retain"), volume.meta.name.clone());
-        if !retained {
+        let deleting = text(&volume.status) == Some("Released") && text(&volume.reclaim) != Some("Retain");
+        let volume = volume.meta.name.clone();
+        if deleting {
             let sentence = say!(
                 "PV {volume} は削除中ですが、まだ PVC {missing} のデータが残っている可能性があります。再クレームポリシーを Retain にして、再バインドする。",
                 "PV {volume} is being deleted, but may still have the data of PVC {missing}. Set its reclaim policy to Retain, then rebind it."

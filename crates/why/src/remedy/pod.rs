@@ -422,6 +422,17 @@ impl Context<'_> {
         Some(plan)
     }
 
+    /// Relaxes the constraints that relate a pod to other pods. Which one to give up is the owner's decision.
+    fn relax_constraints(&self, pod: PodId) -> Option<Plan> {
+        self.outcome.world.pod(pod).filter(|pod| pod.spec.scheduling.depends_on_other_pods())?;
+        let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::Unconstrain)?;
+        let sentence = say!(
+            "{ja}、Pod アフィニティ、トポロジー分散制約、hostPort の条件を緩める。",
+            "{en} to relax its pod affinity, topology spread constraints or host ports."
+        );
+        Some(Plan::new(sentence, actions))
+    }
+
     /// A new node that can access the pod's volumes; if `matching`, it also has the labels that the pod selects.
     fn add_node(&self, link: &Link, matching: bool) -> Option<Action> {
         let volumes = self.outcome.volumes(link);
@@ -438,7 +449,14 @@ impl Context<'_> {
             places.chain(affinity).filter(|one| matches!(one.operator, Operator::In | Operator::Exists));
         let mut labels: Vec<Label> =
             required.map(|one| Label::new(&one.key, one.values.first().map_or("", |value| value))).collect();
-        labels.extend(pod.selector.iter().filter(|_| matching).cloned());
+        // No new node has the hostname of an existing one.
+        labels.extend(pod.selector.iter().filter(|label| matching && *label.key != *HOSTNAME).cloned());
+        // Where the pod and its volumes leave the choice, the node is in a new topology domain.
+        for key in pod.scheduling.pod_anti_affinity.iter().map(|term| &term.topology_key) {
+            if **key != *HOSTNAME && Label::find(&labels, key).is_none() {
+                labels.push(Label::new(key, unnamed::SPARE_NODE));
+            }
+        }
         // Otherwise it resembles an existing node, so that it has the topology keys of spread and affinity.
         let peers = self.outcome.nodes_near(link).into_iter().filter_map(|id| self.outcome.world.node(id));
         let peer =
@@ -497,11 +515,10 @@ impl Context<'_> {
         let local = places.any(|(key, _)| key == HOSTNAME);
         let tied = self.outcome.volumes(link).iter().any(|volume| volume.spec.affinity.is_some());
         if !(matches!(link.rule, Rule::VolumeAffinity | Rule::VolumeZone) || unavailable && tied) {
-            let sentence = say!(
-                "Pod の要件を満たすノードを追加するか、要件を変える。",
-                "Add a node that meets the pod's requirements, or change them."
-            );
+            let sentence =
+                say!("Pod の要件を満たすノードを追加する。", "Add a node that meets the pod's requirements.");
             plans.push(Plan::new(sentence, [self.add_node(link, true)?]));
+            plans.extend(self.relax_constraints(pod).filter(|_| relaxed.is_none()));
         } else if !unavailable {
             if relaxed.is_none() && !local {
                 let sentence = say!(

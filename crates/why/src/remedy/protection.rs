@@ -24,9 +24,7 @@ impl Context<'_> {
 
         let scales = self.retain_claims(&mut plan);
         let end = if scales { Simulation::run(before, &plan.actions)?.settled() } else { end };
-        if plan.intent != Intent::SkipRebinding {
-            self.restore_claims(&mut plan, &end);
-        }
+        self.restore_claims(&mut plan, &end);
         self.restore_pods(&mut plan, &end);
         self.check_operators(&mut plan);
         self.check_finalizers(&mut plan);
@@ -43,7 +41,7 @@ impl Context<'_> {
         }
         let retain = [
             self.retain_possibly_owned(&end, &deleted),
-            self.retain_unsimulated(&plan),
+            self.retain_unsimulated(&plan, &deleted),
             self.retain_volumes(&deleted),
         ];
         Some(retain.into_iter().flatten().fold(plan, |plan, retain| retain.then(plan)))
@@ -94,10 +92,7 @@ impl Context<'_> {
             let volume = filled(&claim.volume).filter(|volume| !unnamed::is(volume) || !unnamed::is(name))?;
             let known =
                 input.claims.get(&pod.meta.namespace, name).is_some_and(|claim| claim.request.is_some());
-            let retained =
-                input.volumes.get("", volume).is_some_and(|pv| text(&pv.reclaim) == Some("Retain"))
-                    || deleted.iter().any(|(_, loss)| loss.volume == volume);
-            (!known && !retained && !pod.ephemeral.iter().any(|own| own == name))
+            (!known && !self.is_retained(volume, deleted) && !pod.ephemeral.iter().any(|own| own == name))
                 .then(|| Action::RetainVolume(VolumeRef { name: volume.into(), claim: ObjectRef::of(claim) }))
         };
         let claims = self
@@ -144,9 +139,9 @@ impl Context<'_> {
         ))
     }
 
-    /// Retains the PVs of Terminating PVCs that are outside the simulation and may be held by a pod that the
-    /// plan stops.
-    fn retain_unsimulated(&self, plan: &Plan) -> Option<Plan> {
+    /// Retains the PVs that the simulation cannot show to be lost when the plan stops a pod: those of Terminating
+    /// PVCs outside it, and those that a failing Job owns, since each is simulated with only one of the Job's pods.
+    fn retain_unsimulated(&self, plan: &Plan, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let input = self.input;
         let stopped = |pod: &&Pod| plan.actions.iter().any(|action| action.may_stop(input, pod));
         let stopped = Vec::from_iter(input.pods.iter().filter(stopped));
@@ -160,18 +155,24 @@ impl Context<'_> {
             stopped.iter().any(may_mount)
                 || !input.lists(Kind::Pod) && workloads.any(|one| claim.meta.may_be_in(&one.namespace))
         };
+        let fails_with_job = |claim: &Claim| {
+            stopped.iter().any(|pod| {
+                (&pod.meta.namespace, text(&pod.owner)) == (&claim.meta.namespace, text(&claim.owner))
+                    && input.last_attempt(pod).is_some_and(|job| job.deleted_when_finished)
+            })
+        };
         let retain = |claim: &Claim| {
-            let name = filled(&claim.volume).filter(|name| self.cluster().volumes.get("", name).is_none())?;
-            let policy = self.input.volumes.get("", name).and_then(|volume| text(&volume.reclaim));
-            (policy != Some("Retain") && at_risk(claim))
+            let name = filled(&claim.volume)?;
+            let terminating =
+                text(&claim.status) == Some("Terminating") && self.cluster().volumes.get("", name).is_none();
+            ((terminating && at_risk(claim) || fails_with_job(claim)) && !self.is_retained(name, deleted))
                 .then(|| Action::RetainVolume(VolumeRef { name: name.into(), claim: ObjectRef::of(claim) }))
         };
-        let terminating = self.input.claims.iter().filter(|claim| text(&claim.status) == Some("Terminating"));
         let sentence = say!(
-            "停止する Pod が保持しているかもしれない、Terminating の PVC の PV を Retain にする。",
-            "Retain the PVs of Terminating PVCs that the affected pods may be holding."
+            "Pod が止まると PVC が削除されるおそれのある、ほかの PV を Retain にする。",
+            "Retain the other PVs whose PVCs may be deleted when the affected pods stop."
         );
-        let mut retain = Plan::new(sentence, terminating.filter_map(retain));
+        let mut retain = Plan::new(sentence, input.claims.iter().filter_map(retain));
         retain.warn(
             say!(
                 "それらの Pod は、再バインドするまで空のボリュームで起動するか、Pending のままになります。",
@@ -220,8 +221,8 @@ impl Context<'_> {
         });
         let Some((claim, finalizers)) = held else { return };
         plan.warn(say!(
-            "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが外すのを待ってから、もう一度診断してください。",
-            "PVC {claim} has the finalizer {finalizers}. Wait until its controller removes it, then run the diagnosis again."
+            "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが外すまで削除は完了しないので、先にその状態を確認してください。",
+            "PVC {claim} has the finalizer {finalizers}. Its deletion hangs until the controller that set it removes it, so check on that controller first."
         ));
         for action in plan.actions.iter_mut().filter(|action| !action.is_independent()) {
             *action = action.clone().by_hand();
@@ -257,8 +258,16 @@ impl Context<'_> {
         for ((id, old), claim) in before.claims().zip(self.cluster().claims.iter()) {
             let object = ObjectRef::of(claim);
             let disappears = old.bound && !before.lost(id) && end.claim(id).is_some_and(|claim| claim.gone);
-            let needed =
-                self.users(claim).any(|pod| !pod.finished() && !pod.ephemeral.contains(&object.name));
+            // A pod that has exited but is still Terminating is replaced, unless it belongs to a Job.
+            let replaced = |pod: &Pod| {
+                pod.meta.deleted.is_some()
+                    && self
+                        .input_owner(pod)
+                        .is_some_and(|owner| !owner.is_empty() && !owner.starts_with("job/"))
+            };
+            let needed = self
+                .users(claim)
+                .any(|pod| (!pod.finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name));
             // It is deleted only some time after its Job has failed.
             let owned_by_job = claim.meta.deleted.is_none()
                 && text(&claim.owner).is_some_and(|owner| owner.starts_with("job/"));
@@ -266,6 +275,9 @@ impl Context<'_> {
                 continue;
             }
             let Some(volume) = filled(&claim.volume).filter(|_| !self.is_unbound(claim)) else { continue };
+            if plan.cannot_rebind.iter().any(|name| name == volume) {
+                continue;
+            }
             plan.actions
                 .insert(0, Action::ReserveVolume(VolumeRef { name: volume.into(), claim: object.clone() }));
             let name = claim.name();
@@ -329,6 +341,12 @@ impl Context<'_> {
                 "Save and recreate pods that have no controller ({names})."
             ));
         }
+    }
+
+    /// Whether a PV has the reclaim policy `Retain`, or gets it because the simulation has `deleted` it.
+    fn is_retained(&self, volume: &str, deleted: &[(VolumeId, Loss)]) -> bool {
+        self.input.volumes.get("", volume).is_some_and(|pv| text(&pv.reclaim) == Some("Retain"))
+            || deleted.iter().any(|(_, loss)| loss.volume == volume)
     }
 
     /// The scheduled pods that are gone in `end`.

@@ -282,7 +282,10 @@ impl Kubectl<'_> {
         Some(vec![
             format!("manifest=$({})", self.command(&copy)),
             format!(r#"(umask 077; printf '%s\n' "$manifest" > {})"#, file(object)),
-            format!("(! {dry_run} 2>&1 | grep -vE 'AlreadyExists|exceeded quota|^Warning|dry run')"),
+            // kubectl fails in both cases, which must not decide the result under `pipefail`.
+            format!(
+                "(! {{ {dry_run} 2>&1 || true; }} | grep -vE 'AlreadyExists|exceeded quota|^Warning|dry run')"
+            ),
         ])
     }
 

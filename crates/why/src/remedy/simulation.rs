@@ -332,7 +332,12 @@ fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
         PodEdit::RemoveNodeAffinity => Arc::make_mut(&mut spec.scheduling).node_affinity = None,
         PodEdit::Unconstrain => {
             spec.selector.clear();
-            Arc::make_mut(&mut spec.scheduling).node_affinity = None;
+            let scheduling = Arc::make_mut(&mut spec.scheduling);
+            scheduling.node_affinity = None;
+            scheduling.pod_affinity.clear();
+            scheduling.pod_anti_affinity.clear();
+            scheduling.spread.clear();
+            scheduling.host_ports.clear();
         }
     }
     spec

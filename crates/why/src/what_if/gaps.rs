@@ -5,7 +5,7 @@ use super::simulation::{Simulation, covering_budgets};
 use super::target::Target;
 use crate::coverage::{Coverage, Gap};
 use crate::shell::Get;
-use crate::situation::{Kind, Pod, Situation, Workload, text};
+use crate::situation::{Kind, Pod, ResourceQuota, Situation, Workload, text};
 use crate::world::Index;
 use tsunagu_model::cluster::PodImpact;
 
@@ -56,7 +56,7 @@ pub(super) fn of_action<'s>(
 ) -> Vec<Gap> {
     let seen = index.seen;
     let mut coverage = Coverage::new(index);
-    coverage.gaps.extend(only_namespace(seen).map(|name| Gap::SingleNamespace(name.into())));
+    coverage.gaps.extend(limited_scope(seen).map(Gap::LimitedScope));
     if seen.request_known {
         coverage.gaps.extend(unlisted_policies(seen, action).into_iter().map(Gap::MissingKind));
     }
@@ -99,6 +99,7 @@ pub(super) fn of_action<'s>(
             .gaps
             .extend(stalled.filter(|pod| is_being_scheduled(pod)).map(|pod| Gap::Pending(pod.name().into())));
     }
+    coverage.gaps.extend(quota_contenders(index, target, simulation));
     let simulated = simulation.slice.membership();
     let preempts =
         [&simulation.likely, &simulation.arbitrary].iter().any(|impact| !impact.preempted.is_empty());
@@ -146,6 +147,35 @@ pub(super) fn of_pod<'s>(
     coverage.gaps
 }
 
+/// The workloads outside the simulation whose pods a ResourceQuota rejects now. They keep retrying, and can take
+/// the quota that a stopped pod frees before its replacement does.
+fn quota_contenders(index: &Index<'_>, target: &Target<'_>, simulation: &Simulation<'_>) -> Vec<Gap> {
+    let seen = index.seen;
+    let is_contender = |workload: &&Workload| {
+        let namespace = &workload.meta.namespace;
+        if !workload.lacks_pods || !target.pods.iter().any(|pod| pod.meta.namespace == *namespace) {
+            return false;
+        }
+        let needed = index.new_pod(workload, None).constraints.quota_usage().amounts;
+        let rejects = |quota: &ResourceQuota| {
+            quota
+                .hard
+                .iter()
+                .any(|(name, hard)| needed.amount(name) > hard.saturating_sub(quota.used.amount(name)))
+        };
+        let owns = |pod: &&Pod| seen.controller_of(pod).is_some_and(|owner| std::ptr::eq(owner, *workload));
+        seen.quotas.in_namespace(namespace).any(rejects) && !simulation.slice.pods.iter().any(owns)
+    };
+    let kinds = [Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
+    let contenders = kinds.into_iter().flat_map(|kind| {
+        seen.workloads(kind)
+            .iter()
+            .filter(is_contender)
+            .map(move |one| Gap::QuotaContender(kind.object(&one.meta.name)))
+    });
+    contenders.collect()
+}
+
 /// Whether the scheduler has yet to look at a pod, or is making room for it.
 fn is_being_scheduled(pod: &Pod) -> bool {
     pod.on().is_none()
@@ -159,21 +189,19 @@ fn is_overdue(seen: &Situation, pod: &Pod) -> bool {
         && age.is_none_or(|age| age > pod.constraints.grace.into())
 }
 
-/// The namespace to which the input is known to be limited. PVs are cluster-scoped, so one that is bound to
-/// a PVC outside the input gives a partial dump away. So does a command line without `-A`.
-fn only_namespace(seen: &Situation) -> Option<&str> {
-    seen.scope.as_deref().or_else(|| {
-        let [only] = super::namespaces(seen)[..] else { return None };
-        let commands = seen.commands.iter().map(|command| Get::read(command));
-        let listings =
-            Vec::from_iter(commands.filter(|get| get.verb == "get" && get.kinds.contains(&Kind::Pod)));
-        if !listings.is_empty() && listings.iter().all(|get| !get.all_namespaces) {
-            return Some(only);
-        }
-        let bound = seen.volumes.iter().filter(|volume| text(&volume.status) == Some("Bound"));
-        let mut claims = bound.filter_map(|volume| text(&volume.claim)?.split_once('/'));
-        claims
-            .any(|(namespace, name)| namespace != only && seen.claims.get(namespace, name).is_none())
-            .then_some(only)
-    })
+/// The namespaces to which the input is known to be limited, by its command lines or its PVs. Those are
+/// cluster-scoped, so one that is bound to a PVC outside the input gives a partial dump away.
+fn limited_scope(seen: &Situation) -> Option<String> {
+    if seen.scope.is_some() {
+        return seen.scope.clone();
+    }
+    let namespaces = super::namespaces(seen);
+    let commands = seen.commands.iter().map(|command| Get::read(command));
+    let listings = Vec::from_iter(commands.filter(|get| get.verb == "get" && get.kinds.contains(&Kind::Pod)));
+    let namespaced = !listings.is_empty() && listings.iter().all(|get| !get.all_namespaces);
+    let bound = seen.volumes.iter().filter(|volume| text(&volume.status) == Some("Bound"));
+    let mut claims = bound.filter_map(|volume| text(&volume.claim)?.split_once('/'));
+    let outside =
+        |(namespace, name)| !namespaces.contains(&namespace) && seen.claims.get(namespace, name).is_none();
+    (namespaced || namespaces.len() == 1 && claims.any(outside)).then(|| namespaces.join(", "))
 }

@@ -3,7 +3,7 @@
 use super::Action;
 use super::target::Target;
 use crate::coverage::{Coverage, Gap};
-use crate::situation::{self, Kind, Pod, text};
+use crate::situation::{self, Kind, Pod};
 use crate::world::{self, Index, Slice};
 use std::ptr;
 use tsunagu_model::cluster::seen::{ClaimOwner, Seen};
@@ -109,18 +109,15 @@ fn initial_state<'s>(index: &Index<'s>, slice: &Slice<'s>, target: &Target<'s>) 
         {
             let job = (&converted.spec.namespace, &owner.workload);
             state.workloads.retain(|one| (&one.spec.template.namespace, &one.spec.template.name) != job);
-            if index
-                .seen
-                .controller_of(pod)
-                .and_then(|owner| owner.job)
-                .is_some_and(|job| job.deleted_when_finished)
-            {
-                let claims = slice.claims.iter().zip(&mut state.claims);
-                let owned = claims.filter(|(claim, _)| {
-                    claim.meta.namespace == pod.meta.namespace && text(&claim.owner) == text(&pod.owner)
-                });
-                owned.for_each(|(_, claim)| claim.owner = Some(ClaimOwner::Pod(converted.spec.name.clone())));
-            }
+        }
+    }
+    // A Job that the action makes fail takes its PVCs with it, whichever of its pods is stopped.
+    for (claim, converted) in slice.claims.iter().zip(&mut state.claims) {
+        let stopped = |pod: &&Pod| target.pods.iter().any(|other| ptr::eq(*other, *pod));
+        if let Some(pod) =
+            index.owning_pods(claim).into_iter().filter(stopped).find(|pod| exhausts_job(index, pod, target))
+        {
+            converted.owner = world::name(&pod.meta.name).map(ClaimOwner::Pod);
         }
     }
     Some(state)

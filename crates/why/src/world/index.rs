@@ -12,6 +12,8 @@ pub(crate) struct Index<'s> {
     /// By the name of a claim.
     users: HashMap<&'s str, Vec<&'s Pod>>,
     replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
+    /// The pods of Jobs that are deleted once they finish, by the Job's namespace and name.
+    cleaned_up_jobs: HashMap<(&'s str, &'s str), Vec<&'s Pod>>,
     /// By the name of a volume.
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// The pods that have not terminated, by node.
@@ -49,6 +51,7 @@ impl<'s> Index<'s> {
             seen,
             users: HashMap::new(),
             replicas: HashMap::new(),
+            cleaned_up_jobs: HashMap::new(),
             attachments: HashMap::new(),
             newest_sets: HashMap::new(),
             attached: HashMap::new(),
@@ -59,6 +62,12 @@ impl<'s> Index<'s> {
             pod.claim_names().for_each(|claim| index.users.entry(claim).or_default().push(pod));
             if let Some(key) = key(pod).filter(|_| !pod.finished()) {
                 index.replicas.entry(key).or_default().push(pod);
+            }
+            let job = seen
+                .controller_of(pod)
+                .filter(|owner| owner.job.is_some_and(|job| job.deleted_when_finished));
+            if let Some(job) = job.filter(|_| !pod.finished()) {
+                index.cleaned_up_jobs.entry((&job.meta.namespace, &job.meta.name)).or_default().push(pod);
             }
             if let Some(node) = pod.on().filter(|_| !pod.finished()) {
                 index.pods_on.entry(node).or_default().push(pod);
@@ -152,23 +161,15 @@ impl<'s> Index<'s> {
         self.seen.volumes.get("", text(&claim.volume)?)
     }
 
-    /// The pod with whose deletion a PVC is garbage-collected: its owner, or the last attempt of a Job that
-    /// owns it and is deleted after failing.
-    pub(crate) fn owning_pod(&self, claim: &Claim) -> Option<&'s Pod> {
-        let (seen, namespace) = (self.seen, &claim.meta.namespace);
-        let Some(owner) = text(&claim.owner) else {
-            return self
-                .users(namespace, &claim.meta.name)
-                .find(|pod| pod.ephemeral.contains(&claim.meta.name));
-        };
-        match owner.split_once('/')? {
-            ("pod", name) => seen.pods.get(namespace, name),
-            ("job", _) => seen.pods.in_namespace(namespace).find(|pod| {
-                text(&pod.owner) == Some(owner)
-                    && !pod.finished()
-                    && seen.last_attempt(pod).is_some_and(|job| job.deleted_when_finished)
-            }),
-            _ => None,
+    /// The pods whose deletion can get a PVC garbage-collected: its owner, or the pods of a Job that owns it
+    /// and is deleted after failing.
+    pub(crate) fn owning_pods(&self, claim: &Claim) -> Vec<&'s Pod> {
+        let (namespace, name) = (claim.meta.namespace.as_str(), &claim.meta.name);
+        match text(&claim.owner).and_then(|owner| owner.split_once('/')) {
+            None => self.users(namespace, name).filter(|pod| pod.ephemeral.contains(name)).collect(),
+            Some(("pod", pod)) => self.seen.pods.get(namespace, pod).into_iter().collect(),
+            Some(("job", job)) => self.cleaned_up_jobs.get(&(namespace, job)).cloned().unwrap_or_default(),
+            Some(_) => Vec::new(),
         }
     }
 
@@ -211,7 +212,7 @@ impl<'s> Index<'s> {
         }
         // A PVC is garbage-collected with the pod that owns it, even if that pod does not mount it.
         for claim in self.seen.claims.iter() {
-            if self.owning_pod(claim).is_some_and(|pod| pods.contains(&ptr::from_ref(pod)))
+            if self.owning_pods(claim).into_iter().any(|pod| pods.contains(&ptr::from_ref(pod)))
                 && claims.insert(ptr::from_ref(claim))
             {
                 slice.claims.push(claim);

@@ -115,6 +115,7 @@ impl Index<'_> {
     /// from an admission webhook, which will add it again.
     fn admit(&self, mut new: Pod, twin: Option<&Pod>) -> Pod {
         let resources = &mut new.constraints.resources;
+        let template = resources.containers.clone();
         self.seen
             .limit_ranges
             .in_namespace(&new.meta.namespace)
@@ -123,9 +124,14 @@ impl Index<'_> {
             let ranges_known = self.seen.lists(Kind::LimitRange);
             new.constraints.has_limit_range_defaults = twin.has_limit_range_defaults;
             for old in &twin.resources.containers {
+                // What the template omits came from a LimitRange, which may have changed since.
+                let specified = template.iter().find(|one| one.name == old.name);
+                let inherited = match specified.filter(|_| twin.has_limit_range_defaults && ranges_known) {
+                    Some(specified) => old.resources.restricted_to(&specified.resources),
+                    None => old.resources.clone(),
+                };
                 match resources.containers.iter_mut().find(|container| container.name == old.name) {
                     None => resources.containers.push(old.clone()),
-                    Some(_) if twin.has_limit_range_defaults && ranges_known => {}
                     // After an in-place resize, what admission had set is no longer visible.
                     Some(container) if twin.edited => {
                         let resized = container.resources.requests != old.resources.requests;
@@ -134,9 +140,9 @@ impl Index<'_> {
                             .extend(resized.then(|| "spec.containers.resources".into()));
                     }
                     Some(container) => {
-                        container.resources.default_to(&old.resources);
-                        container.resources.requests.raise_to(&old.resources.requests);
-                        container.resources.limits.raise_to(&old.resources.limits);
+                        container.resources.default_to(&inherited);
+                        container.resources.requests.raise_to(&inherited.requests);
+                        container.resources.limits.raise_to(&inherited.limits);
                     }
                 }
             }
