@@ -250,7 +250,17 @@ impl Context<'_> {
 
     fn simulate_as_is(&self, proposed: Plan) -> Option<Candidate> {
         let protected = self.protect(proposed.clone())?;
-        let trial = Trial::run(self.outcome, &protected.actions)?;
+        let mut trial = Trial::run(self.outcome, &protected.actions)?;
+        let script = Script::new(self.input, &protected.actions);
+        if !script.deferred.is_empty() {
+            // The user does the manual work without the commands that are left out.
+            let shown = Vec::from_iter(
+                protected.actions.iter().filter(|one| !script.deferred.contains(one)).cloned(),
+            );
+            trial
+                .losses
+                .extend(Trial::run(self.outcome, &shown).into_iter().flat_map(|partial| partial.losses));
+        }
         let losses: Vec<Loss> = trial.losses.iter().filter_map(|loss| self.loss(*loss)).collect();
         if let Some(loss) =
             losses.iter().find(|loss| loss.kind == LossKind::Replaced && protected.reserves(&loss.volume))
@@ -258,7 +268,7 @@ impl Context<'_> {
             let cannot_rebind = [&proposed.cannot_rebind[..], std::slice::from_ref(&loss.volume)].concat();
             return self.simulate_as_is(Plan { intent: Intent::AbandonVolume, cannot_rebind, ..proposed });
         }
-        let manual = !Script::new(self.input, &protected.actions).manual_steps.is_empty();
+        let manual = !script.manual_steps.is_empty();
         Some(Candidate { proposed, protected, trial, losses, manual })
     }
 
@@ -356,7 +366,7 @@ impl Context<'_> {
                 "Start the commands first, and restart the node while they wait for it."
             ));
         }
-        if script.defers_commands {
+        if !script.deferred.is_empty() {
             plan.warn(say!(
                 "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
                 "Commands that depend on the manual work are left out: run the diagnosis again afterwards."

@@ -552,3 +552,10 @@ fn the_admission_check_fails_only_if_the_copy_is_rejected() {
         }
     }
 }
+
+#[test]
+fn a_pv_is_reserved_before_a_restart_even_if_later_steps_are_manual() {
+    let fix = &diagnose(&dump("dead-node-then-manual-step")).ways[0];
+    assert!(fix.manual_steps.contains(&ManualStep::Other), "{fix:#?}");
+    assert_commands(fix, &["deletionTimestamp", r#""uid":null"#]);
+}

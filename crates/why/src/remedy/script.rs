@@ -28,8 +28,8 @@ pub(super) struct Script {
     pub(super) namespace_unknown: bool,
     /// Whether the commands pause until somebody has restarted a node.
     pub(super) waits_for_node: bool,
-    /// Whether some commands are left out because they depend on a manual step.
-    pub(super) defers_commands: bool,
+    /// The steps whose commands are left out because they depend on manual work.
+    pub(super) deferred: Vec<Action>,
 }
 
 impl Script {
@@ -40,8 +40,12 @@ impl Script {
         let open_ended = actions[printable..]
             .iter()
             .any(|action| kubectl.commands(action).is_none() && !manual_step(action).is_repair());
-        let printable =
-            actions[..printable].iter().take_while(|action| !(open_ended && action.is_destructive())).count();
+        // A repair lets a Terminating pod finish, so its PV has to be reserved by then.
+        let repairs = actions.iter().any(|action| manual_step(action).is_repair());
+        let withheld = |action: &Action| {
+            open_ended && action.is_destructive() && !(repairs && matches!(action, Action::ReserveVolume(_)))
+        };
+        let printable = actions[..printable].iter().take_while(|action| !withheld(action)).count();
         let (prefix, rest) = actions.split_at(complete_prefix(actions, printable));
         let mut printed: Vec<_> =
             prefix.iter().chain(rest.iter().filter(|one| one.is_independent())).collect();
@@ -54,8 +58,8 @@ impl Script {
             !matches!(action, Action::AwaitClaim(_))
                 && (!action.is_independent() || kubectl.commands(action).is_none())
         });
-        let defers_commands =
-            omitted.clone().any(|action| !restarts(action) && kubectl.commands(action).is_some());
+        let is_deferred = |action: &&Action| !restarts(action) && kubectl.commands(action).is_some();
+        let deferred = omitted.clone().filter(is_deferred).cloned().collect();
         let mut manual_steps: Vec<_> =
             prefix.iter().filter(|action| restarts(action)).chain(omitted).map(manual_step).collect();
         manual_steps.dedup();
@@ -64,7 +68,7 @@ impl Script {
         let lines: Vec<String> =
             printed.iter().filter_map(|action| kubectl.commands(action)).flatten().collect();
         Script {
-            defers_commands,
+            deferred,
             text: (!lines.is_empty()).then(|| lines.join(" &&\n")),
             manual_steps,
             namespace_unknown: kubectl.namespace_unknown.get(),
