@@ -559,3 +559,10 @@ fn a_pv_is_reserved_before_a_restart_even_if_later_steps_are_manual() {
     assert!(fix.manual_steps.contains(&ManualStep::Other), "{fix:#?}");
     assert_commands(fix, &["deletionTimestamp", r#""uid":null"#]);
 }
+
+#[test]
+fn an_unschedulable_replica_that_could_not_share_the_volume_is_scaled_away() {
+    let input = read(&dump("second-replica-unschedulable"));
+    let answer = answer_about(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En).unwrap().answers.remove(0);
+    assert_commands(&answer.ways[0], &["--replicas=1"]);
+}

@@ -11,6 +11,7 @@ use tsunagu_model::cluster::{
     Command, Goal, HOSTNAME, Label, Link, NodeSpec, Operation, Operator, PodId, PodPhase, Rule, Taint,
 };
 use tsunagu_model::place::NodeId;
+use tsunagu_model::volume::AccessMode;
 
 /// For how many unavailable nodes a plan is proposed.
 const MAX_NODES: usize = 4;
@@ -364,14 +365,20 @@ impl Context<'_> {
         Some(plan)
     }
 
-    /// A running pod of another workload that mounts one of the pod's single-node volumes.
-    fn foreign_holder(&self, link: &Link) -> Option<PodId> {
-        let world = &self.outcome.world;
-        let workload = |id| Some(world.pod(id)?.owner?.workload);
-        let own = workload(link.about.pod?);
+    /// The running pods that mount one of the pod's single-node volumes.
+    fn holders(&self, link: &Link) -> impl Iterator<Item = PodId> {
         let volumes = self.outcome.volumes(link).into_iter().filter(|volume| !volume.spec.modes.many_nodes());
-        let writers = volumes.flat_map(|volume| &volume.writes).filter(|session| session.to.is_none());
-        writers.map(|session| session.pod).find(|id| own.is_none() || workload(*id) != own)
+        volumes
+            .flat_map(|volume| &volume.writes)
+            .filter(|session| session.to.is_none())
+            .map(|session| session.pod)
+    }
+
+    /// One of the [`Context::holders`] that belongs to another workload.
+    fn foreign_holder(&self, link: &Link) -> Option<PodId> {
+        let workload = |id| Some(self.outcome.world.pod(id)?.owner?.workload);
+        let own = workload(link.about.pod?);
+        self.holders(link).find(|id| own.is_none() || workload(*id) != own)
     }
 
     /// Removes as little of the `nodeSelector` as lets the pod run where its volumes are.
@@ -384,8 +391,13 @@ impl Context<'_> {
             ))
         });
         let (_, remove) = options.min_by_key(|(unavailable, keys)| (*unavailable, keys.len()))?;
-        // On any other node the pod would then wait for the volume.
-        if let Some(holder) = self.foreign_holder(link) {
+        // On any other node the pod would then wait for the volume. ReadWriteOncePod rules out even that node.
+        let shareable = self
+            .outcome
+            .volumes(link)
+            .iter()
+            .all(|volume| !volume.spec.modes.has(AccessMode::ReadWriteOncePod));
+        if let Some(holder) = self.foreign_holder(link).filter(|_| shareable) {
             return self.colocate(pod, holder);
         }
         let keys = remove.join(", ");
@@ -504,6 +516,11 @@ impl Context<'_> {
         let (pod, unavailable) = (link.about.pod?, self.reopen_nodes(link, plans));
         let relaxed = self.relax_selector(link).or_else(|| self.relax_affinity(link));
         plans.extend(relaxed.clone());
+        // A suitable node does not help while another pod holds the volume.
+        let active = |id: &PodId| self.outcome.world.pod(*id).is_some_and(|holder| holder.active());
+        if let Some(holder) = self.holders(link).find(active) {
+            self.holder(holder, plans);
+        }
         // During a rolling update, the old pod may be what takes up the only suitable node.
         if relaxed.is_none() && !unavailable && self.roll_back().is_some() {
             let workload =
