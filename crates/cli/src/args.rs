@@ -163,7 +163,7 @@ pub(crate) struct WhatIf {
 pub(crate) enum Verb {
     /// A node is cordoned and its pods are evicted
     Drain {
-        /// Its name
+        /// One node: NAME, node/NAME or node NAME
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
         /// As for kubectl: also delete pods that have no controller
@@ -181,7 +181,7 @@ pub(crate) enum Verb {
     },
     /// A node takes no new pods
     Cordon {
-        /// Its name
+        /// One node: NAME, node/NAME or node NAME
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
     },

@@ -85,6 +85,9 @@ fn text(found: &tsunagu_why::WhatIf, from_file: bool, lang: Lang) -> String {
     section(&mut text, Label::Protect.text(lang), &found.protect);
     text.extend(found.rebind.iter().map(|hint| format!("{hint}\n")));
     section(&mut text, Label::NotChecked.text(lang), &found.unknown);
+    if from_file && found.verdict == Verdict::Unknown {
+        let _ = writeln!(text, "{}", Label::CompleteDump.text(lang));
+    }
     if !found.stranded.is_empty() {
         let _ = writeln!(text, "{BOLD}{}{BOLD:#}", Label::Stranded.text(lang));
         pods(&mut text, &found.stranded, lang);

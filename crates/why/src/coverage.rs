@@ -76,6 +76,18 @@ impl Gap {
         paths.iter().map(move |path| Gap::field(kind, name, path))
     }
 
+    /// Whether a more complete input would close it.
+    pub(crate) fn is_omission(&self) -> bool {
+        matches!(
+            self,
+            Gap::MissingKind(_)
+                | Gap::MissingObject(_)
+                | Gap::LimitedScope(_)
+                | Gap::Truncated
+                | Gap::NoManifests
+        )
+    }
+
     pub(crate) fn sentence(&self) -> Text {
         match self {
             Gap::MissingKind(kind) => {

@@ -95,6 +95,7 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
     };
     if let Some(likeliest) = diagnosis.outcomes.first() {
         remedy::qualify_recovery(&evidence.index, likeliest, &mut answer);
+        remedy::note_released_volume(&evidence.index, likeliest, &mut answer);
         remedy::announce_data_loss(&evidence.index, likeliest, &mut answer);
     }
     if let Some(ask) = ask(&questions, &subject.meta().namespace) {

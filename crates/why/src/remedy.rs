@@ -21,6 +21,7 @@ pub(crate) use simulation::Simulation;
 use crate::answer::{Answer, Ends, Remedy, Text, listed, say};
 use crate::data_loss::Loss;
 use crate::diagnosis::Outcome;
+use crate::situation::{Kind, lines, text};
 use crate::world::Index;
 use context::Context;
 use script::Script;
@@ -66,6 +67,29 @@ pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, answer: &
     if answer.ways.first().is_none_or(|fix| fix.harmful) {
         retain.warn(rebinding());
         answer.ways.insert(0, Remedy { manual: true, ..context.remedy(retain) });
+    }
+}
+
+/// Points out that a Pending PVC is about to get an empty volume, although a Released PV has the data of an
+/// earlier PVC of the same name.
+pub(crate) fn note_released_volume(index: &Index<'_>, outcome: &Outcome, answer: &mut Answer) {
+    let pending =
+        outcome.hypothesis.cluster.claims.iter().filter(|claim| text(&claim.status) == Some("Pending"));
+    for claim in pending {
+        let volume = index.seen.former_volume(&claim.meta.namespace, &claim.meta.name);
+        let Some(volume) = volume.filter(|volume| text(&volume.status) == Some("Released")) else { continue };
+        let (name, claim, object) = (&volume.meta.name, claim.name(), Kind::Pv.object(&volume.meta.name));
+        if answer.because.iter().any(|link| link.objects.contains(&object)) {
+            continue;
+        }
+        let note = say!(
+            "PV {name} には、以前の PVC {claim} のデータが残っています。先にその spec.claimRef.uid を消さないかぎり、今の PVC は空のボリュームになります。",
+            "PV {name} still has the data of an earlier PVC {claim}. The current PVC gets an empty volume unless you remove that PV's spec.claimRef.uid first."
+        );
+        for fix in &mut answer.ways {
+            fix.risk = join([note.clone()].into_iter().chain(fix.risk.take()));
+        }
+        *answer = answer.clone().because(note, &[object], &[lines(&volume.status)]);
     }
 }
 

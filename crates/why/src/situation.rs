@@ -877,11 +877,16 @@ impl Situation {
         self.all_followed || self.followed.contains(&(kind, name.to_owned()))
     }
 
-    /// The newest PV whose `claimRef` still names a PVC that no longer exists. It is Available if the UID has
+    /// The newest PV whose `claimRef` still names a PVC that is missing or Pending. It is Available if the UID has
     /// been cleared, as after an interrupted rebinding.
     pub(crate) fn former_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
         // A PVC without a status is only named by events, which outlive it.
-        if self.claims.get(namespace, claim).is_some_and(|claim| claim.status.is_some()) {
+        if self
+            .claims
+            .get(namespace, claim)
+            .and_then(|claim| text(&claim.status))
+            .is_some_and(|status| status != "Pending")
+        {
             return None;
         }
         let retained = self.volumes.iter().filter(|volume| {

@@ -7,7 +7,7 @@ mod report;
 mod simulation;
 mod target;
 
-use crate::answer::say;
+use crate::answer::{Text, say};
 use crate::coverage::Gap;
 use crate::situation::{Kind, Situation};
 use crate::world::Index;
@@ -185,12 +185,14 @@ pub fn what_if(seen: &Situation, action: &Action, lang: Lang) -> Result<WhatIf, 
 
 fn incomplete(gaps: &[Gap], lang: Lang) -> WhatIf {
     WhatIf {
-        sentence: say!("判定不能: 入力が不完全です。", "Cannot tell: the input is incomplete.")
-            .get(lang)
-            .into(),
+        sentence: incomplete_input().get(lang).into(),
         unknown: BTreeSet::from_iter(gaps).iter().map(|gap| gap.sentence().get(lang).into()).collect(),
         ..WhatIf::default()
     }
+}
+
+fn incomplete_input() -> Text {
+    say!("判定不能: 入力が不完全です。", "Cannot tell: the input is incomplete.")
 }
 
 fn namespaces(seen: &Situation) -> Vec<&str> {

@@ -321,6 +321,7 @@ fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
                 || has("=Pending")
                 || has("{.spec.volumeName}'=") && warns(fix, "empty volume"),
         ),
+        ("breaks kubectl apply", !has("--type=merge") || has(r#"last-applied-configuration":null"#)),
         ("no admission check", !has("create -f tsunagu") || has("--dry-run=server")),
         ("readable manifest", !has("printf") || has("umask 077")),
         ("no fencing", !(has("--force") || has(":NoExecute")) || warns(fix, "powered off")),
@@ -565,4 +566,31 @@ fn an_unschedulable_replica_that_could_not_share_the_volume_is_scaled_away() {
     let input = read(&dump("second-replica-unschedulable"));
     let answer = answer_about(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En).unwrap().answers.remove(0);
     assert_commands(&answer.ways[0], &["--replicas=1"]);
+}
+
+#[test]
+fn a_recreated_pvc_is_warned_that_its_data_is_on_a_released_pv() {
+    let claim = "---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: data, namespace: released}
+spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+status: {phase: Pending}
+";
+    let input = read(&(dump("pvc-deleted-pv-retained") + claim));
+    let answer = answer_about(&input, &["pvc/data"], Lang::En).unwrap().answers.remove(0);
+    assert!(
+        answer.because.iter().any(|link| link.sentence.contains("data of an earlier PVC data")),
+        "{answer:#?}"
+    );
+}
+
+#[test]
+fn a_fix_that_leaves_a_pvc_terminating_says_so() {
+    let metadata = "  kind: PersistentVolumeClaim\n  metadata:\n";
+    let input = dump("way-wrong-zone-deploy")
+        .replace(metadata, &format!("{metadata}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"));
+    let answer =
+        answer_about(&read(&input), &["pod/web-56d598486-pwdfn"], Lang::En).unwrap().answers.remove(0);
+    assert!(warns(fix_with(&answer, "rollout undo"), "stays Terminating"), "{answer:#?}");
 }

@@ -41,6 +41,7 @@ texts! {
         DataLoss: "データ損失", "data loss";
         Blocked: "完了しない", "blocked";
         Protect: "データを残すには、先に次を実行", "To keep the data, run this first";
+        CompleteDump: "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。", "tsunagu what-if --help shows the command for a complete dump.";
         NotChecked: "判定できない点", "Could not be checked";
         Stranded: "動き続けますが、停止すると再スケジュールできないおそれがある Pod", "These keep running, but might not be rescheduled if they stopped";
         Assumes: "前提", "Assuming";

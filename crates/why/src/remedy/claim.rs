@@ -441,7 +441,7 @@ fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
         PodSpec { namespace: spec.namespace.clone(), ..PodSpec::new(new_name()?, vec![spec.name.clone()]) };
     let name = claim.name();
     Some(Plan::new(
-        say!("{name} を使う Pod を起動する。", "Start a pod that uses {name}."),
+        say!("PVC {name} を使う Pod を起動する。", "Start a pod that uses PVC {name}."),
         [Command::Join(Node::ready(new_name()?).spec), Command::CreatePod(pod)].map(Action::manual),
     ))
 }

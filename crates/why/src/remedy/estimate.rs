@@ -26,8 +26,7 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, answer: &mu
     if answer.ends != Ends::Itself {
         return;
     }
-    let omission = |gap: &Gap| matches!(gap, Gap::NoManifests | Gap::MissingKind(_) | Gap::MissingObject(_));
-    let Some(gap) = gaps(index, outcome, &[]).into_iter().find(|gap| !omission(gap)) else { return };
+    let Some(gap) = gaps(index, outcome, &[]).into_iter().find(|gap| !gap.is_omission()) else { return };
     (answer.ends, answer.within) = (Ends::Unknown, None);
     answer.outlook =
         say!("自然に回復するかどうかは判定できません。", "Cannot tell whether this recovers by itself.")

@@ -9,7 +9,7 @@ use crate::data_loss::Loss;
 use crate::shell::{cluster_options, in_namespace, is_plain};
 use crate::situation::{Claim, Kind, Pod, filled, text};
 use crate::unnamed;
-use tsunagu_model::cluster::{Command, Goal, PodId, VolumeId, World};
+use tsunagu_model::cluster::{self, Command, Goal, PodId, VolumeId, World};
 
 impl Context<'_> {
     /// The plan with its protective steps. Returns `None` if the simulator rejects it.
@@ -29,6 +29,7 @@ impl Context<'_> {
         self.check_operators(&mut plan);
         self.check_finalizers(&mut plan);
         plan.warnings.extend(self.unseen_claims(&plan, &end));
+        plan.warnings.extend(self.still_terminating(&end));
         // Nothing is started that a quota would keep from finishing.
         plan.actions.sort_by_key(|action| !matches!(action, Action::Manual(effect) if matches!(**effect, Command::DeleteQuota(..))));
         // The scheduler would reject a pod whose PVC is still missing.
@@ -104,6 +105,25 @@ impl Context<'_> {
             "Set the PV's reclaim policy to Retain: the input does not show whether its PVC is deleted with the pod (ownerReferences)."
         );
         Some(Plan::new(sentence, claims.filter_map(retain))).filter(|retain| !retain.actions.is_empty())
+    }
+
+    /// Warns of the PVCs that only a running pod keeps from being deleted in `end`.
+    fn still_terminating(&self, end: &World) -> impl Iterator<Item = Text> {
+        let held = end.claims().filter(|(_, claim)| {
+            let holds = |pod: &cluster::Pod| {
+                pod.ready
+                    && pod.spec.namespace == claim.spec.namespace
+                    && pod.spec.claims.contains(&claim.spec.name)
+            };
+            claim.deleted.is_some() && !claim.gone && end.pods().any(|(_, pod)| holds(pod))
+        });
+        held.filter_map(|(id, _)| self.claim(id)).map(|claim| {
+            let name = claim.name();
+            say!(
+                "PVC {name} は Terminating のままで、次に Pod が止まると削除されます。続けて pvc/{name} を診断してください。",
+                "PVC {name} stays Terminating and is deleted when its pod next stops: diagnose pvc/{name} next."
+            )
+        })
     }
 
     /// Warns if the plan ends pods whose PVCs or PVs may be Terminating, as far as the input shows.
@@ -298,8 +318,8 @@ impl Context<'_> {
             } else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
                 plan.describe(say!(
-                    "PV の claimRef.uid を消し、PVC {name} を作り直して再バインドする。",
-                    "To rebind the PV, clear its claimRef.uid and recreate PVC {name}."
+                    "事前に PVC {name} をファイルに保存して PV の claimRef.uid を消し、最後に PVC を作り直して再バインドする。",
+                    "Beforehand, save PVC {name} to a file and clear the PV's claimRef.uid. Finally recreate the PVC, which rebinds the PV."
                 ));
             }
         }

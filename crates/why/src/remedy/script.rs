@@ -359,18 +359,24 @@ fn pod_fields(edit: &PodEdit) -> Option<String> {
 
 /// The API server resets the UID, the timestamps and the status itself when the copy is created.
 fn manifest_patch(manifest: &Manifest) -> Option<String> {
+    // `kubectl create` would store the whole live object there, and the next `kubectl apply` would then try
+    // to remove immutable fields.
+    const LAST_APPLIED: &str = r#""kubectl.kubernetes.io/last-applied-configuration":null"#;
     const UNBOUND: &str =
         r#""pv.kubernetes.io/bind-completed":null,"volume.kubernetes.io/selected-node":null"#;
     Some(match manifest {
         // A pod cannot be created with the containers that `kubectl debug` has added.
         Manifest::Pod(_, edit) => {
-            format!(r#"{{"spec":{{{},"ephemeralContainers":null}}}}"#, pod_fields(edit)?)
+            format!(
+                r#"{{"metadata":{{"annotations":{{{LAST_APPLIED}}}}},"spec":{{{},"ephemeralContainers":null}}}}"#,
+                pod_fields(edit)?
+            )
         }
         Manifest::Claim(_, ClaimEdit::Rebind) => {
-            format!(r#"{{"metadata":{{"ownerReferences":null,"annotations":{{{UNBOUND}}}}}}}"#)
+            format!(r#"{{"metadata":{{"ownerReferences":null,"annotations":{{{LAST_APPLIED},{UNBOUND}}}}}}}"#)
         }
         Manifest::Claim(_, ClaimEdit::Provision(class)) => format!(
-            r#"{{"metadata":{{"annotations":{{{UNBOUND},"volume.beta.kubernetes.io/storage-class":null}}}},"spec":{{"storageClassName":"{}","volumeName":null,"selector":null}}}}"#,
+            r#"{{"metadata":{{"annotations":{{{LAST_APPLIED},{UNBOUND},"volume.beta.kubernetes.io/storage-class":null}}}},"spec":{{"storageClassName":"{}","volumeName":null,"selector":null}}}}"#,
             name(class)?
         ),
     })

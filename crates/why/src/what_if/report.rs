@@ -48,6 +48,7 @@ impl Report<'_, '_> {
         let (verdict, sentence) = match self.unsafe_headline(&losses, &blockers, &pods) {
             Some(Text { ja, en }) => (Verdict::Unsafe, say!("危険: {ja}", "Unsafe: {en}")),
             None if gaps.is_empty() => (Verdict::Safe, self.safe_headline(&pods)),
+            None if gaps.iter().all(Gap::is_omission) => (Verdict::Unknown, super::incomplete_input()),
             None => (
                 Verdict::Unknown,
                 say!(
@@ -348,6 +349,12 @@ impl Report<'_, '_> {
                 "安全: 起動が必要になる Pod も、削除される PV もありません。",
                 "Safe: no pod would have to start, and no PV would be deleted."
             ),
+            [PodOutcome { pod, .. }] if self.target.scaled.is_none() => {
+                say!(
+                    "安全: {pod} は停止し、代わりの Pod が{ja}起動します。",
+                    "Safe: {pod} would stop, and its replacement would run{en}."
+                )
+            }
             [PodOutcome { pod, .. }] => say!("安全: {pod} は{ja}起動します。", "Safe: {pod} would run{en}."),
             _ => say!(
                 "安全: 影響を受ける {count} 個の Pod はすべて{ja}起動します。",
