@@ -47,7 +47,7 @@ try {
   await shown('stopped answering');
   kubectl('delete pod -l app=web --force --grace-period=0');
   await page.locator('#waits li[data-ends="itself"] a').click();
-  await page.locator('[data-ends="itself"] [data-action="try"]').click();
+  await page.locator('[data-ends="itself"] [data-action="try"]').last().click();
   await shown('A forecast', 'node-death');
 } finally {
   watch.kill();
