@@ -35,6 +35,7 @@ use crate::hash::fnv_1a;
 use crate::place::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
+use core::cell::OnceCell;
 use core::cmp::Reverse;
 use topology::Topology;
 use zone::Named;
@@ -48,7 +49,8 @@ struct Asked<'w> {
     unbound: Vec<(&'w Quantity, ClaimId, Vec<VolumeId>)>,
     single: SinglePods<'w>,
     zones: VolumeZones<'w>,
-    topology: Topology<'w>,
+    /// Visits every pod, so it is computed only once a node has passed the cheaper filters.
+    topology: OnceCell<Topology<'w>>,
 }
 
 /// For each claim that is still unbound, the free volume that it would take; `None`: one is made.
@@ -185,18 +187,11 @@ impl World {
                 _ => return Err(Rule::UnboundImmediate),
             }
         }
-        Ok(Asked {
-            pod,
-            bound,
-            unbound,
-            single,
-            zones: self.volume_zones(pod)?,
-            topology: self.topology(&pod.spec, &[]),
-        })
+        Ok(Asked { pod, bound, unbound, single, zones: self.volume_zones(pod)?, topology: OnceCell::new() })
     }
 
     /// Whether a node takes the pod (Filter); `without` are pods that are taken away.
-    fn fit(&self, asked: &Asked, id: NodeId, without: &[PodId]) -> Result<Choice, Rule> {
+    fn fit<'w>(&'w self, asked: &Asked<'w>, id: NodeId, without: &[PodId]) -> Result<Choice, Rule> {
         let (pod, node) = (asked.pod, &self.nodes[id.index()]);
         self.fit_node(&pod.spec, node, without)?;
         let away = without.iter().map(|id| &self.pods[id.index()]);
@@ -207,7 +202,7 @@ impl World {
         let choice = self.find_volumes(asked, id)?;
         asked.zones.fit(&node.labels)?;
         match without {
-            [] => asked.topology.filter(node)?,
+            [] => asked.topology.get_or_init(|| self.topology(&pod.spec, &[])).filter(node)?,
             _ => self.topology(&pod.spec, without).filter(node)?,
         }
         let mut others = self.pods_on(node, without);

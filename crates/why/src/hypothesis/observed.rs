@@ -82,9 +82,9 @@ impl Hypothesis {
         // Fencing or restarting a node also ends the unrelated pods that keep a PVC from being deleted.
         let unreachable =
             |pod: &&Pod| nodes.iter().any(|node| node.silent() && pod.on() == Some(&node.meta.name));
-        let ends_with_pod =
-            |claim: &&Claim| claim.meta.deleted.is_some() || !index.owning_pods(claim).is_empty();
-        let bystanders = input.claims.iter().filter(ends_with_pod).flat_map(users).filter(unreachable);
+        let terminating = input.claims.iter().filter(|claim| claim.meta.deleted.is_some());
+        let owned = index.owned_claims.iter().map(|(claim, _)| *claim);
+        let bystanders = terminating.chain(owned).flat_map(users).filter(unreachable);
         let wanted = pods.iter().copied().chain(claims.iter().copied().flat_map(users)).chain(bystanders);
         let mut slice = index.slice(wanted.collect(), None);
         if slice.pods.len() > MAX_PODS {

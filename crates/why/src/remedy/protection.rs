@@ -9,6 +9,7 @@ use crate::data_loss::Loss;
 use crate::shell::{cluster_options, in_namespace, is_plain};
 use crate::situation::{Claim, Kind, Pod, filled, text};
 use crate::unnamed;
+use std::cell::LazyCell;
 use tsunagu_model::cluster::{self, Command, Goal, PodId, VolumeId, World};
 
 impl Context<'_> {
@@ -164,7 +165,8 @@ impl Context<'_> {
     fn retain_unsimulated(&self, plan: &Plan, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let input = self.input;
         let stopped = |pod: &&Pod| plan.actions.iter().any(|action| action.may_stop(input, pod));
-        let stopped = Vec::from_iter(input.pods.iter().filter(stopped));
+        // Few inputs have a PVC for which this is needed.
+        let stopped = LazyCell::new(|| Vec::from_iter(input.pods.iter().filter(stopped)));
         let at_risk = |claim: &Claim| {
             let may_mount = |pod: &&Pod| {
                 pod.meta.may_be_in(&claim.meta.namespace)
@@ -176,10 +178,11 @@ impl Context<'_> {
                 || !input.lists(Kind::Pod) && workloads.any(|one| claim.meta.may_be_in(&one.namespace))
         };
         let fails_with_job = |claim: &Claim| {
-            stopped.iter().any(|pod| {
-                (&pod.meta.namespace, text(&pod.owner)) == (&claim.meta.namespace, text(&claim.owner))
-                    && input.last_attempt(pod).is_some_and(|job| job.deleted_when_finished)
-            })
+            text(&claim.owner).is_some_and(|owner| owner.starts_with("job/"))
+                && stopped.iter().any(|pod| {
+                    (&pod.meta.namespace, text(&pod.owner)) == (&claim.meta.namespace, text(&claim.owner))
+                        && input.last_attempt(pod).is_some_and(|job| job.deleted_when_finished)
+                })
         };
         let retain = |claim: &Claim| {
             let name = filled(&claim.volume)?;

@@ -114,8 +114,12 @@ fn initial_state<'s>(index: &Index<'s>, slice: &Slice<'s>, target: &Target<'s>) 
     // A Job that the action makes fail takes its PVCs with it, whichever of its pods is stopped.
     for (claim, converted) in slice.claims.iter().zip(&mut state.claims) {
         let stopped = |pod: &&Pod| target.pods.iter().any(|other| ptr::eq(*other, *pod));
-        if let Some(pod) =
-            index.owning_pods(claim).into_iter().filter(stopped).find(|pod| exhausts_job(index, pod, target))
+        if let Some(pod) = index
+            .owning_pods(claim)
+            .iter()
+            .copied()
+            .filter(stopped)
+            .find(|pod| exhausts_job(index, pod, target))
         {
             converted.owner = world::name(&pod.meta.name).map(ClaimOwner::Pod);
         }

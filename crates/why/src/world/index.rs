@@ -12,8 +12,8 @@ pub(crate) struct Index<'s> {
     /// By the name of a claim.
     users: HashMap<&'s str, Vec<&'s Pod>>,
     replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
-    /// The pods of Jobs that are deleted once they finish, by the Job's namespace and name.
-    cleaned_up_jobs: HashMap<(&'s str, &'s str), Vec<&'s Pod>>,
+    /// The PVCs that can be garbage-collected when a pod is deleted, each with those pods.
+    pub(crate) owned_claims: Vec<(&'s Claim, Vec<&'s Pod>)>,
     /// By the name of a volume.
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// The pods that have not terminated, by node.
@@ -51,7 +51,7 @@ impl<'s> Index<'s> {
             seen,
             users: HashMap::new(),
             replicas: HashMap::new(),
-            cleaned_up_jobs: HashMap::new(),
+            owned_claims: owned_claims(seen),
             attachments: HashMap::new(),
             newest_sets: HashMap::new(),
             attached: HashMap::new(),
@@ -62,12 +62,6 @@ impl<'s> Index<'s> {
             pod.claim_names().for_each(|claim| index.users.entry(claim).or_default().push(pod));
             if let Some(key) = key(pod).filter(|_| !pod.finished()) {
                 index.replicas.entry(key).or_default().push(pod);
-            }
-            let job = seen
-                .controller_of(pod)
-                .filter(|owner| owner.job.is_some_and(|job| job.deleted_when_finished));
-            if let Some(job) = job.filter(|_| !pod.finished()) {
-                index.cleaned_up_jobs.entry((&job.meta.namespace, &job.meta.name)).or_default().push(pod);
             }
             if let Some(node) = pod.on().filter(|_| !pod.finished()) {
                 index.pods_on.entry(node).or_default().push(pod);
@@ -161,16 +155,9 @@ impl<'s> Index<'s> {
         self.seen.volumes.get("", text(&claim.volume)?)
     }
 
-    /// The pods whose deletion can get a PVC garbage-collected: its owner, or the pods of a Job that owns it
-    /// and is deleted after failing.
-    pub(crate) fn owning_pods(&self, claim: &Claim) -> Vec<&'s Pod> {
-        let (namespace, name) = (claim.meta.namespace.as_str(), &claim.meta.name);
-        match text(&claim.owner).and_then(|owner| owner.split_once('/')) {
-            None => self.users(namespace, name).filter(|pod| pod.ephemeral.contains(name)).collect(),
-            Some(("pod", pod)) => self.seen.pods.get(namespace, pod).into_iter().collect(),
-            Some(("job", job)) => self.cleaned_up_jobs.get(&(namespace, job)).cloned().unwrap_or_default(),
-            Some(_) => Vec::new(),
-        }
+    /// The pods whose deletion can get a PVC garbage-collected.
+    pub(crate) fn owning_pods(&self, claim: &Claim) -> &[&'s Pod] {
+        self.owned_claims.iter().find(|(owned, _)| ptr::eq(*owned, claim)).map_or(&[], |(_, pods)| pods)
     }
 
     /// When the last pod that used an attachment was seen to go.
@@ -211,8 +198,8 @@ impl<'s> Index<'s> {
             }
         }
         // A PVC is garbage-collected with the pod that owns it, even if that pod does not mount it.
-        for claim in self.seen.claims.iter() {
-            if self.owning_pods(claim).into_iter().any(|pod| pods.contains(&ptr::from_ref(pod)))
+        for &(claim, ref owners) in &self.owned_claims {
+            if owners.iter().any(|pod| pods.contains(&ptr::from_ref(*pod)))
                 && claims.insert(ptr::from_ref(claim))
             {
                 slice.claims.push(claim);
@@ -228,4 +215,29 @@ impl<'s> Index<'s> {
         slice.volumes.retain(|volume| volumes.insert(&volume.meta.name));
         slice
     }
+}
+
+/// The PVCs that belong to a pod, or to a Job that is deleted after failing, each with that pod or the Job's pods.
+fn owned_claims(seen: &Situation) -> Vec<(&Claim, Vec<&Pod>)> {
+    let mut by_job: HashMap<(&str, &str), Vec<&Pod>> = HashMap::new();
+    let mut by_ephemeral_claim = HashMap::new();
+    for pod in seen.pods.iter() {
+        let namespace = pod.meta.namespace.as_str();
+        by_ephemeral_claim.extend(pod.ephemeral.iter().map(|claim| ((namespace, claim.as_str()), pod)));
+        let job =
+            seen.controller_of(pod).filter(|owner| owner.job.is_some_and(|job| job.deleted_when_finished));
+        if let Some(job) = job.filter(|_| !pod.finished()) {
+            by_job.entry((namespace, &job.meta.name)).or_default().push(pod);
+        }
+    }
+    let owners = |claim: &Claim| {
+        let namespace = claim.meta.namespace.as_str();
+        match text(&claim.owner).and_then(|owner| owner.split_once('/')) {
+            None => Some(vec![*by_ephemeral_claim.get(&(namespace, claim.meta.name.as_str()))?]),
+            Some(("pod", pod)) => Some(vec![seen.pods.get(namespace, pod)?]),
+            Some(("job", job)) => by_job.get(&(namespace, job)).cloned(),
+            Some(_) => None,
+        }
+    };
+    seen.claims.iter().filter_map(|claim| Some((claim, owners(claim)?))).collect()
 }

@@ -40,7 +40,8 @@ impl World {
         if !pod.selects(node) || own.excluded_nodes.contains(&node.spec.name) {
             return Err(Rule::SelectorMismatch);
         }
-        if self.residents(node, without).any(|other| own.has_port_conflict(other.scheduling)) {
+        let mut residents = self.residents(node, without);
+        if !own.host_ports.is_empty() && residents.any(|other| own.has_port_conflict(other.scheduling)) {
             return Err(Rule::HostPortConflict);
         }
         let insufficient = node.spec.allocatable.as_ref().is_some_and(|allocatable| {
