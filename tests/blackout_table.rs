@@ -26,8 +26,8 @@
 use std::fmt::Write;
 use std::fs;
 use std::path::Path;
+use tsunagu_lessons::blackout::{Answer, Back, Command, Example, Layout, Part, Question, Risk, Served, Step};
 use tsunagu_model::Model;
-use tsunagu_model::blackout::{Answer, Back, Command, Example, Layout, Part, Question, Risk, Served, Step};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
 use tsunagu_words::{Lang, blackout as words};
@@ -85,7 +85,7 @@ fn told(layout: &Layout, answer: &Answer) -> String {
     if answer.writes != Back::Kept {
         line("writes", back(answer.writes));
     }
-    let lost = |serves: fn(&tsunagu_model::blackout::Since<bool>) -> bool| {
+    let lost = |serves: fn(&tsunagu_lessons::blackout::Since<bool>) -> bool| {
         let at = layout.of(Part::Control).zip(&answer.controls).filter(move |(_, one)| !serves(one));
         at.map(|(at, _)| machine(at)).collect::<Vec<_>>().join(" ")
     };
@@ -132,7 +132,7 @@ fn told(layout: &Layout, answer: &Answer) -> String {
         }
     }
     for (at, session) in answer.sessions.iter().enumerate() {
-        let told = |one: tsunagu_model::blackout::Standing| match one.rule() {
+        let told = |one: tsunagu_lessons::blackout::Standing| match one.rule() {
             Some(rule) => format!("{} ({})", one.as_str(), rule.as_str()),
             None => one.as_str().to_string(),
         };

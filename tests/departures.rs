@@ -6,8 +6,8 @@
 mod stage;
 
 use stage::{Stage, name};
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
 use tsunagu_model::Model;
-use tsunagu_model::volume::chapter::{NODE_A, NODE_B, Settings};
 use tsunagu_model::volume::{AccessMode, ClaimPhase, Command, Event, VolumePhase};
 
 #[test]

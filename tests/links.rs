@@ -3,12 +3,12 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use tsunagu_model::blackout::saved as blackout;
-use tsunagu_model::cluster::rule_book;
-use tsunagu_model::permalink::{self, BadLink};
+use tsunagu_lessons::blackout::state as blackout;
+use tsunagu_lessons::permalink::{self, BadLink};
+use tsunagu_lessons::rule_book;
+use tsunagu_lessons::volumes::script::{self, Expectation, Script, Title};
+use tsunagu_lessons::volumes::{LESSON, NODE_A, NODE_B, Press, Settings};
 use tsunagu_model::place::{Name, Zone};
-use tsunagu_model::volume::chapter::{LESSON, NODE_A, NODE_B, Press, Settings};
-use tsunagu_model::volume::script::{self, Expectation, Script, Title};
 use tsunagu_model::volume::{AccessMode, Binding, ClaimSpec, Class, Command, Given, Node, Reclaim, World};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_web::lesson::LESSONS;
@@ -393,7 +393,7 @@ fn links_of_old_still_open() {
 /// The lesson once wrote every press into its links. What went wrong there goes wrong again.
 #[test]
 fn links_of_late_binding_open_in_its_present_form() {
-    use tsunagu_model::sandbox::guide::{Change, LESSON, Step};
+    use tsunagu_lessons::late_binding::{Change, LESSON, Step};
     for (link, change) in [
         ("v1.late-binding.unmount.69b019", Change::LeftOut(Step::Unmount)),
         ("v1.late-binding.HostToContainer.2.Immediate.nfs.cvspbrwd-f.526416", Change::LeftOut(Step::Unmount)),

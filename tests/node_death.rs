@@ -1,8 +1,8 @@
 //! What the lesson `node-death` draws is what the model's table of outcomes says.
 
+use tsunagu_lessons::node_death::LATEST;
+use tsunagu_lessons::node_death::history::{END, WAITS, Wait, scenes};
 use tsunagu_model::cluster::Rule;
-use tsunagu_model::cluster::saved::LATEST;
-use tsunagu_model::cluster::scenes::{END, WAITS, Wait, scenes};
 use tsunagu_model::cluster::small::{Failure, Outage, Remedy, Workload};
 use tsunagu_model::time::Millis;
 

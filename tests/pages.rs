@@ -4,7 +4,7 @@
 mod html;
 
 use html::{count, html, lesson};
-use tsunagu_model::permalink;
+use tsunagu_lessons::permalink;
 use tsunagu_web::lesson::LESSONS;
 use tsunagu_web::page::{Page, PageProps, Route};
 use tsunagu_web::style::{PAGE_STYLE, STYLE};

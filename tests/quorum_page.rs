@@ -4,9 +4,9 @@
 mod html;
 
 use html::{count, lesson};
-use tsunagu_model::permalink;
-use tsunagu_model::quorum::chapter::Text;
-use tsunagu_model::quorum::{Command, Domains, Plan};
+use tsunagu_lessons::permalink;
+use tsunagu_lessons::quorum::{Plan, Text};
+use tsunagu_model::quorum::{Command, Domains};
 use tsunagu_words::Lang;
 
 /// The lesson after these domains of a placement were lost, in English.

@@ -8,8 +8,8 @@ mod placed;
 
 use placed::{domain, member};
 use std::collections::BTreeSet;
+use tsunagu_lessons::quorum::Text;
 use tsunagu_model::Model;
-use tsunagu_model::quorum::chapter::Text;
 use tsunagu_model::quorum::{
     Actor, Command, Domains, Event, Kind, Members, Needs, Pause, Refusal, Rule, Work, World,
 };

@@ -7,8 +7,8 @@ mod placed;
 
 use placed::{member, mesh, set};
 use std::collections::BTreeSet;
+use tsunagu_lessons::quorum::Text;
 use tsunagu_model::Model;
-use tsunagu_model::quorum::chapter::Text;
 use tsunagu_model::quorum::{
     Command, Domains, Event, Kind, MemberId, Members, Needs, Pause, Placement, Refusal, Rule, Settings, Work,
     World,
@@ -447,8 +447,8 @@ fn no_walk_breaks_a_world() {
 /// What the page does with a link: the same history again.
 #[test]
 fn a_link_leads_to_the_same_history() {
-    use tsunagu_model::permalink;
-    use tsunagu_model::quorum::{LESSON, Plan};
+    use tsunagu_lessons::permalink;
+    use tsunagu_lessons::quorum::{LESSON, Plan};
     for text in Text::ALL {
         let plan = Plan::text(text);
         let mut timeline = plan.clone().replay([]);

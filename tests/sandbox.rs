@@ -3,10 +3,10 @@
 #![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeSet;
+use tsunagu_lessons::late_binding::latency::{Basis, cold, warm};
+use tsunagu_lessons::late_binding::matrix::{Help, Route};
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;
-use tsunagu_model::sandbox::latency::{Basis, cold, warm};
-use tsunagu_model::sandbox::matrix::{Help, Route};
 use tsunagu_model::sandbox::{
     About, Access, Actor, ClaimId, ClaimSpec, Command, Event, Mark, Mode, Owner, PodId, Propagation, Refusal,
     Rule, SandboxId, Strategy, Tamper, Target, Template, VolumeId, VolumeSpec, World, board,

@@ -3,12 +3,12 @@
 // A command that is refused is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
+use tsunagu_lessons::reclaim;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::seen::ClaimPhase;
 use tsunagu_model::cluster::small::{self, Workload};
 use tsunagu_model::cluster::{
     ClaimId, ClassId, Command, Forecast, Goal, Operation, PodId, Quantity, Rule, VolumeId, When, World,
-    reclaim,
 };
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};

@@ -3,8 +3,8 @@
 // A world that cannot be built is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
+use tsunagu_lessons::rule_book::static_provisioning::{Field, Fit, Outcome, RULES, Request, VOLUMES};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::static_provisioning::{Field, Fit, Outcome, RULES, Request, VOLUMES};
 use tsunagu_model::cluster::{ClaimId, Command, Modes, Rule};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;

@@ -5,8 +5,8 @@ mod html;
 
 use html::{count, lesson};
 use std::path::Path;
+use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::Timeline;
-use tsunagu_model::volume::script::Script;
 use tsunagu_story::{Story, files};
 use tsunagu_words::Lang;
 

@@ -9,9 +9,9 @@ mod stage;
 
 use stage::Stage;
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_model::permalink::BadLink;
+use tsunagu_lessons::permalink::BadLink;
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
 use tsunagu_model::place::Name;
-use tsunagu_model::volume::chapter::{NODE_A, NODE_B, Press, Settings};
 use tsunagu_model::volume::{AccessMode, Binding, Event, Given, Reclaim, Refusal, Rule, World};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_words::volume::{self, Departure};

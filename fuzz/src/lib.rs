@@ -1,9 +1,9 @@
 //! What must hold for any input whatever. cargo-fuzz calls these with what libFuzzer thinks of,
 //! `tests/fuzz.rs` with the seeds and a fixed number of changes to them, on any toolchain.
 
-use tsunagu_model::permalink::{self, BadLink};
-use tsunagu_model::volume::chapter::{LESSON, Press, Settings};
-use tsunagu_model::volume::script::Script;
+use tsunagu_lessons::permalink::{self, BadLink};
+use tsunagu_lessons::volumes::script::Script;
+use tsunagu_lessons::volumes::{LESSON, Press, Settings};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, volume};
 use tsunagu_words::Lang;

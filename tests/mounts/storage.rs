@@ -3,7 +3,7 @@
 use crate::bench::{Bench, linux};
 use crate::rows::{Compared, error_of, files, lingering, say};
 use serde_json::{Value, json};
-use tsunagu_model::sandbox::latency::{self, Stretch};
+use tsunagu_lessons::late_binding::latency::{self, Stretch};
 use tsunagu_model::sandbox::{Access, Command, Event, Mark, Mode, Owner, Tamper, Target, Template};
 
 pub(crate) fn nfs(id: &str, result: &Value, said: &mut Compared) {

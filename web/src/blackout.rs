@@ -16,15 +16,15 @@ use impact::Impact;
 use losses::Losses;
 use next::next;
 use plan::Plan;
-use tsunagu_model::blackout::saved::{self, Lasts, Press, Saved};
-use tsunagu_model::blackout::{Example, Rule};
+use tsunagu_lessons::blackout::state::{self, Lasts, Press, Saved};
+use tsunagu_lessons::blackout::{Example, Rule};
 use tsunagu_words::blackout::{self as words, Label};
 use tsunagu_words::{Listing, Tone};
 use yew::prelude::*;
 
 /// Its entry in the list of lessons.
 pub const LESSON: Lesson = Lesson {
-    slug: saved::LESSON,
+    slug: state::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <Blackout ..props /> },
     read: |body| Saved::read(body).map(|_| ()),

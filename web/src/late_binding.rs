@@ -12,15 +12,15 @@ use demo::{Action, Demo};
 use frame::Frame;
 use notes::Notes;
 use std::rc::Rc;
+use tsunagu_lessons::late_binding::{self, Change, Outcome, Step};
 use tsunagu_model::sandbox::Rule;
-use tsunagu_model::sandbox::guide::{self, Change, Outcome, Step};
 use tsunagu_words::Listing;
 use tsunagu_words::sandbox::{self as words, Label};
 use yew::prelude::*;
 
 /// Its entry in the list of lessons.
 pub const LESSON: Lesson = Lesson {
-    slug: guide::LESSON,
+    slug: late_binding::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <LateBinding ..props /> },
     read: |body| Change::read(body).map(|_| ()),

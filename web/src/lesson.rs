@@ -2,7 +2,7 @@
 
 use crate::{blackout, late_binding, node_death, quorum, reclaim, rule_book, volumes};
 use serde::Serialize;
-use tsunagu_model::permalink::{self, BadLink};
+use tsunagu_lessons::permalink::{self, BadLink};
 use tsunagu_words::{Lang, bad_link, unknown_lesson};
 use yew::prelude::*;
 

@@ -13,8 +13,8 @@ use demo::{Action, Answer, Demo};
 use picture::Picture;
 use remedies::Remedies;
 use std::rc::Rc;
-use tsunagu_model::cluster::saved::{self, GUESSES, LATEST, Saved};
-use tsunagu_model::cluster::scenes::WAITS;
+use tsunagu_lessons::node_death::history::WAITS;
+use tsunagu_lessons::node_death::{self, GUESSES, LATEST, Saved};
 use tsunagu_model::cluster::small::{Failure, Outage, Workload};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
@@ -25,7 +25,7 @@ use yew::prelude::*;
 
 /// Its entry in the list of lessons.
 pub const LESSON: Lesson = Lesson {
-    slug: saved::LESSON,
+    slug: node_death::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <NodeDeath ..props /> },
     read: |body| Saved::read(body).map(|_| ()),

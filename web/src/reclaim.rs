@@ -7,7 +7,7 @@ use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use crate::parts::{Button, Choice, ChoiceOption, Icon, Shape, Tools, Verdict};
 use demo::{Action, Demo, Next};
-use tsunagu_model::cluster::reclaim::{self as link, FIRST, Press};
+use tsunagu_lessons::reclaim::{self as link, FIRST, Press};
 use tsunagu_model::cluster::{PodPhase, Rule, VolumePhase};
 use tsunagu_model::volume::Reclaim;
 use tsunagu_words::reclaim::{self as words, Label};

@@ -3,15 +3,16 @@
 //! Only the page asks for it, and so it is no part of [`Lesson`](crate::lesson::Lesson): the element would carry it unused.
 
 use std::fmt::Write;
+use tsunagu_lessons::permalink::{self, BadLink};
+use tsunagu_lessons::rule_book::static_provisioning::Request;
+use tsunagu_lessons::volumes::script::Script;
+use tsunagu_lessons::volumes::{self, Press, to_cluster};
+use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
 use tsunagu_model::cluster::small::{Outage, Remedy};
-use tsunagu_model::cluster::static_provisioning::Request;
-use tsunagu_model::cluster::{Command, Event, World, reclaim, rule_book, saved, translated};
-use tsunagu_model::permalink::{self, BadLink};
-use tsunagu_model::sandbox::{self, Containers, guide};
+use tsunagu_model::cluster::{Command, Event, World};
+use tsunagu_model::sandbox::{self, Containers};
 use tsunagu_model::time::{Millis, Pace};
-use tsunagu_model::volume::chapter::{self, Press};
-use tsunagu_model::volume::script::Script;
-use tsunagu_model::{Model, Timeline, blackout, quorum};
+use tsunagu_model::{Model, Timeline};
 use tsunagu_why::kubectl::Kubectl;
 use tsunagu_words::why::Label;
 
@@ -23,15 +24,14 @@ use tsunagu_words::why::Label;
 pub fn shown(code: &str) -> Result<Option<String>, BadLink> {
     let (lesson, body) = permalink::decode(code)?;
     match lesson {
-        chapter::LESSON => volumes(body),
-        saved::LESSON => node_death(body),
+        volumes::LESSON => volumes(body),
+        node_death::LESSON => node_death(body),
         rule_book::LESSON => rule_book(body),
         reclaim::LESSON => reclaim(body),
         quorum::LESSON => quorum::Plan::read(body).map(|(plan, done)| Some(etcdctl(plan.replay(done).now()))),
-        blackout::saved::LESSON => blackout(body),
-        guide::LESSON => {
-            guide::Change::read(body).map(|change| Some(sandboxes(guide::Run::new(change).end())))
-        }
+        blackout::state::LESSON => blackout(body),
+        late_binding::LESSON => late_binding::Change::read(body)
+            .map(|change| Some(sandboxes(late_binding::Run::new(change).end()))),
         _ => Ok(None),
     }
 }
@@ -39,14 +39,16 @@ pub fn shown(code: &str) -> Result<Option<String>, BadLink> {
 /// What the reader must know of the text to which a code leads.
 #[must_use]
 pub fn caveat(code: &str) -> Option<Label> {
-    matches!(permalink::decode(code), Ok((guide::LESSON, _))).then_some(Label::PastKubernetes)
+    matches!(permalink::decode(code), Ok((late_binding::LESSON, _))).then_some(Label::PastKubernetes)
 }
 
 /// Whether [`shown`] has a text. It is asked after each press, so what always has one is not played.
 #[must_use]
 pub fn shows(code: &str) -> bool {
-    matches!(permalink::decode(code), Ok((quorum::LESSON | blackout::saved::LESSON | guide::LESSON, _)))
-        || shown(code).is_ok_and(|text| text.is_some())
+    matches!(
+        permalink::decode(code),
+        Ok((quorum::LESSON | blackout::state::LESSON | late_binding::LESSON, _))
+    ) || shown(code).is_ok_and(|text| text.is_some())
 }
 
 /// The objects around the volumes, and more of what is not well.
@@ -92,18 +94,18 @@ fn volumes(body: &str) -> Result<Option<String>, BadLink> {
         }
         // Not a story: then it must be a link of the chapter's.
         Err(BadLink::Unknown { part: 1 }) => {
-            let (settings, presses) = chapter::Settings::read(body)?;
+            let (settings, presses) = volumes::Settings::read(body)?;
             Press::replay(settings, presses)
         }
         Err(bad) => return Err(bad),
     };
-    let (world, history) = translated::cluster(&timeline);
+    let (world, history) = to_cluster::cluster(&timeline);
     Ok(kubectl(&world, &history))
 }
 
 /// The moment in which somebody has to act, and has not yet.
 fn node_death(body: &str) -> Result<Option<String>, BadLink> {
-    let saved = saved::Saved::read(body)?;
+    let saved = node_death::Saved::read(body)?;
     let outage = Outage { remedy: Remedy::Wait, ..saved.outage };
     let mut world = outage.world(Pace::Usual);
     let commands = outage.commands(&world);
@@ -131,7 +133,7 @@ fn reclaim(body: &str) -> Result<Option<String>, BadLink> {
 
 /// Just before what was lost returns. Without a leader `kubectl` gets no answer, and only etcd can be asked.
 fn blackout(body: &str) -> Result<Option<String>, BadLink> {
-    let saved = blackout::saved::Saved::read(body)?;
+    let saved = blackout::state::Saved::read(body)?;
     let world = crate::blackout::world(saved.asked(saved.presses.len()));
     let Some(answer) = world.answer() else { return Ok(kubectl(&world.at_work().cluster, &[])) };
     let dark = &answer.dark;
@@ -170,7 +172,7 @@ fn sandboxes(world: &sandbox::World) -> String {
 }
 
 /// Every member is asked by its own address: the list of them all needs a majority.
-fn etcdctl(world: &quorum::World) -> String {
+fn etcdctl(world: &tsunagu_model::quorum::World) -> String {
     let (placement, reach) = (world.placement(), world.reach());
     let (up, learners) = (placement.up(world.failed()), placement.learners());
     let (mut addresses, mut silent, mut rows) = (Vec::new(), String::new(), String::new());
@@ -216,7 +218,7 @@ mod tests {
 
     #[test]
     fn what_waits_beside_the_way_of_the_guide_is_answered_too() {
-        let volumes = |body: &str| cause(&permalink::encode(chapter::LESSON, body));
+        let volumes = |body: &str| cause(&permalink::encode(volumes::LESSON, body));
         assert_eq!(volumes("ReadWriteOncePod.Immediate.off.Delete.a0m0m0"), Some(Cause::Rwop));
         assert_eq!(
             volumes("ReadWriteOnce.WaitForFirstConsumer.off.Delete."),
@@ -236,10 +238,10 @@ mod tests {
 
     #[test]
     fn a_blackout_and_a_sandbox_are_answered_as_their_lessons_say() {
-        let night = |body| cause(&permalink::encode(blackout::saved::LESSON, body));
+        let night = |body| cause(&permalink::encode(blackout::state::LESSON, body));
         assert_eq!(night("two-sites.hv-a"), Some(Cause::QuorumLost));
         assert_eq!(night("three-sites.site-a"), Some(Cause::NodeDead));
-        for change in guide::Change::all() {
+        for change in late_binding::Change::all() {
             // A table does not show why a pod is terminating.
             let terminating = shown(&change.link()).expect("a link").expect("a text").contains("Terminating");
             assert!(
@@ -247,14 +249,14 @@ mod tests {
                 "{change:?}"
             );
         }
-        let stuck = shown(&guide::Change::LeftOut(guide::Step::Unmount).link());
+        let stuck = shown(&late_binding::Change::LeftOut(late_binding::Step::Unmount).link());
         assert!(stuck.expect("a link").expect("a text").contains("Terminating"));
-        assert_eq!(cause(&guide::Change::None.link()), Some(Cause::Healthy));
+        assert_eq!(cause(&late_binding::Change::None.link()), Some(Cause::Healthy));
     }
 
     #[test]
     fn a_pod_that_nothing_makes_again_is_deleted_and_not_scaled() {
-        let code = permalink::encode(chapter::LESSON, "ReadWriteOnce.Immediate.off.Delete.a0m0a1");
+        let code = permalink::encode(volumes::LESSON, "ReadWriteOnce.Immediate.off.Delete.a0m0a1");
         let seen = tsunagu_why::read(&shown(&code).expect("a link").expect("a text"));
         let answers = tsunagu_why::answer(&seen, tsunagu_words::Lang::En);
         assert!(answers.answers[0].ways[1].commands[0].contains("kubectl delete pod web-1 "));
@@ -263,7 +265,7 @@ mod tests {
     #[test]
     fn where_a_terminal_tells_nothing_there_is_no_text() {
         let text = |lesson, body| shown(&permalink::encode(lesson, body));
-        assert_eq!(text(saved::LESSON, "StatefulSet.power."), Ok(None), "the guess is still to be made");
+        assert_eq!(text(node_death::LESSON, "StatefulSet.power."), Ok(None), "the guess is still to be made");
         assert_eq!(text(rule_book::LESSON, "claim.s0"), Ok(None), "the claim is refused");
         assert_eq!(text(reclaim::LESSON, "Delete.cp"), Ok(None), "claim and pod are gone");
         assert_eq!(text(rule_book::LESSON, "claim.z"), Err(BadLink::Unknown { part: 2 }));

@@ -17,17 +17,17 @@ use next::Next;
 use picture::Picture;
 use settings::SettingsRows;
 use story::Story;
-use tsunagu_model::permalink::BadLink;
+use tsunagu_lessons::permalink::BadLink;
+use tsunagu_lessons::volumes;
+use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::volume::Rule;
-use tsunagu_model::volume::chapter;
-use tsunagu_model::volume::script::Script;
 use tsunagu_words::Listing;
 use tsunagu_words::volume::{self as words, Departure, Label};
 use yew::prelude::*;
 
 /// Its entry in the list of lessons.
 pub const LESSON: Lesson =
-    Lesson { slug: chapter::LESSON, title: |lang| Label::Title.text(lang), view, read };
+    Lesson { slug: volumes::LESSON, title: |lang| Label::Title.text(lang), view, read };
 
 /// What the page has around it.
 pub const ARTICLE: Article = Article {
@@ -49,7 +49,7 @@ fn view(props: LessonProps) -> Html {
 fn read(body: &str) -> Result<(), BadLink> {
     match Script::read(body) {
         // Not a story: then it must be a link of the chapter's.
-        Err(BadLink::Unknown { part: 1 }) => chapter::Settings::read(body).map(|_| ()),
+        Err(BadLink::Unknown { part: 1 }) => volumes::Settings::read(body).map(|_| ()),
         story => story.map(|_| ()),
     }
 }

@@ -3,8 +3,8 @@
 use crate::files::{self, Unread};
 use crate::output::Output;
 use std::path::Path;
-use tsunagu_model::permalink::{self, BadLink};
-use tsunagu_model::volume::script::Script;
+use tsunagu_lessons::permalink::{self, BadLink};
+use tsunagu_lessons::volumes::script::Script;
 use tsunagu_story::{Story, volume};
 
 /// A story of `volume` opens in its lesson, where it can be played on. Whatever the page cannot open is refused here.

@@ -10,9 +10,9 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Output, Stdio};
 use support::{GOOD, code, err, fed, out, program, spoiled};
-use tsunagu_model::permalink;
+use tsunagu_lessons::permalink;
+use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::volume::Rule;
-use tsunagu_model::volume::script::Script;
 
 fn run(words: &[&str]) -> Output {
     program(words).output().unwrap()

@@ -2,14 +2,14 @@
 //! back, whose files are safe.
 //!
 //! A [`Layout`] is one small cluster over a few sites. A [`Question`] says what is lost and for how
-//! long; the [`Answer`] is what the three models say to it, joined by time: [`quorum`](crate::quorum)
-//! who leads and reaches whom, [`cluster`](crate::cluster) what controllers, kubelets and pods do,
-//! [`sandbox`](crate::sandbox) what becomes of sessions. No rule of theirs stands here; those that
+//! long; the [`Answer`] is what the three models say to it, joined by time: [`quorum`](tsunagu_model::quorum)
+//! who leads and reaches whom, [`cluster`](tsunagu_model::cluster) what controllers, kubelets and pods do,
+//! [`sandbox`](tsunagu_model::sandbox) what becomes of sessions. No rule of theirs stands here; those that
 //! do join the answers: who is served at which balancer, and what a store that is lost takes along.
 //!
 //! ```
 //! use tsunagu_model::Model;
-//! use tsunagu_model::blackout::{Back, Command, Question, Example};
+//! use tsunagu_lessons::blackout::{Back, Command, Question, Example};
 //!
 //! // Two of three voters on one hypervisor, which is lost for good.
 //! let mut world = Example::TwoSites.world();
@@ -36,11 +36,11 @@ mod answer;
 mod example;
 mod layout;
 mod nesting;
-mod play;
 mod rule;
-pub mod saved;
 mod service;
 mod sessions;
+mod simulation;
+pub mod state;
 mod world;
 
 pub use advice::Step;

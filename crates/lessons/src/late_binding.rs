@@ -5,21 +5,20 @@
 //! and the next session has begun before that is over.
 
 mod earlier;
+pub mod latency;
+pub mod matrix;
 
-use super::board::{self, POD, SESSION, VOLUME};
-use super::command::Command;
-use super::event::Event;
-use super::harm::Harm;
-use super::rule::Rule;
-use super::terms::{Cascade, ClaimId, ClaimSpec, Mark, Mode, PodId, Target, VolumeSpec};
-use super::things::Agent;
-use super::world::World;
-use crate::Model;
 use crate::permalink::{self, BadLink};
-use crate::place::{Name, NodeId};
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::convert::Infallible;
+use tsunagu_model::Model;
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::sandbox::board::{self, POD, SESSION, VOLUME};
+use tsunagu_model::sandbox::{
+    Agent, Cascade, ClaimId, ClaimSpec, Command, Event, Harm, Mark, Mode, PodId, Rule, Target, VolumeSpec,
+    World,
+};
 
 /// The lesson's name in links and pages.
 pub const LESSON: &str = "late-binding";
@@ -187,7 +186,7 @@ impl Run {
         let mut player = Player { world: board::board(), events: Vec::new() };
         // Whoever leaves a step out asks no guard.
         for &guard in Rule::GUARDS {
-            player.world.pass(guard, true);
+            let _ = player.world.apply(&Command::Pass { guard, past: true });
         }
         let mut moments = Vec::new();
         for step in Step::ALL {
@@ -218,7 +217,7 @@ impl Run {
     pub fn outcome(&self) -> Outcome {
         let worlds = || self.moments.iter().map(|moment| &moment.world);
         let harmed = |harm: Harm| worlds().any(|world| world.harms().contains(&harm));
-        let first = self.end().claims.first();
+        let first = self.end().claims().first();
         match () {
             () if harmed(Harm::FilesWiped(VOLUME)) => Outcome::FilesWiped,
             () if harmed(Harm::TwoWriters(VOLUME)) => Outcome::TwoWriters,
@@ -293,7 +292,7 @@ impl Player {
             Step::ClaimFinalizer => self.claim(made),
             Step::StopAgent => {
                 if change == Change::Drained {
-                    let node = self.world.pod(POD).node.unwrap_or(NodeId(0));
+                    let node = self.world.pod(POD).node.unwrap_or(NodeId::nth(0));
                     self.ask(&Command::Drain { node });
                     // The session was not to end, so nobody unmounts before the grace period is over.
                     self.ask(&Command::Settle);
@@ -322,10 +321,10 @@ impl Player {
     }
 
     fn claim(&mut self, finalizer: bool) {
-        let name = Name::numbered("session-", self.world.claims.len() + 1);
-        let claim = ClaimId(self.world.claims.len() as u32);
+        let name = Name::numbered("session-", self.world.claims().len() + 1);
+        let claim = ClaimId::nth(self.world.claims().len() as u32);
         self.ask(&Command::Claim { spec: ClaimSpec { finalizer, ..ClaimSpec::new(name) } });
-        if self.world.volumes.is_empty() {
+        if self.world.volumes().is_empty() {
             let spec = VolumeSpec { files: FILES, ..VolumeSpec::new(Name::made("data-1")) };
             self.ask(&Command::Provision { spec });
         }
@@ -336,7 +335,7 @@ impl Player {
     /// The guide's way to resume: a new claim, and the same volume.
     fn next_session(&mut self) {
         self.claim(true);
-        let next = ClaimId(self.world.claims.len() as u32 - 1);
+        let next = ClaimId::nth(self.world.claims().len() as u32 - 1);
         if let Some(pod) = self.world.pod_of(next) {
             for command in
                 [Command::Protect { pod }, mount(pod), Command::Signal { pod, mark: Mark::Directory }]

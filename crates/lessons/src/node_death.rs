@@ -3,10 +3,12 @@
 //! last two had `b`, a remedy to compare with, and a fourth part, a moment to look at; both are read
 //! and mean nothing now.
 
-use super::small::{ACTS_AFTER, Failure, Outage, Remedy, Workload};
+pub mod history;
+
 use crate::permalink::{self, BadLink, dot};
-use crate::time::Millis;
 use alloc::string::String;
+use tsunagu_model::cluster::small::{ACTS_AFTER, Failure, Outage, Remedy, Workload};
+use tsunagu_model::time::Millis;
 
 /// The lesson's name in links.
 pub const LESSON: &str = "node-death";

@@ -3,7 +3,7 @@
 //! Only letters, digits, `-`, `_` and `.` occur, so that a link survives chats, mails and
 //! shells without quoting. The check finds damage (a cut end, a changed letter); it protects
 //! from nobody. What the body says is the lesson's affair: for `volumes` see
-//! [`crate::volume::chapter`] and [`crate::volume::script`].
+//! [`crate::volumes`] and [`crate::volumes::script`].
 
 use alloc::string::String;
 

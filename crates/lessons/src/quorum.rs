@@ -9,21 +9,20 @@
 //! round trip. In needs a space keeps groups apart, and an `o` those of one group. Letters and
 //! numbers are for ever.
 
-use super::chapter::Text;
-use super::command::Command;
-use super::election::Timers;
-use super::placement::{
-    Domain, Domains, Ends, Kind, Link, Member, MemberId, Members, Needs, Placement, Process, Role,
-};
-use super::rule::Refusal;
-use super::set::{Numbered, Set};
-use super::world::{Settings, World};
+mod examples;
+
+pub use examples::Text;
+
 use crate::parts::{Body, Parts};
 use crate::permalink::{self, BadLink};
-use crate::time::Millis;
-use crate::{Start, Timeline};
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
+use tsunagu_model::quorum::{
+    Command, Domain, Domains, Ends, Kind, Link, Member, MemberId, Members, Needs, Numbered, Placement,
+    Process, Refusal, Role, Set, Settings, Timers, World,
+};
+use tsunagu_model::time::Millis;
+use tsunagu_model::{Start, Timeline};
 
 /// The lesson's name in links.
 pub const LESSON: &str = "quorum";
@@ -90,9 +89,9 @@ impl Plan {
     /// The plan, and what was done, as a link. What is too long for one is refused when it is read.
     ///
     /// ```
-    /// use tsunagu_model::permalink;
-    /// use tsunagu_model::quorum::chapter::Text;
-    /// use tsunagu_model::quorum::{Command, Domains, Plan};
+    /// use tsunagu_lessons::permalink;
+    /// use tsunagu_lessons::quorum::{Text, Plan};
+    /// use tsunagu_model::quorum::{Command, Domains};
     ///
     /// let plan = Plan::text(Text::TwoSites);
     /// let vpn = Text::TwoSites.placement().domain_named("vpn").expect("of the text");
@@ -145,7 +144,8 @@ impl Plan {
 
 impl Start<World> for Plan {
     fn afresh(&self) -> World {
-        World::of(self.placement.clone(), self.settings, self.leader)
+        World::new(self.placement.clone(), self.settings, self.leader)
+            .unwrap_or_else(|_| unreachable!("`Plan::new` validated the leader"))
     }
 }
 
@@ -159,13 +159,13 @@ fn placed(body: &mut Body, picture: Option<Text>, placement: &Placement) {
         return body.text(text.as_str());
     }
     body.text(OWN);
-    body.number(placement.domains.len());
-    for domain in &placement.domains {
+    body.number(placement.domains().len());
+    for domain in placement.domains() {
         body.text(&domain.name);
         body.text(domain.kind.as_str());
     }
-    body.number(placement.members.len());
-    for member in &placement.members {
+    body.number(placement.members().len());
+    for member in placement.members() {
         body.text(&member.name);
         let role = match member.role {
             Role::Voter => "v",
@@ -180,8 +180,8 @@ fn placed(body: &mut Body, picture: Option<Text>, placement: &Placement) {
         body.text(&(String::from(role) + process));
         body.text(&needed(&member.needs));
     }
-    body.number(placement.links.len());
-    for link in &placement.links {
+    body.number(placement.links().len());
+    for link in placement.links() {
         let (letter, a, b) = match link.ends {
             Ends::Members(a, b) => ("m", a.index(), b.index()),
             Ends::Domains(a, b) => ("d", a.index(), b.index()),
@@ -383,48 +383,48 @@ fn command(parts: &mut Parts<'_>) -> Option<Command> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::placement::DomainId;
     use super::*;
+    use tsunagu_model::quorum::DomainId;
 
     #[test]
     fn an_own_placement_with_names_of_any_kind_comes_back() {
         let domain = |name: &str, kind| Domain { name: name.into(), kind };
         let domains = [domain("192.0.2.12", Kind::Host), domain("東京 A—B", Kind::Site)].into();
-        let (host, site) = (DomainId(0), DomainId(1));
+        let (host, site) = (DomainId::numbered(0), DomainId::numbered(1));
         let group = Domains::one(host).with(site);
         let members = [
             Member::voter("node-two.example", Needs([Domains::one(site), group].into())),
             Member::learner("学習者", Needs::default()),
         ];
         let link = Link {
-            ends: Ends::Members(MemberId(0), MemberId(1)),
+            ends: Ends::Members(MemberId::numbered(0), MemberId::numbered(1)),
             needs: Needs::all([host]),
             round_trip: Millis(20),
         };
         let placement = Placement::new(domains, members.into(), [link].into()).expect("sound");
         let settings = Settings { pre_vote: false, traffic: true, ..Settings::default() };
-        let plan = Plan::new(placement, settings, Some(MemberId(0))).expect("it leads");
+        let plan = Plan::new(placement, settings, Some(MemberId::numbered(0))).expect("it leads");
         let add = |learner| Command::Add {
             name: "m.3".into(),
             needs: Needs::all([site, host]),
             learner,
-            links: [(MemberId(1), Needs::all([host]), Millis(5))].into(),
+            links: [(MemberId::numbered(1), Needs::all([host]), Millis(5))].into(),
         };
         let all = [
             Command::Fail(group),
             Command::Repair(Domains::one(host)),
-            Command::LoseDisk(MemberId(1)),
-            Command::Write { via: MemberId(0), reaches: None },
-            Command::Write { via: MemberId(0), reaches: Some(Members::EMPTY) },
-            Command::Write { via: MemberId(0), reaches: Some(Members::first(2)) },
+            Command::LoseDisk(MemberId::numbered(1)),
+            Command::Write { via: MemberId::numbered(0), reaches: None },
+            Command::Write { via: MemberId::numbered(0), reaches: Some(Members::EMPTY) },
+            Command::Write { via: MemberId::numbered(0), reaches: Some(Members::first(2)) },
             add(true),
             add(false),
-            Command::Start(MemberId(2)),
-            Command::Promote(MemberId(2)),
-            Command::Remove(MemberId(2)),
-            Command::MoveLeader(MemberId(0)),
-            Command::Snapshot(MemberId(0)),
-            Command::ForceNewCluster(MemberId(0)),
+            Command::Start(MemberId::numbered(2)),
+            Command::Promote(MemberId::numbered(2)),
+            Command::Remove(MemberId::numbered(2)),
+            Command::MoveLeader(MemberId::numbered(0)),
+            Command::Snapshot(MemberId::numbered(0)),
+            Command::ForceNewCluster(MemberId::numbered(0)),
             Command::Restore,
         ];
         let link = plan.link(&all);

@@ -1,19 +1,16 @@
 //! A claim is deleted and made again: where are its data? The lesson `reclaim`, in a small cluster.
 
-use super::command::Command;
-use super::event::Event;
-use super::id::{ClaimId, PodId, VolumeId};
-use super::object::VolumePhase;
-use super::quantity::Quantity;
-use super::terms::{ClaimSpec, Class, Driver, NodeSpec, PodSpec};
-use super::world::{Given, World};
-use crate::Model;
 use crate::permalink::{self, BadLink};
-use crate::place::Name;
-use crate::time::Millis;
-use crate::volume::{AccessMode, Binding, Reclaim};
 use alloc::string::String;
 use alloc::vec::Vec;
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{
+    ClaimId, ClaimSpec, Class, Command, Driver, Event, Given, NodeSpec, PodId, PodSpec, Quantity, VolumeId,
+    VolumePhase, World,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
 /// The lesson's name in links.
 pub const LESSON: &str = "reclaim";

@@ -1,12 +1,14 @@
 //! The lesson `rule-book` as a link: `claim`, then each press of the reader as a part, a letter and what
 //! it takes: `claim.s20G.c1.a2`. Letters are for ever.
 
-use super::static_provisioning::{Field, Request, VOLUMES};
+pub mod static_provisioning;
+
 use crate::parts::{Body, Parts};
 use crate::permalink::{self, BadLink};
-use crate::volume::AccessMode;
 use alloc::string::String;
 use alloc::vec::Vec;
+use static_provisioning::{Field, Request, VOLUMES};
+use tsunagu_model::volume::AccessMode;
 
 /// The lesson's name in links.
 pub const LESSON: &str = "rule-book";

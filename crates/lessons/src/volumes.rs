@@ -1,20 +1,22 @@
 //! The chapter's own world: one claim `data` of 20 GiB, `node-a` and `node-b`, and what its
 //! page lets a reader choose and press. It can be written as a link.
 
-use super::command::Command;
-use super::given::Given;
-use super::terms::{AccessMode, Binding, ClaimId, ClaimSpec, Class, Node, Reclaim};
-use super::world::World;
+pub mod script;
+pub mod to_cluster;
+
 use crate::permalink::{self, BadLink};
-use crate::place::{Name, NodeId, Zone};
-use crate::{Start, Timeline};
 use alloc::string::String;
 use alloc::vec::Vec;
+use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::volume::{
+    AccessMode, Binding, ClaimId, ClaimSpec, Class, Command, Given, Node, Reclaim, Volume, VolumeId, World,
+};
+use tsunagu_model::{Start, Timeline};
 
 /// The first node.
-pub const NODE_A: NodeId = NodeId(0);
+pub const NODE_A: NodeId = NodeId::nth(0);
 /// The second node.
-pub const NODE_B: NodeId = NodeId(1);
+pub const NODE_B: NodeId = NodeId::nth(1);
 /// The lesson's name in links.
 pub const LESSON: &str = "volumes";
 
@@ -81,7 +83,7 @@ impl Settings {
     /// The world in which the claim was just written, and the claim.
     #[must_use]
     pub fn world(self) -> (World, ClaimId) {
-        (self.given().afresh(), ClaimId(0))
+        (self.given().afresh(), ClaimId::nth(0))
     }
 
     /// The cluster and the claim, as what a history begins from.
@@ -98,7 +100,8 @@ impl Settings {
             mode: self.mode,
             zone: if self.binding == Binding::Immediate { zone("zone-a") } else { None },
         };
-        Given { classes: [class].into(), nodes: nodes.into(), commands: [Command::Request(spec)].into() }
+        Given::new([class].into(), nodes.into(), [Command::Request(spec)].into())
+            .unwrap_or_else(|_| unreachable!("the node names differ"))
     }
 
     /// What can be chosen, in the order of a link: mode, binding, zones, reclaim policy.
@@ -180,7 +183,7 @@ impl Settings {
 /// is gone.
 #[must_use]
 pub fn newest(world: &World) -> ClaimId {
-    world.claim_ids().last().unwrap_or(ClaimId(0))
+    world.claim_ids().last().unwrap_or(ClaimId::nth(0))
 }
 
 /// The claim whose volume is to be detached: the newest, unless no node has its volume and an
@@ -230,8 +233,8 @@ impl Press {
                 None => Command::DeleteClaim { claim },
             },
             Press::ClearClaimRef => {
-                let kept = world.volume_ids().find(|&id| world.at(id).kept());
-                let volume = kept.or(world.volume_ids().last()).unwrap_or(super::VolumeId(0));
+                let kept = world.volume_ids().find(|&id| world.volume(id).is_some_and(Volume::kept));
+                let volume = kept.or(world.volume_ids().last()).unwrap_or(VolumeId::nth(0));
                 Command::ClearClaimRef { volume }
             }
         }

@@ -1,8 +1,9 @@
 //! The model as a page runs it, where numbers have other sizes than on the machine that the other tests run on.
 #![cfg(target_arch = "wasm32")]
 
-use tsunagu_model::volume::chapter::{NODE_A, NODE_B, Press, Settings};
-use tsunagu_model::{Model, permalink};
+use tsunagu_lessons::permalink;
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
+use tsunagu_model::Model;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);

@@ -1,21 +1,28 @@
 //! How storage reaches a program in a cluster: the rules, and nothing else.
 //!
 //! ```
-//! use tsunagu_model::volume::{AccessMode, Command, Rule, chapter::{NODE_A, NODE_B, Settings}};
 //! use tsunagu_model::Timeline;
+//! use tsunagu_model::place::{Name, NodeId};
+//! use tsunagu_model::volume::{AccessMode, Binding, ClaimId, ClaimSpec, Class, Command, Node, Reclaim, Rule, World};
 //!
-//! let settings = Settings { mode: AccessMode::ReadWriteOnce, ..Settings::default() };
-//! let (world, claim) = settings.world();
-//! let mut timeline = Timeline::new(world);
+//! let name = |text| Name::new(text).expect("a valid name");
+//! let class = Class { name: name("disk"), binding: Binding::Immediate, reclaim: Reclaim::Delete };
+//! let nodes = ["node-a", "node-b"].map(|text| Node { name: name(text), zone: None });
+//! let mut timeline = Timeline::new(World::new([class], nodes).expect("unique names"));
+//!
+//! let spec = ClaimSpec::new(name("data"), name("disk"), 20, AccessMode::ReadWriteOnce);
+//! timeline.apply(Command::Request(spec));
+//! let claim = ClaimId::nth(0);
+//! let [node_a, node_b] = [0, 1].map(NodeId::nth);
 //!
 //! // ReadWriteOnce counts nodes: two pods of one node may share ...
-//! timeline.apply(Command::Attach { claim, node: NODE_A });
-//! timeline.apply(timeline.now().next_mount(claim, NODE_A));
-//! timeline.apply(timeline.now().next_mount(claim, NODE_A));
+//! timeline.apply(Command::Attach { claim, node: node_a });
+//! timeline.apply(timeline.now().next_mount(claim, node_a));
+//! timeline.apply(timeline.now().next_mount(claim, node_a));
 //! assert!(timeline.last().is_some_and(|step| step.outcome.is_ok()));
 //!
 //! // ... and a second node may not.
-//! let step = timeline.apply(Command::Attach { claim, node: NODE_B });
+//! let step = timeline.apply(Command::Attach { claim, node: node_b });
 //! assert_eq!(step.refusal().map(|refusal| refusal.rule()), Some(Rule::AttachedElsewhere));
 //! ```
 //!
@@ -24,10 +31,8 @@
 //! - [`volume`]: claim, provision, attach, mount, by hand.
 //! - [`cluster`]: the same in motion: controllers, time, and nodes that die.
 //! - [`sandbox`]: late binding: warm sandboxes, and a volume that arrives after the start.
-//! - [`blackout`]: one loss, and what the three before say to it.
 //! - [`time`]: moments, and the ranges that real systems keep to.
 //! - [`timeline`]: steps, undo, seek, branch, replay: one mechanism for page, stories and permalinks.
-//! - [`permalink`]: the frame of a link that carries a timeline.
 //!
 //! There is no clock, no chance, no sentence and no I/O here. `#![no_std]` holds without
 //! exception, so that a use of the operating system has to be asked for in writing.
@@ -35,11 +40,9 @@
 
 extern crate alloc;
 
-pub mod blackout;
 pub mod cluster;
 mod hash;
-mod parts;
-pub mod permalink;
+mod id;
 pub mod place;
 pub mod quorum;
 pub mod sandbox;

@@ -1,5 +1,6 @@
 //! Names, zones and nodes: the vocabulary that the models share.
 
+use crate::id::ids;
 use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use core::cmp::Ordering;
@@ -24,9 +25,10 @@ impl Clone for Name {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Zone(Name);
 
-/// A node of one world. Numbers start at 0 in the order in which nodes were given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct NodeId(pub(crate) u32);
+ids! {
+    /// A node of one world. Numbers start at 0 in the order in which nodes were given.
+    NodeId;
+}
 
 /// Why a text is no name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -53,19 +55,22 @@ impl Name {
         Ok(Name::made(text))
     }
 
-    /// A name that this crate made and knows to be good.
+    /// Creates a name from a literal, without validating it. Use [`Name::new`] for input.
     #[inline(never)]
-    pub(crate) fn made(text: &str) -> Name {
+    #[must_use]
+    pub fn made(text: &str) -> Name {
         Name(text.into())
     }
 
     /// `pv-1`, `web-1`: a name of a kind and a number.
-    pub(crate) fn numbered(kind: &str, number: usize) -> Name {
+    #[must_use]
+    pub fn numbered(kind: &str, number: usize) -> Name {
         Name::made(&(String::from(kind) + &number.to_string()))
     }
 
     /// The first numbered name, from a number on, that nothing has.
-    pub(crate) fn free(kind: &str, from: usize, taken: impl Fn(&Name) -> bool) -> Name {
+    #[must_use]
+    pub fn free(kind: &str, from: usize, taken: impl Fn(&Name) -> bool) -> Name {
         let mut names = (from..).map(|number| Name::numbered(kind, number));
         names.find(|name| !taken(name)).unwrap_or_else(|| Name::made(kind))
     }
@@ -91,8 +96,9 @@ impl Zone {
         Ok(Zone(Name::made(text)))
     }
 
-    /// A zone that this crate made and knows to be good.
-    pub(crate) fn made(text: &str) -> Zone {
+    /// Creates a zone from a literal, without validating it. Use [`Zone::new`] for input.
+    #[must_use]
+    pub fn made(text: &str) -> Zone {
         Zone(Name::made(text))
     }
 
@@ -100,21 +106,6 @@ impl Zone {
     #[must_use]
     pub fn as_str(&self) -> &str {
         self.0.as_str()
-    }
-}
-
-impl NodeId {
-    /// The node at a place in the order in which the nodes were given, from 0. A world knows its
-    /// own only.
-    #[must_use]
-    pub const fn nth(index: u32) -> NodeId {
-        NodeId(index)
-    }
-
-    /// The node's place in the order in which the nodes were given, from 0.
-    #[must_use]
-    pub const fn index(self) -> usize {
-        self.0 as usize
     }
 }
 

@@ -6,22 +6,22 @@
 //!
 //! ```
 //! use tsunagu_model::Model;
-//! use tsunagu_model::quorum::{Command, Domains, Pause, chapter::Text};
+//! use tsunagu_model::quorum::{Command, Domain, DomainId, Domains, Kind, Member, Needs, Numbered};
+//! use tsunagu_model::quorum::{Placement, Settings, World};
 //!
-//! // Two voters in site A, one in site B, a VPN between: the article's picture.
-//! let mut world = Text::TwoSites.world();
-//! let site = |name| Domains::one(world.placement().domain_named(name).expect("of the text"));
-//! let [a, b, vpn] = ["site-a", "site-b", "vpn"].map(site);
+//! // Two voters in site A and one in site B.
+//! let sites = ["site-a", "site-b"].map(|name| Domain { name: name.into(), kind: Kind::Site });
+//! let [a, b] = [0, 1].map(DomainId::numbered);
+//! let voters = [("m1", a), ("m2", a), ("m3", b)].map(|(name, site)| Member::voter(name, Needs::all([site])));
+//! let placement = Placement::new(sites.into(), voters.into(), Vec::new()).expect("a valid placement");
 //!
-//! // Site A is a single point of failure, and so are the power and the switch that its voters share.
-//! let shared = ["switch-a", "ups-a"].map(site);
-//! assert_eq!(world.placement().minimal_cuts(Domains::EMPTY, 1), [[a].as_slice(), &shared].concat());
+//! // Site A is a single point of failure.
+//! assert_eq!(placement.minimal_cuts(Domains::EMPTY, 1), [Domains::one(a)]);
 //!
-//! // Site B may be lost, the tunnel too: the two in A go on.
-//! assert!(!world.placement().possible_leaders(b).is_empty());
-//! world.apply(&Command::Fail(vpn)).expect("a domain of the placement");
+//! // The cluster keeps its leader when site B fails.
+//! let mut world = World::new(placement, Settings::default(), None).expect("no leader is requested");
+//! world.apply(&Command::Fail(Domains::one(b))).expect("the site exists");
 //! assert!(world.leader().is_some());
-//! assert_eq!(world.pause(), Pause::Kept);
 //! ```
 //!
 //! Left out: ways that carry one direction only, except in [`raft`]; a client's way to a member;
@@ -30,7 +30,6 @@
 //! can be elected the first is, since whose timeout ends first is chance: `MoveLeader` shows another.
 
 mod advice;
-pub mod chapter;
 mod command;
 mod cuts;
 mod decide;
@@ -43,7 +42,6 @@ mod placement;
 pub mod raft;
 mod reach;
 mod rule;
-mod saved;
 mod service;
 mod set;
 mod settle;
@@ -60,7 +58,6 @@ pub use placement::{
 };
 pub use reach::{Reach, Votes};
 pub use rule::{Refusal, Rule};
-pub use saved::{LESSON, Plan};
 pub use service::{API_RESTART, Api, CACHED_READS, Endpoint, Work};
 pub use set::{Numbered, Set};
 pub use tally::{Tally, blocking, joint, quorum, tally, tolerance};

@@ -39,7 +39,7 @@
 //! Whether an agent can really write is another question, and [`World::writers`] answers it.
 //!
 //! Left out here: a clock (the five minutes after which a pool gives a member up and the two
-//! seconds for which a claim waits are moves; [`latency`] has the times of the way); removal of
+//! seconds for which a claim waits are moves; the `late-binding` lesson has the times of the way); removal of
 //! pods from a silent node by taints, which warm pods tolerate; snapshots; quotas of a shared
 //! volume; several namespaces; the daemon's own authentication; services and network policies;
 //! mounts that an agent makes; a daemon that makes the directory of a pod again that the kubelet
@@ -54,12 +54,9 @@ mod decide;
 mod event;
 mod evolve;
 mod faults;
-pub mod guide;
 mod harm;
 mod invariants;
 mod kubelet;
-pub mod latency;
-pub mod matrix;
 mod objects;
 mod offers;
 mod rule;

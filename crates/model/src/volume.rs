@@ -31,7 +31,6 @@
 //! own initiative (who would move by itself, and when); contents and sizes beyond the request;
 //! snapshots, clones, expansion; volumes that an administrator made beforehand.
 
-pub mod chapter;
 mod command;
 mod decide;
 mod event;
@@ -41,7 +40,6 @@ mod invariants;
 mod offers;
 mod persistent;
 mod rule;
-pub mod script;
 mod terms;
 mod world;
 

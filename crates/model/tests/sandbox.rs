@@ -1,15 +1,12 @@
-//! Late binding on the text's board: the good way, the pool, the two kinds of pause, the ways to
-//! the end of a pod, and the latency.
+//! Late binding on the text's board: the normal lifecycle, the warm pool and both kinds of pause.
 // A world that cannot be built is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;
-use tsunagu_model::sandbox::latency::{self, cold, sum, warm};
-use tsunagu_model::sandbox::matrix::{Help, Route};
 use tsunagu_model::sandbox::{
-    Access, Belongs, Cascade, ClaimId, ClaimSpec, Command, Containers, Event, Life, Mark, PodId, Rule,
-    Shutdown, Strategy, Template, VolumeId, VolumePhase, Wiped, World, board,
+    Belongs, Cascade, ClaimId, ClaimSpec, Command, Containers, Event, Life, PodId, Rule, Shutdown, Strategy,
+    Template, VolumeId, VolumePhase, Wiped, World, board,
 };
 use tsunagu_model::volume::Reclaim;
 
@@ -225,43 +222,6 @@ fn a_disk_of_the_template_goes_with_its_sandbox_and_a_volume_of_the_session_does
         assert!(world.claims()[0].expired && !world.claims()[0].gone);
         let own = world.volume_named(&name("data-1")).unwrap();
         assert_eq!(world.volumes()[own.index()].phase, VolumePhase::Bound);
-    }
-}
-
-#[test]
-fn the_table_of_routes_and_finalizers_is_that_of_the_facts() {
-    use Help::{No, NotNeeded, ObjectOnly, Yes};
-    let facts = |route| match route {
-        Route::DeleteClaim | Route::ExpireDelete => (Yes, NotNeeded, false),
-        Route::DeleteForeground | Route::ExpireForeground => (No, ObjectOnly, true),
-        Route::ExpireRetain | Route::ExpireSandbox | Route::Suspend | Route::DeleteSandbox => {
-            (No, ObjectOnly, true)
-        }
-        Route::DeletePod | Route::Drain => (No, ObjectOnly, true),
-        Route::Evict => (No, No, true),
-        // The kernel's mount dies with the node: nothing is wiped.
-        Route::NodeDeath => (No, ObjectOnly, false),
-        Route::Restart => (NotNeeded, NotNeeded, false),
-    };
-    for route in Route::ALL {
-        let row = route.row();
-        assert_eq!((row.claim, row.pod, row.wiped), facts(route), "{route:?}");
-        assert!(!row.wiped_unmounted, "{route:?}: what was unmounted is safe");
-    }
-}
-
-#[test]
-fn a_warm_start_is_a_hundred_times_shorter_than_a_cold_one() {
-    let (warm_up, cold) = (sum(&warm(Access::Nfs, 0, Mark::Directory)), sum(&cold()));
-    assert_eq!((warm_up.usual.0, cold.usual.0), (155, 17_300));
-    assert!(cold.usual.0 > 100 * warm_up.usual.0);
-    // A big tree costs the warm path, once; `.ready` from elsewhere costs half a minute, always.
-    assert_eq!(sum(&warm(Access::Nfs, 100_000, Mark::Directory)).usual.0, 155 + 30_000);
-    assert_eq!(sum(&warm(Access::Nfs, 0, Mark::Server)).usual.0, 155 + 27_000);
-    for part in latency::warm(Access::Bind, 10, Mark::Server).iter().chain(&latency::cold()) {
-        let takes = part.takes;
-        assert!(takes.earliest <= takes.usual && takes.usual <= takes.latest, "{part:?}");
-        assert!(!part.source.document.is_empty() && !part.source.place.is_empty());
     }
 }
 

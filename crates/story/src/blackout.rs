@@ -1,4 +1,4 @@
-//! Stories of [`tsunagu_model::blackout`].
+//! Stories of [`tsunagu_lessons::blackout`].
 
 mod facts;
 mod shapes;
@@ -10,7 +10,7 @@ use crate::place::Fault;
 use crate::quorum::{groups, numbered};
 use crate::shape::Shapes;
 use crate::unit::Unit;
-use tsunagu_model::blackout::{
+use tsunagu_lessons::blackout::{
     self, BadLayout, Command, Example, Layout, Machine, Moment, Part, Question, Refusal, Work, World,
 };
 use tsunagu_model::quorum::{Domain, Domains, Ends, Kind, Link};

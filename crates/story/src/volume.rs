@@ -10,9 +10,9 @@ use crate::place::{Bad, Fault};
 use crate::run::{self, Played};
 use crate::shape::Shapes;
 use crate::story::Story;
+use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
-use tsunagu_model::volume::script::{Expectation, Script, Title};
 use tsunagu_model::volume::{
     self, AccessMode, Binding, ClaimId, ClaimSpec, Class, Command, Event, Given, Node, Reclaim, Refusal,
     VolumeId, World,

@@ -120,8 +120,8 @@ fn members_of_etcd_are_drawn_only_as_the_answer_has_them() {
     let votes = |text: &str| {
         let seen = read(text);
         let code = quorum_link(&seen, &answer(&seen, Lang::En).answers[0])?;
-        let (_, body) = tsunagu_model::permalink::decode(&code).unwrap();
-        let (plan, done) = tsunagu_model::quorum::Plan::read(body).unwrap();
+        let (_, body) = tsunagu_lessons::permalink::decode(&code).unwrap();
+        let (plan, done) = tsunagu_lessons::quorum::Plan::read(body).unwrap();
         let votes = plan.replay(done).now().votes();
         Some((votes.together.len(), votes.all))
     };

@@ -1,4 +1,4 @@
-//! Sentences about [`tsunagu_model::blackout`]. What a model of the three says is told in its own words.
+//! Sentences about [`tsunagu_lessons::blackout`]. What a model of the three says is told in its own words.
 
 mod lines;
 mod runbook;
@@ -14,7 +14,7 @@ use crate::Lang;
 use crate::cluster::length;
 use crate::fill::{fill, list};
 use sentences::{Joint, Phrase, Reason, Refused, Who};
-use tsunagu_model::blackout::{Answer, App, Back, Layout, ModelEvent, Moment, Refusal, Rule, World};
+use tsunagu_lessons::blackout::{Answer, App, Back, Layout, ModelEvent, Moment, Refusal, Rule, World};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::quorum::Domains;
 

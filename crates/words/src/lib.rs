@@ -4,8 +4,9 @@
 //! matched to its text: one that is missing does not compile.
 //!
 //! ```
-//! use tsunagu_model::{Model, volume::chapter::{NODE_A, NODE_B, Press, Settings}};
 //! use tsunagu_words::{Lang, volume};
+//! use tsunagu_model::Model;
+//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
 //!
 //! let presses = [Press::Attach(NODE_A), Press::Attach(NODE_B)];
 //! let timeline = Press::replay(Settings::default(), presses);

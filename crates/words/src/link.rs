@@ -3,7 +3,7 @@
 use crate::Lang;
 use crate::fill::fill;
 use crate::texts::texts;
-use tsunagu_model::permalink::{BadLink, MAX};
+use tsunagu_lessons::permalink::{BadLink, MAX};
 
 texts! {
     pub(crate) enum Broken {

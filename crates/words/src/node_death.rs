@@ -3,8 +3,8 @@
 use crate::fill::fill;
 use crate::texts::texts;
 use crate::{Lang, Tone};
-use tsunagu_model::cluster::saved::{GUESSES, Saved};
-use tsunagu_model::cluster::scenes::{Course, Scenes, Wait};
+use tsunagu_lessons::node_death::history::{Course, Scenes, Wait};
+use tsunagu_lessons::node_death::{GUESSES, Saved};
 use tsunagu_model::cluster::small::{Failure, Outcome, Remedy, Workload};
 use tsunagu_model::cluster::{Damage, Rule};
 use tsunagu_model::time::Millis;

@@ -11,7 +11,7 @@ pub use answers::{answers, runbook};
 pub use label::Label;
 pub use sentences::Departure;
 use sentences::{Advice, Happened, Name, Reason, Refused, Stands};
-use tsunagu_model::quorum::chapter::Text;
+use tsunagu_lessons::quorum::Text;
 use tsunagu_model::quorum::{
     Actor, Change, DomainId, Domains, Event, Kind, MemberId, Members, Pause, Refusal, Rule, Work, World,
 };

@@ -3,8 +3,8 @@
 use crate::texts::texts;
 pub use crate::volume::Verdict;
 use crate::{Lang, Tone};
+use tsunagu_lessons::reclaim::{Data, claim_now, pod_now};
 use tsunagu_model::cluster::World;
-use tsunagu_model::cluster::reclaim::{Data, claim_now, pod_now};
 
 texts! {
     /// A text that names nothing.

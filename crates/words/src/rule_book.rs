@@ -4,11 +4,11 @@ use crate::fill::fill;
 use crate::texts::texts;
 pub use crate::volume::Verdict;
 use crate::{Lang, Tone};
-use tsunagu_model::cluster::Rule;
-use tsunagu_model::cluster::rule_book::Press;
-use tsunagu_model::cluster::static_provisioning::{
+use tsunagu_lessons::rule_book::Press;
+use tsunagu_lessons::rule_book::static_provisioning::{
     Answer, Field, Fit, Outcome, Preference, Request, VOLUMES,
 };
+use tsunagu_model::cluster::Rule;
 
 texts! {
     /// A text that names nothing.

@@ -7,9 +7,9 @@ use crate::fill::{fill, told};
 use crate::{Lang, Tone};
 pub use guide::{Departure, Label, Note, outcome, step};
 use sentences::{Acts, Happened, Harmed, Helps, Part, Reason, Refused, Rests, Stands, Teardown};
+use tsunagu_lessons::late_binding::latency::{Basis, Stretch};
+use tsunagu_lessons::late_binding::matrix::{Help, Route};
 use tsunagu_model::place::Name;
-use tsunagu_model::sandbox::latency::{Basis, Stretch};
-use tsunagu_model::sandbox::matrix::{Help, Route};
 use tsunagu_model::sandbox::{
     About, Actor, Agent, Cascade, ClaimId, Containers, Cwd, Event, Harm, Mark, PodId, Refusal, Rule, Tamper,
     Target, Volume, VolumePhase, World,

@@ -1,9 +1,9 @@
 //! The state of the lesson: what was pressed, and what the models answer to where that led.
 
 use std::rc::Rc;
+use tsunagu_lessons::blackout::state::{Asked, Press, Saved};
+use tsunagu_lessons::blackout::{Answer, Command, Example, Layout, Picture, Question, World};
 use tsunagu_model::Model;
-use tsunagu_model::blackout::saved::{Asked, Press, Saved};
-use tsunagu_model::blackout::{Answer, Command, Example, Layout, Picture, Question, World};
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
 use yew::Reducible;
 
@@ -145,7 +145,7 @@ mod tests {
     fn a_link_leads_back() {
         let demo = Demo::open("two-sites.site-a.three-sites.good");
         let link = demo.link();
-        let body = tsunagu_model::permalink::decode(&link).map(|(_, body)| body.to_owned());
+        let body = tsunagu_lessons::permalink::decode(&link).map(|(_, body)| body.to_owned());
         assert_eq!(body.map(|body| Demo::open(&body)), Ok(demo));
     }
 }

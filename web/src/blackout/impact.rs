@@ -1,6 +1,6 @@
 use super::demo::Demo;
 use crate::parts::{Icon, Shape};
-use tsunagu_model::blackout::Served;
+use tsunagu_lessons::blackout::Served;
 use tsunagu_model::quorum::Members;
 use tsunagu_words::Lang;
 use tsunagu_words::blackout::{self as words, Label};

@@ -1,7 +1,7 @@
 use crate::article::code;
+use tsunagu_lessons::blackout::state::Lasts;
+use tsunagu_lessons::blackout::{Command, Example, Question};
 use tsunagu_model::Model;
-use tsunagu_model::blackout::saved::Lasts;
-use tsunagu_model::blackout::{Command, Example, Question};
 use tsunagu_model::quorum::Domains;
 use tsunagu_words::Lang;
 use tsunagu_words::blackout::{self as words, Losses as Label};

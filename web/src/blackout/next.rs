@@ -1,8 +1,8 @@
 //! Which press shows the most now.
 
 use super::demo::Demo;
-use tsunagu_model::blackout::Example;
-use tsunagu_model::blackout::saved::{Lasts, Press};
+use tsunagu_lessons::blackout::Example;
+use tsunagu_lessons::blackout::state::{Lasts, Press};
 
 /// Without the voters users are served; without the entrance nobody is, however well the voters are. Without the site
 /// both are gone; three sites save the voters, and still not the disks. In the end one node is enough.

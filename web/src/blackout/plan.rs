@@ -1,5 +1,5 @@
 use super::demo::Demo;
-use tsunagu_model::blackout::{Part, Picture};
+use tsunagu_lessons::blackout::{Part, Picture};
 use tsunagu_model::quorum::{DomainId, Domains, Kind};
 use tsunagu_words::Lang;
 use tsunagu_words::blackout::Label;

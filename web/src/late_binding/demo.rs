@@ -1,8 +1,8 @@
 //! The state of the lesson: the runs that the reader has seen.
 
 use std::rc::Rc;
+use tsunagu_lessons::late_binding::{Change, Run, Step};
 use tsunagu_model::Timeline;
-use tsunagu_model::sandbox::guide::{Change, Run, Step};
 use yew::Reducible;
 
 /// What the reader can do.
@@ -79,7 +79,7 @@ impl Demo {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use tsunagu_model::sandbox::guide::Outcome;
+    use tsunagu_lessons::late_binding::Outcome;
 
     fn after(actions: impl IntoIterator<Item = Action>) -> Demo {
         let demo = actions.into_iter().fold(Rc::new(Demo::open("")), |demo, action| demo.reduce(action));

@@ -1,5 +1,5 @@
-use tsunagu_model::sandbox::latency::{self, Part};
-use tsunagu_model::sandbox::matrix::{Route, Row};
+use tsunagu_lessons::late_binding::latency::{self, Part};
+use tsunagu_lessons::late_binding::matrix::{Route, Row};
 use tsunagu_model::sandbox::{Access, Mark};
 use tsunagu_model::time::{Millis, Timing};
 use tsunagu_words::Lang;

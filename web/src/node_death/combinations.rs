@@ -1,4 +1,4 @@
-use tsunagu_model::cluster::saved::Saved;
+use tsunagu_lessons::node_death::Saved;
 use tsunagu_model::cluster::small::{Failure, Outage, Remedy, Workload};
 use tsunagu_model::volume::AccessMode;
 use tsunagu_words::Lang;

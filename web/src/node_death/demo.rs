@@ -1,8 +1,8 @@
 //! The state of the lesson, what the model says of it, and which press shows the most.
 
 use std::rc::Rc;
-use tsunagu_model::cluster::saved::{GUESSES, Saved};
-use tsunagu_model::cluster::scenes::{self, Scenes, Wait};
+use tsunagu_lessons::node_death::history::{self, Scenes, Wait};
+use tsunagu_lessons::node_death::{GUESSES, Saved};
 use tsunagu_model::cluster::small::{Failure, Outage, Outcome, Remedy, Workload};
 use tsunagu_model::time::{Millis, Pace};
 use yew::Reducible;
@@ -114,7 +114,12 @@ impl Answer {
             }
             _ => false,
         });
-        Answer { scenes: scenes::scenes(&outage), remedies, names: [pod.clone(), kept.unwrap_or(pod)], right }
+        Answer {
+            scenes: history::scenes(&outage),
+            remedies,
+            names: [pod.clone(), kept.unwrap_or(pod)],
+            right,
+        }
     }
 
     /// What comes of what is done.

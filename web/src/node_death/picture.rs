@@ -1,4 +1,4 @@
-use tsunagu_model::cluster::scenes::{Course, Scenes, Wait};
+use tsunagu_lessons::node_death::history::{Course, Scenes, Wait};
 use tsunagu_model::cluster::small::{Failure, Outage, Remedy};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;

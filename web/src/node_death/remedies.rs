@@ -1,6 +1,6 @@
 use super::demo::Answer;
 use crate::parts::{Icon, Shape};
-use tsunagu_model::cluster::saved::Saved;
+use tsunagu_lessons::node_death::Saved;
 use tsunagu_model::cluster::small::{Outage, Remedy};
 use tsunagu_words::Lang;
 use tsunagu_words::node_death::{self as words, Label};

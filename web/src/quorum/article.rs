@@ -1,5 +1,5 @@
-use tsunagu_model::quorum::chapter::Text;
-use tsunagu_model::quorum::{Command, Domains, Kind, Plan, Work};
+use tsunagu_lessons::quorum::{Plan, Text};
+use tsunagu_model::quorum::{Command, Domains, Kind, Work};
 use tsunagu_model::{Model, Start};
 use tsunagu_words::Lang;
 use tsunagu_words::quorum::{self as words, Departure, Label};

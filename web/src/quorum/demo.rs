@@ -2,8 +2,8 @@
 
 use super::next::Next;
 use std::rc::Rc;
-use tsunagu_model::quorum::chapter::Text;
-use tsunagu_model::quorum::{Command, DomainId, Domains, Event, Needs, Plan, World};
+use tsunagu_lessons::quorum::{Plan, Text};
+use tsunagu_model::quorum::{Command, DomainId, Domains, Event, Needs, World};
 use tsunagu_model::{Start, Step, Timeline};
 use yew::Reducible;
 

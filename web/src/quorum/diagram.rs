@@ -120,7 +120,7 @@ fn alone(needs: &Needs) -> Option<DomainId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use tsunagu_model::quorum::chapter::Text;
+    use tsunagu_lessons::quorum::Text;
 
     fn domains(diagram: &Diagram) -> Vec<DomainId> {
         let mut all: Vec<&Thing> = diagram.rest.iter().collect();

@@ -1,8 +1,8 @@
 //! Which press shows the most now.
 
 use super::demo::Demo;
+use tsunagu_lessons::quorum::Text;
 use tsunagu_model::quorum::DomainId;
-use tsunagu_model::quorum::chapter::Text;
 
 /// Something to press or to choose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,8 +76,8 @@ mod tests {
     #[test]
     fn it_ends_from_every_placement() {
         for text in Text::ALL {
-            let code = tsunagu_model::quorum::Plan::text(text).link([]);
-            let (_, body) = tsunagu_model::permalink::decode(&code).expect("a link of ours");
+            let code = tsunagu_lessons::quorum::Plan::text(text).link([]);
+            let (_, body) = tsunagu_lessons::permalink::decode(&code).expect("a link of ours");
             assert!(!follow(body).is_empty(), "{text:?}");
         }
     }

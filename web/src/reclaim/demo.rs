@@ -2,8 +2,8 @@
 
 use crate::presses::Presses;
 use std::rc::Rc;
+use tsunagu_lessons::reclaim::{self as link, Data, Press};
 use tsunagu_model::cluster::World;
-use tsunagu_model::cluster::reclaim::{self as link, Data, Press};
 use tsunagu_model::volume::Reclaim;
 use yew::Reducible;
 

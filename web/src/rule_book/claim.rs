@@ -1,6 +1,6 @@
 use crate::parts::{Choice, ChoiceOption, Icon, Shape};
-use tsunagu_model::cluster::rule_book::Press;
-use tsunagu_model::cluster::static_provisioning::{Answer, Field, Outcome, Request};
+use tsunagu_lessons::rule_book::Press;
+use tsunagu_lessons::rule_book::static_provisioning::{Answer, Field, Outcome, Request};
 use tsunagu_model::volume::AccessMode;
 use tsunagu_words::Lang;
 use tsunagu_words::rule_book::Label;

@@ -3,8 +3,8 @@
 use super::next;
 use crate::presses::Presses;
 use std::rc::Rc;
-use tsunagu_model::cluster::rule_book::{self as link, Press};
-use tsunagu_model::cluster::static_provisioning::{Answer, Fit, Outcome, Request};
+use tsunagu_lessons::rule_book::static_provisioning::{Answer, Fit, Outcome, Request};
+use tsunagu_lessons::rule_book::{self as link, Press};
 use yew::Reducible;
 
 /// What the reader can do.

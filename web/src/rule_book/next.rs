@@ -1,8 +1,8 @@
 //! Which press shows the most now.
 
+use tsunagu_lessons::rule_book::Press;
+use tsunagu_lessons::rule_book::static_provisioning::{Field, Outcome, Request};
 use tsunagu_model::cluster::Rule;
-use tsunagu_model::cluster::rule_book::Press;
-use tsunagu_model::cluster::static_provisioning::{Field, Outcome, Request};
 use tsunagu_model::volume::AccessMode;
 
 /// The place of `standard`, the default class, when no class is written.
@@ -49,7 +49,7 @@ mod tests {
     use super::super::demo::{Action, Demo};
     use crate::terminal;
     use std::rc::Rc;
-    use tsunagu_model::cluster::rule_book::link;
+    use tsunagu_lessons::rule_book::link;
     use tsunagu_why::Cause;
     use yew::Reducible;
 

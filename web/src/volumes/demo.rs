@@ -2,7 +2,7 @@
 
 use super::next::Next;
 use std::rc::Rc;
-use tsunagu_model::volume::chapter::{self, NODE_A, Press, Settings};
+use tsunagu_lessons::volumes::{self, NODE_A, Press, Settings};
 use tsunagu_model::volume::{ClaimId, Given, Refusal, Volume, World};
 use tsunagu_model::{Step, Timeline};
 use yew::Reducible;
@@ -107,7 +107,7 @@ impl Demo {
     /// The claim that the lesson is about.
     #[must_use]
     pub(super) fn claim(&self) -> ClaimId {
-        chapter::newest(self.world())
+        volumes::newest(self.world())
     }
 
     /// Its volume, once there is one.

@@ -1,7 +1,7 @@
 //! Which press shows the most now.
 
 use super::demo::Demo;
-use tsunagu_model::volume::chapter::{NODE_A, NODE_B, Press, Settings};
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
 use tsunagu_model::volume::{AccessMode, Binding, Refusal, Rule};
 
 /// Something to press or to choose.

@@ -2,8 +2,8 @@
 
 use super::next::Next;
 use crate::parts::{Barrier, Button, NodeCard, Wire};
+use tsunagu_lessons::volumes::Press;
 use tsunagu_model::place::{Name, NodeId};
-use tsunagu_model::volume::chapter::Press;
 use tsunagu_model::volume::{ClaimId, Event, Refusal, Volume, World};
 use tsunagu_model::{Start, Step, Timeline};
 use tsunagu_why::{PodPicture, PodState};

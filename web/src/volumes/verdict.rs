@@ -2,7 +2,7 @@
 
 use super::demo::{Change, Demo};
 use super::settings::zones;
-use tsunagu_model::volume::chapter::{NODE_B, Press, Settings};
+use tsunagu_lessons::volumes::{NODE_B, Press, Settings};
 use tsunagu_words::volume::{self as words, Label, Verdict};
 use tsunagu_words::{Lang, Tone};
 

@@ -8,7 +8,7 @@ use crate::clipboard;
 use crate::parts::{Icon, Shape};
 use std::cell::Cell;
 use std::rc::Rc;
-use tsunagu_model::permalink;
+use tsunagu_lessons::permalink;
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use web_sys::UrlSearchParams;

@@ -3,12 +3,12 @@
 use super::answer::{Answer, Risk};
 use super::layout::{Around, Layout, Part};
 use super::sessions::Standing;
-use crate::Model;
-use crate::cluster::{self, Command, Effect, VolumeId, WorkloadId};
-use crate::place::NodeId;
-use crate::quorum::{self, MemberId};
-use crate::time::Millis;
 use alloc::vec::Vec;
+use tsunagu_model::Model;
+use tsunagu_model::cluster::{self, Command, Effect, VolumeId, WorkloadId};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::quorum::{self, MemberId};
+use tsunagu_model::time::Millis;
 
 /// A step of the runbook.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -2,16 +2,16 @@
 
 use super::advice::{self, Step};
 use super::layout::{Layout, Part, Work};
-use super::play::{Course, Run, play};
 use super::service::Served;
 use super::sessions::{Standing, standing};
+use super::simulation::{Course, Run, play};
 use super::world::Question;
-use crate::cluster::{self, Damage, Link, VolumeId, WorkloadId};
-use crate::place::NodeId;
-use crate::quorum::{self, Domains};
-use crate::sandbox;
-use crate::time::{Millis, Pace};
 use alloc::vec::Vec;
+use tsunagu_model::cluster::{self, Damage, Link, VolumeId, WorkloadId};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::quorum::{self, Domains};
+use tsunagu_model::sandbox;
+use tsunagu_model::time::{Millis, Pace};
 
 /// Everything about one question. Times count from the moment of the loss; what is no range is
 /// told as it usually goes.

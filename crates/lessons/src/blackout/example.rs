@@ -2,9 +2,9 @@
 
 use super::layout::{Layout, Machine, Part, Work};
 use super::world::World;
-use crate::place::Name;
-use crate::quorum::{Domain, DomainId, Domains, Ends, Kind, Link, Needs, Numbered};
-use crate::time::Millis;
+use tsunagu_model::place::Name;
+use tsunagu_model::quorum::{Domain, DomainId, Domains, Ends, Kind, Link, Needs, Numbered};
+use tsunagu_model::time::Millis;
 
 /// A cluster that is there to be asked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

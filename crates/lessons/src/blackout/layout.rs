@@ -1,12 +1,12 @@
 //! A cluster as it stands in the world: machines, what each needs to live, and what runs on them.
 
-use crate::cluster::{self, VolumeSpec};
-use crate::place::{Name, Zone};
-use crate::quorum::{
+use alloc::vec::Vec;
+use tsunagu_model::cluster::{self, VolumeSpec};
+use tsunagu_model::place::{Name, Zone};
+use tsunagu_model::quorum::{
     BadPlacement, Domain, DomainId, Domains, Kind, Link, Member, MemberId, Members, Needs, Numbered,
     Placement, Reach,
 };
-use alloc::vec::Vec;
 
 /// What a machine is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,8 +1,8 @@
 //! What stands in what, and so what goes along when something is lost.
 
 use super::layout::Layout;
-use crate::quorum::{DomainId, Domains, Kind};
 use alloc::vec::Vec;
+use tsunagu_model::quorum::{DomainId, Domains, Kind};
 
 impl Layout {
     /// The machine that a domain is itself, by its place.

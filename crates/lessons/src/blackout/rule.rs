@@ -1,7 +1,7 @@
 //! Why not: what is refused, and why somebody is not served. Reasons of the three models keep their own rules.
 
-use crate::Source;
 use alloc::sync::Arc;
+use tsunagu_model::Source;
 
 macro_rules! rules {
     ($($(#[$about:meta])* $rule:ident $slug:literal $document:literal $place:literal;)*) => {

@@ -1,9 +1,9 @@
 //! Who is served: a balancer sends users to the pods in its list, which is the API's.
 
 use super::answer::{Answer, Balancer, last};
-use super::play::Seen;
 use super::rule::Rule;
-use crate::time::Millis;
+use super::simulation::Seen;
+use tsunagu_model::time::Millis;
 
 /// What users of one work get at one balancer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,9 +1,11 @@
 //! The sessions in their sandboxes: at work before, and asked afterwards whether they can go on.
 
 use super::layout::{Layout, Part};
-use crate::Model;
-use crate::place::{Name, NodeId};
-use crate::sandbox::{Agent, ClaimId, Command, Containers, Cwd, Health, Rule, Setup, VolumeId, World, board};
+use tsunagu_model::Model;
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::sandbox::{
+    Agent, ClaimId, Command, Containers, Cwd, Health, Rule, Setup, VolumeId, World, board,
+};
 
 /// How a session stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -55,7 +57,7 @@ const STEPS: usize = 16;
 /// As many sessions at work as the layout has, each on the volume of its number.
 pub(super) fn at_work(layout: &Layout) -> World {
     let usual = board::setup();
-    let node = |at: usize| crate::sandbox::Node::new(layout.machines()[at].name.clone());
+    let node = |at: usize| tsunagu_model::sandbox::Node::new(layout.machines()[at].name.clone());
     let mut pool = usual.pool.clone();
     pool.replicas = layout.sessions() as u32;
     let mut world = World::new(Setup { nodes: layout.of(Part::Node).map(node).collect(), pool, ..usual });
@@ -139,11 +141,12 @@ fn elsewhere(world: &World, claim: ClaimId, volume: VolumeId) -> Result<bool, Ru
     let mut world = world.clone();
     pause_it(&mut world, claim)?;
     let name = Name::numbered("again-", claim.index() + 1);
-    let spec = crate::sandbox::ClaimSpec::new(name);
+    let spec = tsunagu_model::sandbox::ClaimSpec::new(name);
     world.apply(&Command::Claim { spec }).map_err(|refusal| refusal.rule)?;
     world.settled();
     let Some(again) = world.claim_ids().last() else { return Ok(false) };
     use_it(&mut world, again, volume)?;
-    let runs = |pod: crate::sandbox::PodId| world.pods()[pod.index()].containers == Containers::Running;
+    let runs =
+        |pod: tsunagu_model::sandbox::PodId| world.pods()[pod.index()].containers == Containers::Running;
     Ok(world.pod_of(again).is_some_and(runs) && works(&world, again, volume))
 }

@@ -6,16 +6,17 @@ use super::layout::{Around, Layout, Part};
 use super::service::Served;
 use super::sessions;
 use super::world::Question;
-use crate::Model;
-use crate::cluster::{self, Command, Given, NodeSpec, PodSpec, What, WorkloadKind, WorkloadSpec, small};
-use crate::place::{Name, NodeId};
-use crate::quorum::{self, Domains, Event, Settings};
-use crate::sandbox;
-use crate::time::{Millis, Pace};
-use crate::volume::Reclaim;
 use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
+use tsunagu_model::cluster::{
+    self, Command, Given, NodeSpec, PodSpec, What, WorkloadKind, WorkloadSpec, small,
+};
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::quorum::{self, Domains, Event, Settings};
+use tsunagu_model::time::{Millis, Pace};
+use tsunagu_model::volume::Reclaim;
+use tsunagu_model::{Model, sandbox};
 
 /// How long is watched after what was lost is back.
 const AFTER: Millis = Millis::hours(1);
@@ -159,7 +160,7 @@ impl<'l> Simulation<'l> {
             }
         }
         for at in 0..self.nodes.len() {
-            let (id, lives) = (NodeId(at as u32), self.around.lives(self.nodes[at]));
+            let (id, lives) = (NodeId::nth(at as u32), self.around.lives(self.nodes[at]));
             if self.cluster.node(id).is_some_and(|node| node.powered != lives) {
                 self.ask(&if lives { Command::PowerOn(id) } else { Command::PowerOff(id) });
             }
@@ -205,7 +206,7 @@ impl<'l> Simulation<'l> {
     /// Which nodes reach an API server that serves, while one does.
     fn connect(&mut self) {
         for at in 0..self.nodes.len() {
-            let (id, machine) = (NodeId(at as u32), self.nodes[at]);
+            let (id, machine) = (NodeId::nth(at as u32), self.nodes[at]);
             let reached = self.reaches_api(machine);
             let changed = |node: &cluster::Node| node.powered && node.connected != reached;
             if self.cluster.node(id).is_some_and(changed) {
@@ -243,7 +244,7 @@ impl<'l> Simulation<'l> {
         let writes = self.quorum.leader().is_some();
         let mut moves = Vec::new();
         for (at, &machine) in self.nodes.iter().enumerate() {
-            let (node, health) = (NodeId(at as u32), self.sandbox.nodes()[at].health);
+            let (node, health) = (NodeId::nth(at as u32), self.sandbox.nodes()[at].health);
             let lives = self.around.lives(machine);
             moves.push(match (lives, writes && self.reaches_api(machine)) {
                 (false, _) => Do::Kill { node },

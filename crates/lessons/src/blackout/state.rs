@@ -3,9 +3,9 @@
 
 use super::example::Example;
 use crate::permalink::{self, BadLink, dot};
-use crate::time::Millis;
 use alloc::string::String;
 use alloc::vec::Vec;
+use tsunagu_model::time::Millis;
 
 /// The lesson's name in links.
 pub const LESSON: &str = "blackout";

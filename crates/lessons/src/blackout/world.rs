@@ -2,13 +2,13 @@
 
 use super::answer::{Answer, Moment, Picture, answer};
 use super::layout::Layout;
-use super::play::Simulation;
 use super::rule::Refusal;
-use crate::Model;
-use crate::quorum::{DomainId, Domains};
-use crate::time::{Millis, Pace};
+use super::simulation::Simulation;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
+use tsunagu_model::Model;
+use tsunagu_model::quorum::{DomainId, Domains};
+use tsunagu_model::time::{Millis, Pace};
 
 /// What disappears, at once, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,10 +1,9 @@
 //! How long a session waits for its volume: the cold path and the warm one, as sums of named
 //! parts. Ranges, not promises: each part says what it rests on.
 
-use super::rule::Source;
-use super::terms::{Access, Mark};
-use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
+use tsunagu_model::sandbox::{Access, Mark, Source};
+use tsunagu_model::time::{Millis, Timing};
 
 /// What a figure rests on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -181,4 +180,24 @@ pub fn sum(parts: &[Part]) -> Timing {
         sum.latest += takes.latest;
     }
     sum
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_warm_start_is_a_hundred_times_shorter_than_a_cold_one() {
+        let (warm_up, cold) = (sum(&warm(Access::Nfs, 0, Mark::Directory)), sum(&cold()));
+        assert_eq!((warm_up.usual.0, cold.usual.0), (155, 17_300));
+        assert!(cold.usual.0 > 100 * warm_up.usual.0);
+        // A big tree costs the warm path, once; `.ready` from elsewhere costs half a minute, always.
+        assert_eq!(sum(&warm(Access::Nfs, 100_000, Mark::Directory)).usual.0, 155 + 30_000);
+        assert_eq!(sum(&warm(Access::Nfs, 0, Mark::Server)).usual.0, 155 + 27_000);
+        for part in warm(Access::Bind, 10, Mark::Server).iter().chain(&super::cold()) {
+            let takes = part.takes;
+            assert!(takes.earliest <= takes.usual && takes.usual <= takes.latest, "{part:?}");
+            assert!(!part.source.document.is_empty() && !part.source.place.is_empty());
+        }
+    }
 }

@@ -1,13 +1,11 @@
 //! Which finalizer helps on which way to the end of a pod: played on the board, not written down.
 
-use super::board;
-use super::command::Command;
-use super::rule::Rule;
-use super::terms::{Cascade, ClaimId, ClaimSpec, Mark, Mode, PodId, Shutdown, Target, VolumeId, VolumeSpec};
-use super::things::{Belongs, Containers, Wiped};
-use super::world::World;
-use crate::Model;
-use crate::place::Name;
+use tsunagu_model::Model;
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::sandbox::{
+    Belongs, Cascade, ClaimId, ClaimSpec, Command, Containers, Mark, Mode, PodId, Rule, Shutdown, Target,
+    VolumeId, VolumeSpec, Wiped, World, board,
+};
 
 /// A way to the end of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -124,14 +122,14 @@ impl Route {
     fn play(self, claim_finalizer: bool, pod_finalizer: bool, unmounted: bool) -> After {
         let mut world = board::board();
         for guard in Rule::GUARDS {
-            world.pass(*guard, true);
+            let _ = world.apply(&Command::Pass { guard: *guard, past: true });
         }
         let shutdown = match self {
             Route::ExpireDelete => Shutdown::Delete,
             Route::ExpireForeground => Shutdown::DeleteForeground,
             _ => Shutdown::Retain,
         };
-        let (claim, volume) = (ClaimId(0), VolumeId(0));
+        let (claim, volume) = (ClaimId::nth(0), VolumeId::nth(0));
         let name = Name::made("session-1");
         let spec = ClaimSpec { finalizer: claim_finalizer, shutdown, ..ClaimSpec::new(name) };
         let mut ask = |command| {
@@ -142,7 +140,7 @@ impl Route {
         ask(Command::Provision { spec: VolumeSpec { files: 3, ..VolumeSpec::new(Name::made("data-1")) } });
         ask(Command::Select { claim, volume });
         ask(Command::Settle);
-        let pod = PodId(0);
+        let pod = PodId::nth(0);
         if pod_finalizer {
             ask(Command::Protect { pod });
         }
@@ -171,7 +169,7 @@ impl Route {
             world.sandbox(sandbox).owner == Belongs::Claim(claim),
             "the board's session has the pod"
         );
-        let node = world.pod(pod).node.unwrap_or(crate::place::NodeId(0));
+        let node = world.pod(pod).node.unwrap_or(NodeId::nth(0));
         let one = match self {
             Route::DeleteClaim => Command::DeleteClaim { claim, cascade: Cascade::Background },
             Route::DeleteForeground => Command::DeleteClaim { claim, cascade: Cascade::Foreground },
@@ -188,5 +186,32 @@ impl Route {
             Route::Restart => Command::Restart { pod },
         };
         [Some(one), None]
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_table_of_routes_and_finalizers_is_that_of_the_facts() {
+        use Help::{No, NotNeeded, ObjectOnly, Yes};
+        let facts = |route| match route {
+            Route::DeleteClaim | Route::ExpireDelete => (Yes, NotNeeded, false),
+            Route::DeleteForeground | Route::ExpireForeground => (No, ObjectOnly, true),
+            Route::ExpireRetain | Route::ExpireSandbox | Route::Suspend | Route::DeleteSandbox => {
+                (No, ObjectOnly, true)
+            }
+            Route::DeletePod | Route::Drain => (No, ObjectOnly, true),
+            Route::Evict => (No, No, true),
+            // The kernel's mount dies with the node: nothing is wiped.
+            Route::NodeDeath => (No, ObjectOnly, false),
+            Route::Restart => (NotNeeded, NotNeeded, false),
+        };
+        for route in Route::ALL {
+            let row = route.row();
+            assert_eq!((row.claim, row.pod, row.wiped), facts(route), "{route:?}");
+            assert!(!row.wiped_unmounted, "{route:?}: what was unmounted is safe");
+        }
     }
 }

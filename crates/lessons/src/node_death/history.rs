@@ -1,15 +1,12 @@
 //! What is to be seen while a node fails and somebody does something about it: where a process
 //! runs, where the disk is, and what the next pod waits for, each from which moment on.
 
-use super::command::Command;
-use super::id::{PodId, VolumeId, WorkloadId};
-use super::rule::Rule;
-use super::small::Outage;
-use super::world::World;
-use crate::Model;
-use crate::place::NodeId;
-use crate::time::{Millis, Pace};
 use alloc::vec::Vec;
+use tsunagu_model::Model;
+use tsunagu_model::cluster::small::Outage;
+use tsunagu_model::cluster::{Command, PodId, Rule, VolumeId, WorkloadId, World};
+use tsunagu_model::place::NodeId;
+use tsunagu_model::time::{Millis, Pace};
 
 /// How long it is watched: nothing that changes by itself changes later, whenever somebody acts within
 /// the first twelve minutes.

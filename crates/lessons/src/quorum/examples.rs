@@ -1,9 +1,30 @@
 //! The article's pictures: three voters, and what they share; and a fourth voter that makes things worse.
+//!
+//! ```
+//! use tsunagu_model::Model;
+//! use tsunagu_model::quorum::{Command, Domains, Pause};
+//! use tsunagu_lessons::quorum::Text;
+//!
+//! // Two voters in site A, one in site B, a VPN between: the article's picture.
+//! let mut world = Text::TwoSites.world();
+//! let site = |name| Domains::one(world.placement().domain_named(name).expect("of the text"));
+//! let [a, b, vpn] = ["site-a", "site-b", "vpn"].map(site);
+//!
+//! // Site A is a single point of failure, and so are the power and the switch that its voters share.
+//! let shared = ["switch-a", "ups-a"].map(site);
+//! assert_eq!(world.placement().minimal_cuts(Domains::EMPTY, 1), [[a].as_slice(), &shared].concat());
+//!
+//! // Site B may be lost, the tunnel too: the two in A go on.
+//! assert!(!world.placement().possible_leaders(b).is_empty());
+//! world.apply(&Command::Fail(vpn)).expect("a domain of the placement");
+//! assert!(world.leader().is_some());
+//! assert_eq!(world.pause(), Pause::Kept);
+//! ```
 
-use super::placement::{Domain, DomainId, Ends, Kind, Link, Member, Needs, Placement};
-use super::world::{Settings, World};
-use crate::time::Millis;
-use alloc::vec::Vec;
+use tsunagu_model::quorum::{
+    Domain, DomainId, Ends, Kind, Link, Member, Needs, Numbered, Placement, Settings, World,
+};
+use tsunagu_model::time::Millis;
 
 /// A placement that the article draws, or argues from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -115,27 +136,24 @@ impl Text {
                 &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[5])],
             ),
         };
-        let needs = |of: &[u8]| Needs::all(of.iter().map(|&number| DomainId(number)));
+        let needs = |of: &[u8]| Needs::all(of.iter().map(|&number| DomainId::numbered(number)));
         let domain = |&(name, kind): &(&str, Kind)| Domain { name: name.into(), kind };
         let member = |(name, of): (&str, &[u8])| Member::voter(name, needs(of));
         let link = |&(a, b, via): &(u8, u8, &[u8])| Link {
-            ends: Ends::Domains(DomainId(a), DomainId(b)),
+            ends: Ends::Domains(DomainId::numbered(a), DomainId::numbered(b)),
             needs: needs(via),
             round_trip: Millis(20),
         };
-        let mut placement = Placement {
-            domains: domains.iter().map(domain).collect(),
-            members: ["m1", "m2", "m3", "m4"].into_iter().zip(voters.iter().copied()).map(member).collect(),
-            links: ways.iter().map(link).collect(),
-            ways: Vec::new(),
-        };
-        placement.find_ways();
-        placement
+        let domains = domains.iter().map(domain).collect();
+        let members = ["m1", "m2", "m3", "m4"].into_iter().zip(voters.iter().copied()).map(member).collect();
+        Placement::new(domains, members, ways.iter().map(link).collect())
+            .unwrap_or_else(|_| unreachable!("the example placements are valid"))
     }
 
     /// The placement with etcd's defaults, led by m1.
     #[must_use]
     pub fn world(self) -> World {
-        World::of(self.placement(), Settings::default(), None)
+        World::new(self.placement(), Settings::default(), None)
+            .unwrap_or_else(|_| unreachable!("no leader is requested"))
     }
 }

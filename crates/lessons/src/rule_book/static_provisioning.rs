@@ -1,20 +1,15 @@
 //! One claim before volumes that an administrator wrote: which does it get, and why not the others?
 //! Static provisioning, answered by the code that moves a cluster, without the cluster.
 
-use super::id::{ClaimId, VolumeId};
-use super::matching::Seeker;
-use super::modes::Modes;
-use super::object::Volume;
-use super::quantity::{BadQuantity, Quantity};
-use super::rule::Rule;
-use super::selector::{Requirement, one_of};
-use super::terms::{ClaimName, ClaimSpec, Class, Driver, HOSTNAME, Label, NodeSpec, PodSpec, VolumeSpec};
-use super::world::{Given, World};
-use crate::Source;
-use crate::place::Name;
-use crate::volume::{AccessMode, Binding, Reclaim};
 use alloc::string::String;
 use alloc::vec::Vec;
+use tsunagu_model::Source;
+use tsunagu_model::cluster::{
+    BadQuantity, ClaimId, ClaimName, ClaimSpec, Class, Driver, Given, HOSTNAME, Label, Modes, NodeSpec,
+    PodSpec, Quantity, Requirement, Rule, Seeker, Volume, VolumeId, VolumeSpec, World, one_of,
+};
+use tsunagu_model::place::Name;
+use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
 /// A PersistentVolume, as it is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

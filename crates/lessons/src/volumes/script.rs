@@ -1,7 +1,7 @@
 //! A story as a link: what it begins from, its steps, and what it says is to be seen.
 //!
 //! The body of such a link begins with `s1`, which no access mode is called, so that it is never
-//! taken for one of the [`chapter`](super::chapter)'s. Its parts are the title in Japanese and in English, then pieces, each of them a letter and what belongs to it:
+//! taken for one of the [`chapter`](super)'s. Its parts are the title in Japanese and in English, then pieces, each of them a letter and what belongs to it:
 //!
 //! - `k` a class: name, binding mode, reclaim policy;
 //! - `n` a node: name, zone;
@@ -13,23 +13,22 @@
 //!
 //! What a piece has not is empty, as is an English title that is the Japanese one.
 
-use super::chapter::{LESSON, Settings};
-use super::command::Command;
-use super::given::Given;
-use super::persistent::VolumeId;
-use super::terms::{AccessMode, Binding, ClaimId, ClaimSpec, Class, Node, Reclaim};
 use crate::parts::{Body, Parts};
 use crate::permalink::{self, BadLink};
-use crate::place::{Name, NodeId, Zone};
+use crate::volumes::{LESSON, Settings};
 use alloc::string::String;
 use alloc::vec::Vec;
+use tsunagu_model::place::{Name, NodeId, Zone};
+use tsunagu_model::volume::{
+    AccessMode, Binding, ClaimId, ClaimSpec, Class, Command, Given, Node, Reclaim, VolumeId,
+};
 
 /// A story of `volume`.
 ///
 /// ```
-/// use tsunagu_model::volume::chapter::{NODE_A, NODE_B, Press, Settings};
-/// use tsunagu_model::volume::script::{Expectation, Script, Title};
-/// use tsunagu_model::permalink;
+/// use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
+/// use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
+/// use tsunagu_lessons::permalink;
 ///
 /// let presses = [Press::Attach(NODE_A), Press::Attach(NODE_B)];
 /// let timeline = Press::replay(Settings::default(), presses);
@@ -120,7 +119,7 @@ pub fn link<'c>(
     expectations: &[Expectation],
     told: usize,
 ) -> String {
-    let Given { classes, nodes, commands } = given;
+    let (classes, nodes, commands) = (given.classes(), given.nodes(), given.commands());
     let Title { ja, en } = title;
     let mut body = Body(String::from(SHAPE));
     body.text(ja);
@@ -199,9 +198,9 @@ impl Body {
         };
         self.code(code);
         self.number(match (command, command.claim()) {
-            (Command::ClearClaimRef { volume }, _) => volume.0,
-            (_, claim) => claim.map_or(0, |claim| claim.0),
-        } as usize);
+            (Command::ClearClaimRef { volume }, _) => volume.index(),
+            (_, claim) => claim.map_or(0, |claim| claim.index()),
+        });
         match node {
             Some(node) => self.number(node.index()),
             None => self.text(""),
@@ -227,6 +226,7 @@ struct Pieces<'b> {
 impl Pieces<'_> {
     fn fill(&mut self, script: &mut Script) {
         let Script { title: Title { ja, en }, given, steps, expectations } = script;
+        let (mut classes, mut nodes, mut commands) = (Vec::new(), Vec::new(), Vec::new());
         self.one_of(&[SHAPE]);
         (*ja, *en) = (self.text(), self.text());
         if en.is_empty() {
@@ -236,19 +236,19 @@ impl Pieces<'_> {
         while self.bad.is_none() && self.parts.rest.is_some() {
             self.next();
             match *self.parts.text.as_bytes() {
-                [CLASS] if given.classes.len() < Script::MOST => given.classes.push(Class {
+                [CLASS] if classes.len() < Script::MOST => classes.push(Class {
                     name: self.next_name(),
                     binding: Binding::ALL[self.one_of(bindings)],
                     reclaim: Reclaim::ALL[self.one_of(reclaims)],
                 }),
-                [NODE] if given.nodes.len() < Script::MOST => {
-                    given.nodes.push(Node { name: self.next_name(), zone: self.zone() });
+                [NODE] if nodes.len() < Script::MOST => {
+                    nodes.push(Node { name: self.next_name(), zone: self.zone() });
                 }
                 [EXPECTATION] => {
                     let step = self.next_number() as usize;
                     expectations.push(Expectation { step, text: self.text() });
                 }
-                [GIVEN] if given.commands.is_empty() => given.commands.append(steps),
+                [GIVEN] if commands.is_empty() => commands.append(steps),
                 [REQUEST] => steps.push(Command::Request(ClaimSpec {
                     name: self.next_name(),
                     class: self.next_name(),
@@ -263,17 +263,18 @@ impl Pieces<'_> {
                 _ => self.fail(),
             }
         }
-        if super::world::differ(&given.classes, &given.nodes).is_err() {
-            self.fail();
+        match Given::new(classes, nodes, commands) {
+            Ok(valid) => *given = valid,
+            Err(_) => self.fail(),
         }
     }
 
     fn command(&mut self, code: u8) -> Command {
         let number = self.next_number();
-        let claim = ClaimId(number);
+        let claim = ClaimId::nth(number);
         self.next();
         let every = self.parts.text.is_empty();
-        let node = NodeId(if every { 0 } else { self.number() });
+        let node = NodeId::nth(if every { 0 } else { self.number() });
         if every && matches!(code, ATTACH | MOUNT | UNMOUNT) {
             self.fail();
         }
@@ -290,7 +291,7 @@ impl Pieces<'_> {
             FORCE_DETACH => Command::ForceDetach { claim, node: nodes },
             UNMOUNT_ALL => Command::UnmountAll { claim },
             DELETE_CLAIM => Command::DeleteClaim { claim },
-            _ => Command::ClearClaimRef { volume: VolumeId(number) },
+            _ => Command::ClearClaimRef { volume: VolumeId::nth(number) },
         }
     }
 

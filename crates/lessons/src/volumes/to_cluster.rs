@@ -1,21 +1,16 @@
 //! The lesson `volumes` in a whole cluster: the same claims, volumes and pods, and the pod of the last
 //! step, if that was refused. What the lesson does by hand, the controllers do here.
 
-use super::command::Command;
-use super::event::Event;
-use super::id::{ClaimId, PodId};
-use super::quantity::Quantity;
-use super::selector::one_of;
-use super::terms::{
-    ClaimName, ClaimSpec, Class, Driver, HOSTNAME, Label, ManyNodes, NodeSpec, PodSpec, VolumeSpec, ZONE,
-};
-use super::world::{Given, World};
-use crate::place::{Name, NodeId};
-use crate::time::Millis;
-use crate::volume::{self, ClaimPhase, VolumePhase};
-use crate::{Model, Timeline};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
+use tsunagu_model::cluster::{
+    ClaimId, ClaimName, ClaimSpec, Class, Command, Driver, Event, Given, HOSTNAME, Label, ManyNodes,
+    NodeSpec, PodId, PodSpec, Quantity, VolumeSpec, World, ZONE, one_of,
+};
+use tsunagu_model::place::{Name, NodeId};
+use tsunagu_model::time::Millis;
+use tsunagu_model::volume::{self, ClaimPhase, VolumePhase};
+use tsunagu_model::{Model, Timeline};
 
 /// Long enough for all that follows by itself.
 const SOON: Millis = Millis::minutes(5);
@@ -81,7 +76,7 @@ pub fn cluster(lesson: &Timeline<volume::World, volume::Given>) -> (World, Vec<E
 }
 
 fn empty(given: &volume::Given) -> World {
-    let zones = given.nodes.iter().any(|node| node.zone.is_some());
+    let zones = given.nodes().iter().any(|node| node.zone.is_some());
     let driver = Driver {
         topology: zones.then(|| ZONE.into()),
         many_nodes: ManyNodes::Always,
@@ -102,8 +97,8 @@ fn empty(given: &volume::Given) -> World {
         ..NodeSpec::new(node.name.clone())
     };
     let given = Given {
-        classes: given.classes.iter().map(class).collect(),
-        nodes: given.nodes.iter().map(node).collect(),
+        classes: given.classes().iter().map(class).collect(),
+        nodes: given.nodes().iter().map(node).collect(),
         drivers: [driver].into(),
         ..Given::default()
     };

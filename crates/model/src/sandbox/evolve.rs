@@ -311,7 +311,8 @@ impl Pod {
     }
 
     /// Whether the agent's working directory is in this volume.
-    pub(super) fn works_in(&self, volume: VolumeId) -> bool {
+    #[must_use]
+    pub fn works_in(&self, volume: VolumeId) -> bool {
         matches!(self.agent, Agent::Working(Cwd::Volume(inside, _)) if inside == volume)
     }
 

@@ -1,37 +1,18 @@
 //! What people write and choose: templates, pools, claims, volumes, and how a volume is mounted.
 
+use crate::id::ids;
 use crate::place::Name;
 use crate::volume::{Binding, Reclaim};
 
-/// Numbers of one world, minted by it and never used again.
-macro_rules! ids {
-    ($($(#[$about:meta])* $id:ident)*) => {$(
-        $(#[$about])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub struct $id(pub(super) u32);
-
-        impl $id {
-            /// An id of nothing in any world, for asking after what is not there.
-            pub const NOBODY: $id = $id(u32::MAX);
-
-            /// Its place in the order of making, from 0.
-            #[must_use]
-            pub const fn index(self) -> usize {
-                self.0 as usize
-            }
-        }
-    )*};
-}
-
 ids! {
     /// A Sandbox.
-    SandboxId
+    SandboxId;
     /// A pod: its UID. A pod that is made again under the same name is another one.
-    PodId
+    PodId;
     /// A SandboxClaim.
-    ClaimId
+    ClaimId;
     /// A PersistentVolumeClaim and the share behind it.
-    VolumeId
+    VolumeId;
 }
 
 /// `mountPropagation` of the workspace: which mounts pass between the node and the container.

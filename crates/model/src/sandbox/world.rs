@@ -183,15 +183,30 @@ impl World {
         &self.sandboxes[self.pods[pod.index()].sandbox.index()].name
     }
 
-    pub(super) fn pod(&self, id: PodId) -> &Pod {
+    /// Returns the pod with this ID.
+    ///
+    /// # Panics
+    /// If the ID does not belong to this world.
+    #[must_use]
+    pub fn pod(&self, id: PodId) -> &Pod {
         &self.pods[id.index()]
     }
 
-    pub(super) fn sandbox(&self, id: SandboxId) -> &Sandbox {
+    /// Returns the sandbox with this ID.
+    ///
+    /// # Panics
+    /// If the ID does not belong to this world.
+    #[must_use]
+    pub fn sandbox(&self, id: SandboxId) -> &Sandbox {
         &self.sandboxes[id.index()]
     }
 
-    pub(super) fn vol(&self, id: VolumeId) -> &Volume {
+    /// Returns the volume with this ID.
+    ///
+    /// # Panics
+    /// If the ID does not belong to this world.
+    #[must_use]
+    pub fn vol(&self, id: VolumeId) -> &Volume {
         &self.volumes[id.index()]
     }
 

@@ -100,14 +100,13 @@ impl Command {
     /// Who makes this move in a real cluster.
     ///
     /// ```
-    /// use tsunagu_model::volume::chapter::{NODE_A, Press, Settings};
-    /// use tsunagu_model::volume::Actor;
+    /// use tsunagu_model::place::NodeId;
+    /// use tsunagu_model::volume::{Actor, ClaimId, Command};
     ///
-    /// let (world, _) = Settings::default().world();
-    /// let actor = |press: Press| press.command(&world).actor();
-    /// assert_eq!(actor(Press::Attach(NODE_A)), Actor::AttachDetach);
-    /// assert_eq!(actor(Press::Mount(NODE_A)), Actor::Kubelet);
-    /// assert_eq!(actor(Press::DeleteClaim), Actor::Person);
+    /// let claim = ClaimId::nth(0);
+    /// assert_eq!(Command::Attach { claim, node: NodeId::nth(0) }.actor(), Actor::AttachDetach);
+    /// assert_eq!(Command::UnmountAll { claim }.actor(), Actor::Kubelet);
+    /// assert_eq!(Command::DeleteClaim { claim }.actor(), Actor::Person);
     /// ```
     #[must_use]
     pub const fn actor(&self) -> Actor {

@@ -27,6 +27,24 @@ impl Given {
         Ok(Given { classes, nodes, commands })
     }
 
+    /// Returns the StorageClasses.
+    #[must_use]
+    pub fn classes(&self) -> &[Class] {
+        &self.classes
+    }
+
+    /// Returns the nodes.
+    #[must_use]
+    pub fn nodes(&self) -> &[Node] {
+        &self.nodes
+    }
+
+    /// Returns the commands that run before the first step.
+    #[must_use]
+    pub fn commands(&self) -> &[Command] {
+        &self.commands
+    }
+
     /// What happened before the first step.
     #[must_use]
     pub fn opening(&self) -> Vec<Event> {

@@ -1,12 +1,14 @@
 //! What there is: volumes, where they are attached, and who sees them.
 
 use super::terms::{AccessMode, ClaimId, ClassId, Reclaim};
+use crate::id::ids;
 use crate::place::{Name, NodeId, Zone};
 use alloc::vec::Vec;
 
-/// A volume of one world, never reused.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct VolumeId(pub(super) u32);
+ids! {
+    /// A volume of one world, never reused.
+    VolumeId;
+}
 
 /// A PersistentVolume. It stays after it is deleted, so that history can still be told.
 ///

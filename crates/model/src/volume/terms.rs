@@ -1,6 +1,7 @@
 //! What people write: modes, classes, claims and nodes.
 
 use super::persistent::VolumeId;
+use crate::id::ids;
 use crate::place::{Name, Zone};
 
 /// How a volume may be used at one time. The unit is the *node* for all but
@@ -95,9 +96,10 @@ impl Reclaim {
     }
 }
 
-/// A class of one world.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct ClassId(pub(super) u32);
+ids! {
+    /// A class of one world.
+    ClassId;
+}
 
 /// A StorageClass: how volumes are made. Whoever runs the cluster provides it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -119,9 +121,10 @@ pub struct Node {
     pub zone: Option<Zone>,
 }
 
-/// A claim of one world. A claim made again under the same name is another claim.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct ClaimId(pub(super) u32);
+ids! {
+    /// A claim of one world. A claim made again under the same name is another claim.
+    ClaimId;
+}
 
 /// A PersistentVolumeClaim as somebody wrote it: what is wanted, never which disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

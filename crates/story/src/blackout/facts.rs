@@ -2,7 +2,7 @@
 
 use crate::fact::Fact;
 use crate::unit::Unit;
-use tsunagu_model::blackout::{
+use tsunagu_lessons::blackout::{
     Answer, App, Back, Balancer, Layout, Part, Served, Session, Since, Step, Volume, World,
 };
 use tsunagu_model::cluster::Link;

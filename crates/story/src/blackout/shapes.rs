@@ -1,7 +1,7 @@
 //! What stories of `blackout` may say.
 
 use crate::shape::{Field, Move, Naming, Shape, Shapes, outcomes};
-use tsunagu_model::blackout::{Example, Part, Risk, Rule};
+use tsunagu_lessons::blackout::{Example, Part, Risk, Rule};
 use tsunagu_model::quorum::Kind;
 
 /// Who moves.

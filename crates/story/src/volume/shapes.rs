@@ -1,7 +1,7 @@
 //! What stories of `volume` may say.
 
 use crate::shape::{Field, Move, Naming, Shape, Shapes, outcomes};
-use tsunagu_model::volume::chapter::Settings;
+use tsunagu_lessons::volumes::Settings;
 use tsunagu_model::volume::{Actor, Rule};
 
 const MODES: &[&str] = Settings::CHOICES[0];

@@ -2,8 +2,9 @@
 
 use crate::answer::{Cause, Ends, LocalizedAnswer};
 use crate::situation::Situation;
+use tsunagu_lessons::quorum::Plan;
 use tsunagu_model::quorum::{
-    self, Command, Domain, DomainId, Domains, Kind, Link, Member, MemberId, Needs, Numbered, Placement, Plan,
+    self, Command, Domain, DomainId, Domains, Kind, Link, Member, MemberId, Needs, Numbered, Placement,
     Process, Settings,
 };
 use tsunagu_model::time::Millis;

@@ -4,7 +4,7 @@ use super::sentences::{Joint, Phrase, Served as Gets, Standing as Stood};
 use super::{back, listed, machine, node_name, nodes, works};
 use crate::Lang;
 use crate::fill::fill;
-use tsunagu_model::blackout::{
+use tsunagu_lessons::blackout::{
     Answer, App, Back, Balancer, Risk, Rule, Served, Session, Standing, Volume, World,
 };
 use tsunagu_model::{Model, cluster, quorum};

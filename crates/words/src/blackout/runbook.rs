@@ -4,7 +4,7 @@ use super::sentences::Book;
 use super::{listed, machine, node_name, works};
 use crate::Lang;
 use crate::fill::fill;
-use tsunagu_model::blackout::{Answer, Step, World};
+use tsunagu_lessons::blackout::{Answer, Step, World};
 
 /// One thing to do.
 #[must_use]

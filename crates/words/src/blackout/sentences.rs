@@ -3,7 +3,7 @@
 use crate::texts::texts;
 
 texts! {
-    /// Why a rule is there, in the order of [`Rule`](tsunagu_model::blackout::Rule).
+    /// Why a rule is there, in the order of [`Rule`](tsunagu_lessons::blackout::Rule).
     pub(super) enum Reason {
         UnknownDomain: "失うものは、このクラスターのものでなければならない。", "What is lost must be of this cluster.";
         NothingLost: "何も失わなければ、問うことがない。", "Where nothing is lost there is nothing to ask.";

@@ -5,7 +5,7 @@ use super::{domains, listed, machine, node_name, works};
 use crate::fill::fill;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
-use tsunagu_model::blackout::{Answer, App, Back, Layout, Outcome, Part, Risk, Rule, Served};
+use tsunagu_lessons::blackout::{Answer, App, Back, Layout, Outcome, Part, Risk, Rule, Served};
 use tsunagu_model::cluster;
 use tsunagu_model::time::Millis;
 

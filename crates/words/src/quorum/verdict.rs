@@ -5,7 +5,7 @@ use super::{Named, picture};
 use crate::fill::fill;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
-use tsunagu_model::quorum::chapter::Text;
+use tsunagu_lessons::quorum::Text;
 use tsunagu_model::quorum::{Domains, Members, Votes, World, tolerance};
 
 /// Whether there are writes and where, and why.

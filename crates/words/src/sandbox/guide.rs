@@ -4,8 +4,8 @@ use crate::fill::fill;
 use crate::texts::texts;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
+use tsunagu_lessons::late_binding::{Change, Outcome, Run, Step};
 use tsunagu_model::sandbox::board::{POD, VOLUME};
-use tsunagu_model::sandbox::guide::{Change, Outcome, Run, Step};
 
 texts! {
     /// Headings and short texts.
