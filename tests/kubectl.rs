@@ -5,13 +5,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+use tsunagu_diagnose::{Cause, Ends, LocalizedAnswer, answer, answer_about};
+use tsunagu_kubectl::print::Kubectl;
+use tsunagu_kubectl::read;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, Effect, Event, Forecast, Goal, Rule, When, WorkloadKind, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
-use tsunagu_why::kubectl::Kubectl;
-use tsunagu_why::{Cause, Ends, LocalizedAnswer, answer, answer_about, read};
 use tsunagu_words::Lang;
 
 /// Stories, or steps of them, whose end hangs on something that is not printed.

@@ -5,9 +5,9 @@ import { at, program } from './ground.mjs';
 
 export const example = name => readFileSync(at(`web/src/why/examples/${name}.txt`), 'utf8');
 
-/** Every recorded case in each form that a person may have of it (crates/why/tests/cases/README.md). */
+/** Every recorded case in each form that a person may have of it (crates/diagnose/tests/cases/README.md). */
 export function cases() {
-  const folder = at('crates/why/tests/cases');
+  const folder = at('crates/diagnose/tests/cases');
   const forms = [['get', 'describe-pod', 'describe-pvc', 'events'], ['describe-pod'], ['events'], ['yaml'], ['paste']];
   return readdirSync(folder).filter(name => name.endsWith('.txt')).flatMap(name => {
     const parts = readFileSync(`${folder}/${name}`, 'utf8').split(/^%% (.*)\n/m);

@@ -3,6 +3,7 @@
 //! Only the page asks for it, and so it is no part of [`Lesson`](crate::lesson::Lesson): the element would carry it unused.
 
 use std::fmt::Write;
+use tsunagu_kubectl::print::Kubectl;
 use tsunagu_lessons::permalink::{self, BadLink};
 use tsunagu_lessons::rule_book::static_provisioning::Request;
 use tsunagu_lessons::volumes::script::Script;
@@ -13,7 +14,6 @@ use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::sandbox::{self, Containers};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::{Model, Timeline};
-use tsunagu_why::kubectl::Kubectl;
 use tsunagu_words::why::Label;
 
 /// What is seen where a permalink code leads. There is nothing while the lesson still asks its reader, where no pod and no
@@ -204,9 +204,9 @@ fn etcdctl(world: &tsunagu_model::quorum::World) -> String {
 
 /// Why something waits where a code leads, as the field answers. The tests of the lessons ask it wherever their guide leads.
 #[cfg(test)]
-pub(crate) fn cause(code: &str) -> Option<tsunagu_why::Cause> {
-    let seen = tsunagu_why::read(&shown(code).expect("a link of ours")?);
-    let answers = tsunagu_why::answer(&seen, tsunagu_words::Lang::En);
+pub(crate) fn cause(code: &str) -> Option<tsunagu_diagnose::Cause> {
+    let seen = tsunagu_kubectl::read(&shown(code).expect("a link of ours")?);
+    let answers = tsunagu_diagnose::answer(&seen, tsunagu_words::Lang::En);
     assert_eq!(answers.unread, [], "{code}");
     answers.answers.first().map(|answer| answer.cause)
 }
@@ -214,7 +214,7 @@ pub(crate) fn cause(code: &str) -> Option<tsunagu_why::Cause> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use tsunagu_why::Cause;
+    use tsunagu_diagnose::Cause;
 
     #[test]
     fn what_waits_beside_the_way_of_the_guide_is_answered_too() {
@@ -257,8 +257,8 @@ mod tests {
     #[test]
     fn a_pod_that_nothing_makes_again_is_deleted_and_not_scaled() {
         let code = permalink::encode(volumes::LESSON, "ReadWriteOnce.Immediate.off.Delete.a0m0a1");
-        let seen = tsunagu_why::read(&shown(&code).expect("a link").expect("a text"));
-        let answers = tsunagu_why::answer(&seen, tsunagu_words::Lang::En);
+        let seen = tsunagu_kubectl::read(&shown(&code).expect("a link").expect("a text"));
+        let answers = tsunagu_diagnose::answer(&seen, tsunagu_words::Lang::En);
         assert!(answers.answers[0].ways[1].commands[0].contains("kubectl delete pod web-1 "));
     }
 

@@ -11,6 +11,7 @@ mod link;
 mod long;
 mod marks;
 mod members;
+mod quorum;
 mod ticket;
 mod worker;
 

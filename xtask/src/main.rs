@@ -85,5 +85,5 @@ fn bench() -> Result<()> {
     run("node tests/bench.mjs")?;
     build()?;
     run("node tests/bench-why.mjs")?;
-    run("cargo bench --package tsunagu-why --package tsunagu --bench dump --bench watch")
+    run("cargo bench --package tsunagu-diagnose --package tsunagu --bench dump --bench watch")
 }

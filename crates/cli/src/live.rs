@@ -3,8 +3,8 @@
 use crate::args::ClusterArgs;
 use crate::files::{self, Unread};
 use std::path::{Path, PathBuf};
+use tsunagu_kubectl::Situation;
 use tsunagu_live::{Cluster, Recording};
-use tsunagu_why::Situation;
 use tsunagu_words::{Lang, watch as words};
 
 /// Runs what talks to a cluster.
@@ -45,8 +45,8 @@ pub(crate) fn from_files(paths: &[PathBuf]) -> Result<(Situation, Vec<u32>), Unr
     let texts = paths.iter().map(|path| files::text(path)).collect::<Result<Vec<_>, _>>()?;
     let seen = match &texts[..] {
         [text] if Recording::begins(text) => recording(&paths[0], text)?.latest(),
-        [text] => tsunagu_why::read(text),
-        _ => tsunagu_why::read(&texts.join("\n\n")),
+        [text] => tsunagu_kubectl::read(text),
+        _ => tsunagu_kubectl::read(&texts.join("\n\n")),
     };
     Ok((seen, texts.iter().map(|text| text.matches('\n').count() as u32 + 2).collect()))
 }

@@ -6,8 +6,8 @@ use crate::live;
 use crate::output::{CANNOT_TELL, FAILED, Output};
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
-use tsunagu_why::situation::Kind;
-use tsunagu_why::{Action, DrainOptions, PodOutcome, Runs, Verdict};
+use tsunagu_diagnose::{Action, DrainOptions, PodOutcome, Runs, Verdict};
+use tsunagu_kubectl::observed::Kind;
 use tsunagu_words::Lang;
 use tsunagu_words::watch::{Label, namespaces_in_input};
 
@@ -24,7 +24,7 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, Unread> {
         }
     };
     let action = action(&args.verb, args.cluster.namespace.as_ref().unwrap_or(&namespace))?;
-    let found = match tsunagu_why::what_if(&seen, &action, lang) {
+    let found = match tsunagu_diagnose::what_if(&seen, &action, lang) {
         Ok(found) => found,
         Err(why) => return Err(Unread::new("what-if", format!("{why}\n{err}").trim_end())),
     };
@@ -71,7 +71,7 @@ fn action(verb: &Verb, namespace: &str) -> Result<Action, Unread> {
     Err(Unread::new(words.join(" "), format!("expected {expected}")))
 }
 
-fn text(found: &tsunagu_why::WhatIf, from_file: bool, lang: Lang) -> String {
+fn text(found: &tsunagu_diagnose::WhatIf, from_file: bool, lang: Lang) -> String {
     let (mark, style) = match found.verdict {
         Verdict::Safe => ('✓', GOOD),
         Verdict::Unsafe => ('✗', BAD),

@@ -8,8 +8,9 @@ use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
 use std::io::{self, IsTerminal};
 use std::path::Path;
-use tsunagu_why::situation::Kind;
-use tsunagu_why::{Answers, Ends, Lines, LocalizedAnswer, Situation, answer, answer_about};
+use tsunagu_diagnose::{Answers, Ends, LocalizedAnswer, answer, answer_about};
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::{Lines, Situation};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 

@@ -4,7 +4,8 @@
 mod common;
 
 use std::time::Instant;
-use tsunagu_why::{answer, read};
+use tsunagu_diagnose::answer;
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 fn main() {

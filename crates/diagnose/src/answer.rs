@@ -1,27 +1,14 @@
 //! What comes back to the person who pasted.
 
-use crate::lines::Lines;
-use crate::remedy::Action;
-use crate::shell::{cluster_options, is_safe};
-use crate::situation::Situation;
-use crate::unnamed;
-use serde::{Deserialize, Serialize};
-use tsunagu_words::Lang;
+pub(crate) mod action;
 
-/// What happens if nobody does anything.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Ends {
-    /// It waits for ever.
-    Never,
-    /// It ends by itself.
-    Itself,
-    /// Nothing waits.
-    Healthy,
-    /// What was seen does not decide it.
-    #[default]
-    Unknown,
-}
+use crate::shell::is_safe;
+use crate::simulation::Ends;
+use crate::text::{Text, say, span};
+use action::Action;
+use serde::{Deserialize, Serialize};
+use tsunagu_kubectl::{Lines, placeholder};
+use tsunagu_words::Lang;
 
 /// Why it waits. The slugs are a contract (DESIGN.md, section 3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,44 +47,6 @@ pub enum Cause {
     /// Nothing tells.
     Unknown,
 }
-
-/// The same in both languages.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Text {
-    /// Japanese.
-    pub(crate) ja: String,
-    /// English.
-    pub(crate) en: String,
-}
-
-impl Text {
-    pub(crate) fn new(ja: String, en: String) -> Text {
-        let (ja, en) = unnamed::worded(ja, en);
-        Text { ja, en }
-    }
-
-    /// With one more sentence.
-    pub(crate) fn and(self, next: &Text) -> Text {
-        Text { ja: self.ja + &next.ja, en: format!("{} {}", self.en, next.en) }
-    }
-
-    /// In one of them.
-    #[must_use]
-    pub(crate) fn get(&self, lang: Lang) -> &str {
-        match lang {
-            Lang::Ja => &self.ja,
-            Lang::En => &self.en,
-        }
-    }
-}
-
-/// A sentence in both languages, Japanese first; both see the same variables.
-macro_rules! say {
-    ($ja:literal, $en:literal $(,)?) => {
-        $crate::answer::Text::new(format!($ja), format!($en))
-    };
-}
-pub(crate) use say;
 
 /// A link of the chain of causes.
 #[derive(Clone, Debug)]
@@ -146,7 +95,7 @@ impl Ask {
     /// `None` where the command is not safe to type.
     pub(crate) fn new(command: &str, settles: Text) -> Option<Ask> {
         // Without a name kubectl shows all.
-        let command = command.split(' ').filter(|word| !unnamed::is(word)).collect::<Vec<_>>().join(" ");
+        let command = command.split(' ').filter(|word| !placeholder::is(word)).collect::<Vec<_>>().join(" ");
         is_safe(&command).then_some(Ask { command, settles })
     }
 }
@@ -267,23 +216,6 @@ pub struct LocalizedAsk {
     pub settles: String,
 }
 
-impl Answers {
-    pub(crate) fn new(answers: &[Answer], seen: &Situation, lang: Lang) -> Answers {
-        let mut ask: Vec<LocalizedAsk> = Vec::new();
-        for one in answers.iter().flat_map(|answer| crate::next_step::next_steps(answer, seen)) {
-            let said = LocalizedAsk { command: one.command.clone(), settles: one.settles.get(lang).into() };
-            if !ask.iter().any(|known| known.command == said.command) {
-                ask.push(said);
-            }
-        }
-        let answers: Vec<LocalizedAnswer> = answers.iter().map(|answer| answer.localized(lang)).collect();
-        let cluster = cluster_options(seen);
-        let commands = ask.iter_mut().map(|ask| &mut ask.command);
-        commands.filter(|command| command.starts_with("kubectl")).for_each(|command| *command += &cluster);
-        Answers { answers, ask, unread: seen.unread.clone() }
-    }
-}
-
 impl Answer {
     pub(crate) fn localized(&self, lang: Lang) -> LocalizedAnswer {
         let because = self.because.iter().map(|link| LocalizedBecause {
@@ -371,29 +303,5 @@ impl Answer {
     pub(crate) fn ask(mut self, command: String, settles: Text) -> Answer {
         self.ask.extend(Ask::new(&command, settles));
         self
-    }
-}
-
-/// `in about 4 minutes`, `within 2 minutes`.
-pub(crate) fn span(earliest: u64, latest: u64, lang: Lang) -> String {
-    let minutes = |seconds: u64| seconds.div_ceil(60);
-    // No more exact than the timings are.
-    let latest = latest.max(1).next_multiple_of(5);
-    let close = latest <= 90;
-    match (lang, earliest < 60) {
-        (Lang::Ja, _) if close => format!(" {latest} 秒以内に"),
-        (Lang::En, _) if close => format!("within {latest} seconds"),
-        (Lang::Ja, true) => format!(" {} 分以内に", minutes(latest)),
-        (Lang::En, true) => format!("within {} minutes", minutes(latest)),
-        (Lang::Ja, false) => format!(" {}〜{} 分で", earliest / 60, minutes(latest)),
-        (Lang::En, false) => format!("in {} to {} minutes", earliest / 60, minutes(latest)),
-    }
-}
-
-/// `a, b, c (+7)`
-pub(crate) fn listed(names: &[&str]) -> String {
-    match names.split_at_checked(3) {
-        Some((first, rest)) if !rest.is_empty() => format!("{} (+{})", first.join(", "), rest.len()),
-        _ => names.join(", "),
     }
 }

@@ -10,13 +10,12 @@ mod replacement;
 mod workloads;
 
 pub(crate) use index::{Index, Slice};
-pub(crate) use objects::{affinity, labels, name, namespace, reaches};
+pub(crate) use objects::{affinity, name, namespace, reaches};
 pub(crate) use placement::Neighbourhood;
-pub(crate) use replacement::REVISION_LABEL;
 pub(crate) use workloads::{key as workload_key, ordinal};
 
-use crate::situation::{self, Situation, text};
 use objects::{NOW, at, driver_name};
+use tsunagu_kubectl::observed::{self, NO_PROVISIONER, Situation, text};
 use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimOwner, Node, Pod, Seen};
 use tsunagu_model::cluster::{ClaimName, Driver, Forecast, ManyNodes, PodId, PodPhase, VolumePhase};
 use tsunagu_model::place::Name;
@@ -42,7 +41,7 @@ impl<'s> Index<'s> {
         let owners = workloads::add(self, slice, &mut world.workloads)?;
         for (pod, owner) in slice.pods.iter().zip(owners) {
             let answers =
-                pod.on().and_then(|node| self.seen.nodes.get("", node)).is_some_and(situation::Node::ready);
+                pod.on().and_then(|node| self.seen.nodes.get("", node)).is_some_and(observed::Node::ready);
             world.pods.push(Pod { owner, ..objects::pod(pod, self.spec(pod)?, answers)? });
         }
         for one in slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name)) {
@@ -62,11 +61,15 @@ impl<'s> Index<'s> {
 
     /// Drivers, classes, volumes and claims.
     fn storage(&self, slice: &Slice<'s>, world: &mut Seen) -> Option<()> {
-        self.driver(crate::unnamed::DRIVER, world)?;
+        self.driver(tsunagu_kubectl::placeholder::DRIVER, world)?;
         for volume in &slice.volumes {
             // A whole manifest without `csi` is of NFS, a local disk or the like: nothing is attached.
             let plain = volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
-            let driver = text(&volume.driver).unwrap_or(if plain { NO_CSI } else { crate::unnamed::DRIVER });
+            let driver = text(&volume.driver).unwrap_or(if plain {
+                NO_CSI
+            } else {
+                tsunagu_kubectl::placeholder::DRIVER
+            });
             let driver = self.driver(driver, world)?;
             world.volumes.push(objects::volume(volume, driver)?);
         }
@@ -81,7 +84,7 @@ impl<'s> Index<'s> {
             let converted = world.claims.push_mut(objects::claim(claim, volume)?);
             let owned_by_job = text(&claim.owner).is_some_and(|owner| owner.starts_with("job/"));
             let owners = self.owning_pods(claim);
-            let is_owner = |pod: &&&situation::Pod| {
+            let is_owner = |pod: &&&observed::Pod| {
                 owners.iter().any(|owner| std::ptr::eq(*owner, **pod))
                     && (!owned_by_job || self.seen.last_attempt(pod).is_some())
             };
@@ -122,7 +125,7 @@ impl<'s> Index<'s> {
         Some(name)
     }
 
-    fn attachment(&self, one: &situation::Attachment, world: &Seen) -> Option<Attachment> {
+    fn attachment(&self, one: &observed::Attachment, world: &Seen) -> Option<Attachment> {
         let (volume, node) = (name(text(&one.volume)?)?, name(text(&one.node)?)?);
         let mut found = match &one.meta.deleted {
             Some(deleted) => Attachment::detaching(volume, node, at(deleted.value)),
@@ -138,8 +141,6 @@ impl<'s> Index<'s> {
     }
 }
 
-/// The provisioner of a class whose volumes are made by hand.
-pub(crate) const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 /// The driver of volumes that have none.
 const NO_CSI: &str = "in-tree";
 
@@ -159,6 +160,6 @@ fn unwanted(world: &Seen, one: &Attachment, released: Option<Millis>) -> Option<
     }
 }
 
-pub(crate) fn named(forecast: &Forecast, pod: &situation::Pod) -> Option<PodId> {
+pub(crate) fn named(forecast: &Forecast, pod: &observed::Pod) -> Option<PodId> {
     forecast.world().pod_named(&namespace(pod)?, &Name::new(&pod.meta.name).ok()?)
 }

@@ -9,22 +9,18 @@ pub(crate) use claim::{ClaimLife, Growth};
 pub(crate) use node::NodeLife;
 pub(crate) use pod::{Life, may_finish, owner, workload_of};
 
-use crate::message::{Message, What};
-use crate::situation::{
-    Attachment, Claim, Event, Kind, Meta, Object, Pod, Situation, Volume, When, Workload, filled, many_nodes,
-    text,
-};
-use crate::unnamed;
-use crate::world::Index;
+use crate::convert::Index;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use tsunagu_kubectl::message::{Message, What};
+use tsunagu_kubectl::observed::{
+    Attachment, Claim, Event, Kind, Meta, Object, Pod, REPEAT_INTERVAL, Situation, Volume, When, Workload,
+    filled, many_nodes, text,
+};
+use tsunagu_kubectl::placeholder;
 
 /// How many events of one meaning are looked at for an object.
 const MOST_ALIKE: usize = 16;
-
-/// An ongoing error is reported again within this many seconds: backoff and event throttling take up to
-/// five minutes each.
-pub(crate) const REPEAT_INTERVAL: u64 = 900;
 
 /// What an answer is about.
 #[derive(Clone, Copy)]
@@ -144,7 +140,7 @@ impl<'s> Evidence<'s> {
     /// The events of an object.
     pub(crate) fn events_of<'a, T: Object>(&'a self, object: &'a T) -> impl Iterator<Item = &'s Event> {
         let Meta { namespace, name, .. } = object.meta();
-        let name = if [unnamed::POD, unnamed::CLAIM].contains(&name.as_str()) { "" } else { name };
+        let name = if [placeholder::POD, placeholder::CLAIM].contains(&name.as_str()) { "" } else { name };
         // A namespace that was not said fits every other.
         let named = self.events.range((T::KIND, name, "")..).take_while(move |((kind, of, within), _)| {
             (*kind, *of) == (T::KIND, name) && (namespace.is_empty() || within.is_empty())

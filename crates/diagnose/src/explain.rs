@@ -4,17 +4,20 @@
 mod attachment;
 mod claim;
 mod failure;
+mod question;
 mod scheduling;
 
-use crate::answer::{Answer, Because, Cause, Ends, Text, say, span};
-use crate::diagnosis::{Diagnosis, Outcome, agreed};
+use crate::answer::{Answer, Because, Cause};
 use crate::evidence::{ClaimLife, Evidence, Life, Subject};
-use crate::hypothesis::LASTING;
-use crate::kubectl::age;
-use crate::message::What;
-use crate::question::{Question, ask};
-use crate::situation::{Kind, When, lines};
-use crate::{Lines, remedy, unnamed};
+use crate::hypothesis::{LASTING, Question};
+use crate::remedy;
+use crate::simulation::{Diagnosis, Ends, Outcome, agreed};
+use crate::text::{Text, say, span};
+use question::ask;
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{Kind, When, lines};
+use tsunagu_kubectl::print::age;
+use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Link, Rule};
 use tsunagu_model::time::Millis;
 use tsunagu_words::{Lang, cluster as words};
@@ -262,7 +265,7 @@ impl Teller<'_> {
         }
         // The chain is that of a pod which is yet to be made.
         if chain.first().is_some_and(|link| {
-            link.about.pod.is_some() && outcome.objects(&link.about).pod.name() == unnamed::NEXT_POD
+            link.about.pod.is_some() && outcome.objects(&link.about).pod.name() == placeholder::NEXT_POD
         }) {
             let name = teller.name;
             teller.answer.sentence = say!(
@@ -275,7 +278,7 @@ impl Teller<'_> {
     }
 
     /// Explains a pod that a ResourceQuota keeps from being created. Returns `false` for any other link.
-    fn quota(&mut self, link: &Link, _: &crate::diagnosis::Objects) -> bool {
+    fn quota(&mut self, link: &Link, _: &crate::simulation::Objects) -> bool {
         let (Rule::QuotaExceeded, Some(quota)) = (link.rule, &link.about.name) else { return false };
         let (name, line) =
             (self.name, self.evidence.seen.quotas.get("", quota.as_str()).map_or(0, |one| one.meta.line));
@@ -335,7 +338,7 @@ impl Teller<'_> {
 
     fn because(&mut self, sentence: Text, objects: &[(Kind, &str)], lines: &[Lines]) {
         if self.answer.because.iter().all(|told| told.sentence != sentence) {
-            let named = objects.iter().filter(|(_, name)| !unnamed::as_seen(name).is_empty());
+            let named = objects.iter().filter(|(_, name)| !placeholder::as_seen(name).is_empty());
             let objects = named.map(|(kind, name)| kind.object(name)).collect();
             let mut lines = lines.to_vec();
             lines.sort_unstable();

@@ -8,18 +8,20 @@
 
 mod attachment;
 mod claim;
+mod manifests;
+mod neighbors;
 mod objects;
-mod observed;
 mod pod;
 mod provisioning;
+mod question;
 mod scheduling;
-mod surroundings;
 
-use crate::Lines;
+pub(crate) use question::Question;
+
 use crate::evidence::{Evidence, Subject};
-use crate::message::{Fault, Message, What};
-use crate::question::Question;
-use crate::situation::{Event, Kind, Meta, Object, Situation};
+use tsunagu_kubectl::Lines;
+use tsunagu_kubectl::message::{Fault, Message, What};
+use tsunagu_kubectl::observed::{Event, Kind, Meta, Object, Situation};
 use tsunagu_model::cluster::{Goal, Operation, Timings};
 
 /// A question that comes after so many others is not tried both ways, and the answer stays open.

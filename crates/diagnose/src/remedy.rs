@@ -4,7 +4,6 @@
 //! that keep data. The simulation then decides whether a plan works, how long it takes, what it loses and how
 //! it ranks.
 
-mod action;
 mod claim;
 mod context;
 mod estimate;
@@ -14,19 +13,20 @@ mod protection;
 mod script;
 mod simulation;
 
-pub(crate) use action::Action;
 pub(crate) use estimate::qualify_recovery;
 pub(crate) use simulation::Simulation;
 
-use crate::answer::{Answer, Ends, Remedy, Text, listed, say};
-use crate::data_loss::Loss;
-use crate::diagnosis::Outcome;
-use crate::situation::{Kind, lines, text};
-use crate::world::Index;
+use crate::answer::action::{Action, ObjectRef, VolumeRef};
+use crate::answer::{Answer, Remedy};
+use crate::convert::Index;
+use crate::simulation::data_loss::Loss;
+use crate::simulation::{Ends, Outcome};
+use crate::text::{Text, listed, say};
 use context::Context;
 use script::Script;
 use simulation::Trial;
 use std::collections::BTreeSet;
+use tsunagu_kubectl::observed::{Kind, lines, text};
 use tsunagu_model::cluster::{Command, Goal, LossKind, PodId, When};
 
 /// How many causes one fix may address.
@@ -94,9 +94,9 @@ pub(crate) fn note_released_volume(index: &Index<'_>, outcome: &Outcome, answer:
 }
 
 /// The command that keeps a PV from being deleted; `None` if the loss is of another kind.
-pub(crate) fn retain_command(input: &crate::Situation, loss: &Loss) -> Option<String> {
-    let claim = action::ObjectRef::of(&crate::situation::Claim::default());
-    let retain = Action::RetainVolume(action::VolumeRef { name: loss.volume.clone(), claim });
+pub(crate) fn retain_command(input: &tsunagu_kubectl::observed::Situation, loss: &Loss) -> Option<String> {
+    let claim = ObjectRef::of(&tsunagu_kubectl::observed::Claim::default());
+    let retain = Action::RetainVolume(VolumeRef { name: loss.volume.clone(), claim });
     Script::new(input, &[retain]).text.filter(|_| loss.kind.deletes())
 }
 

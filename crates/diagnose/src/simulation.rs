@@ -1,13 +1,16 @@
 //! The model plays each [`Hypothesis`] on. Where all end alike, that is the answer; else it hangs on
 //! the questions that set them apart.
 
-use crate::answer::Ends;
+pub(crate) mod coverage;
+pub(crate) mod data_loss;
+
+use crate::convert;
 use crate::evidence::{Evidence, Subject};
-use crate::hypothesis::{Hypothesis, Sign};
-use crate::question::Question;
-use crate::situation::{Claim, Node, Pod, Volume, filled};
-use crate::{unnamed, world};
+use crate::hypothesis::{Hypothesis, Question, Sign};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
+use tsunagu_kubectl::observed::{Claim, Node, Pod, Volume, filled};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     self, About, ClaimId, Command, Forecast, Goal, HORIZON, Link, Rule, VolumeId, VolumePhase, When, World,
@@ -17,6 +20,21 @@ use tsunagu_model::time::Millis;
 
 /// Long enough for each controller to look once, and too short for any call to end.
 const A_GLANCE: Millis = Millis(300);
+
+/// What happens if nobody does anything.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Ends {
+    /// It waits for ever.
+    Never,
+    /// It ends by itself.
+    Itself,
+    /// Nothing waits.
+    Healthy,
+    /// What was seen does not decide it.
+    #[default]
+    Unknown,
+}
 
 /// What the model makes of one hypothesis.
 pub(crate) struct Outcome {
@@ -35,12 +53,12 @@ pub(crate) struct Outcome {
 impl Outcome {
     /// `None` for a hypothesis that contradicts itself.
     fn of(hypothesis: Hypothesis, goal: Goal) -> Option<Outcome> {
-        let seen = world::world(&hypothesis.cluster)?;
+        let seen = convert::world(&hypothesis.cluster)?;
         Outcome::simulate(hypothesis, seen, goal)
     }
 
     /// The same wait in the cluster as its manifests show it. `None` without them, or if they do not explain it.
-    pub(crate) fn observed(&self, index: &world::Index<'_>) -> Option<Outcome> {
+    pub(crate) fn observed(&self, index: &convert::Index<'_>) -> Option<Outcome> {
         let (hypothesis, seen) = self.hypothesis.observed(index)?;
         Outcome::simulate(hypothesis, seen, self.goal).filter(|observed| observed.ends == self.ends)
     }
@@ -108,7 +126,7 @@ impl Outcome {
 
     /// What a sentence calls a pod.
     pub(crate) fn pod_name(&self, id: cluster::PodId) -> &str {
-        self.hypothesis.cluster.pods.iter().nth(id.index()).map_or(unnamed::NEXT_POD, Pod::name)
+        self.hypothesis.cluster.pods.iter().nth(id.index()).map_or(placeholder::NEXT_POD, Pod::name)
     }
 
     /// The objects of a link, with its other pod for the pod.
@@ -180,8 +198,8 @@ impl Outcome {
                 .unwrap_or_default(),
             node: about.node.map(|id| self.node(id)).unwrap_or_default(),
         };
-        objects.pod.meta.name = unnamed::or(&objects.pod.meta.name, unnamed::NEXT_POD).into();
-        objects.volume.meta.name = unnamed::or(&objects.volume.meta.name, unnamed::VOLUME).into();
+        objects.pod.meta.name = placeholder::or(&objects.pod.meta.name, placeholder::NEXT_POD).into();
+        objects.volume.meta.name = placeholder::or(&objects.volume.meta.name, placeholder::VOLUME).into();
         objects
     }
 
@@ -195,9 +213,9 @@ impl Outcome {
                 .filter_map(Pod::on)
                 .chain(cluster.attachments.iter().filter_map(|one| filled(&one.node)));
             let name = names
-                .find(|name| world::name(name).and_then(|name| self.world.node_named(&name)) == Some(id));
+                .find(|name| convert::name(name).and_then(|name| self.world.node_named(&name)) == Some(id));
             let mut node = Node::default();
-            node.meta.name = name.unwrap_or(unnamed::SPARE_NODE).into();
+            node.meta.name = name.unwrap_or(placeholder::SPARE_NODE).into();
             node
         })
     }

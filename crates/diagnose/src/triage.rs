@@ -2,14 +2,16 @@
 
 mod etcd;
 mod healthy;
-mod refused;
-mod suspect;
+mod inconclusive;
+mod rejected;
 
-use crate::answer::{Answer, Cause, Ends, say};
+use crate::answer::{Answer, Cause};
 use crate::evidence::{Evidence, Life, Subject};
 use crate::explain;
-use crate::situation::{Claim, Kind, Meta, Pod, Situation, text};
+use crate::simulation::Ends;
+use crate::text::say;
 use std::collections::HashMap;
+use tsunagu_kubectl::observed::{Claim, Kind, Meta, Pod, Situation, text};
 
 /// How many pods, claims and volumes of a paste are answered for, each.
 const MOST: usize = 200;
@@ -32,8 +34,8 @@ pub(crate) fn answers(seen: &Situation) -> Vec<Answer> {
                 .outlook(say!("ほかの Pod は、名前で尋ねてください。", "Ask about another by its name.")),
         );
     }
-    answers.extend(refused::creations(&evidence).take(MOST));
-    answers.extend(suspect::unexplained(&evidence, &answers));
+    answers.extend(rejected::creations(&evidence).take(MOST));
+    answers.extend(inconclusive::unexplained(&evidence, &answers));
     ranked(if answers.is_empty() { healthy::healthy(&evidence) } else { answers })
 }
 
@@ -63,15 +65,17 @@ pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
                 .claims_of(pod)
                 .into_iter()
                 .find_map(at_risk)
-                .or_else(|| suspect::pod(&evidence, pod))
+                .or_else(|| inconclusive::pod(&evidence, pod))
                 .unwrap_or_else(|| healthy::running(&evidence, pod))
         }
         Subject::Claim(claim) => {
             let volume =
                 evidence.index.volume_of(claim).and_then(|volume| wait(&evidence, Subject::Volume(volume)));
-            volume.or_else(|| suspect::claim(&evidence, claim)).unwrap_or_else(|| healthy::has_volume(claim))
+            volume
+                .or_else(|| inconclusive::claim(&evidence, claim))
+                .unwrap_or_else(|| healthy::has_volume(claim))
         }
-        Subject::Volume(volume) => suspect::volume(volume)
+        Subject::Volume(volume) => inconclusive::volume(volume)
             .unwrap_or_else(|| healthy::at_rest(Kind::Pv, &volume.meta.name, &volume.status)),
     });
     Some(of(subject.meta(), answer))
@@ -81,7 +85,7 @@ pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
 fn wait(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Answer> {
     let answer = match subject {
         _ if evidence.waits(subject) => explain::answer(evidence, subject),
-        Subject::Claim(claim) => refused::resize(evidence, claim)?,
+        Subject::Claim(claim) => rejected::resize(evidence, claim)?,
         _ => return None,
     };
     Some(of(subject.meta(), answer))

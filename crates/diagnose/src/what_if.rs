@@ -7,15 +7,15 @@ mod report;
 mod simulation;
 mod target;
 
-use crate::answer::{Text, say};
-use crate::coverage::Gap;
-use crate::situation::{Kind, Situation};
-use crate::world::Index;
+use crate::convert::Index;
+use crate::simulation::coverage::Gap;
+use crate::text::{Text, say};
 use report::Report;
 use serde::Serialize;
 use simulation::Simulation;
 use std::collections::BTreeSet;
 use target::Target;
+use tsunagu_kubectl::observed::{Kind, Situation};
 use tsunagu_words::Lang;
 use tsunagu_words::watch::Label;
 

@@ -1,6 +1,7 @@
 //! The commands of an answer are copied into a terminal that can reach a cluster.
 
-use tsunagu_why::{answer, read};
+use tsunagu_diagnose::answer;
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 const STUCK: &str = "\

@@ -3,7 +3,8 @@
 mod common;
 
 use common::{Verdict, cases, cases_in};
-use tsunagu_why::{Answers, Ends, answer, read};
+use tsunagu_diagnose::{Answers, Ends, answer};
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 /// Each form of each case about Kubernetes: its name, its text and its answers.

@@ -4,7 +4,8 @@ mod common;
 
 use common::{Verdict, cases, cases_in, judge};
 use std::collections::BTreeMap;
-use tsunagu_why::{Ends, answer, pictures, read};
+use tsunagu_diagnose::{Ends, answer, pictures};
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 /// Numbers that look random and are the same each time (SplitMix64).

@@ -1,6 +1,7 @@
 //! "Healthy", "not a storage problem", "resolves by itself" and "never" each need evidence.
 
-use tsunagu_why::{Cause, Ends, LocalizedAnswer, answer, answer_about, read};
+use tsunagu_diagnose::{Cause, Ends, LocalizedAnswer, answer, answer_about};
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 const PODS: &str = "NAME  READY  STATUS  RESTARTS  AGE\n";

@@ -5,7 +5,8 @@
 mod common;
 
 use std::path::{Path, PathBuf};
-use tsunagu_why::{LocalizedAnswer, LocalizedRemedy, ManualStep, answer, answer_about, read};
+use tsunagu_diagnose::{LocalizedAnswer, LocalizedRemedy, ManualStep, answer, answer_about};
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;

@@ -3,10 +3,10 @@
 
 mod common;
 
-use tsunagu_why::{
-    Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, answer, pictures, quorum_link, read,
-    reduced,
+use tsunagu_diagnose::{
+    Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, answer, pictures, reduced,
 };
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 fn drawn(text: &str) -> Vec<Pictures> {
@@ -116,28 +116,6 @@ fn each_cause_has_the_disk_where_it_is() {
 }
 
 #[test]
-fn members_of_etcd_are_drawn_only_as_the_answer_has_them() {
-    let votes = |text: &str| {
-        let seen = read(text);
-        let code = quorum_link(&seen, &answer(&seen, Lang::En).answers[0])?;
-        let (_, body) = tsunagu_lessons::permalink::decode(&code).unwrap();
-        let (plan, done) = tsunagu_lessons::quorum::Plan::read(body).unwrap();
-        let votes = plan.replay(done).now().votes();
-        Some((votes.together.len(), votes.all))
-    };
-    let down = |name| {
-        format!("Failed to get the status of endpoint https://{name}:2379 (context deadline exceeded)\n")
-    };
-    let row = |name, leads, error| {
-        format!("https://{name}:2379, {name}, 3.5.21, 20 kB, {leads}, false, 2, 4, 4, {error}\n")
-    };
-    let alone = row("a", false, "etcdserver: no leader");
-    assert_eq!(votes(&(down("b") + &down("c") + &alone)), Some((1, 3)));
-    assert_eq!(votes(&(row("b", true, "") + &row("c", false, "") + &alone)), Some((2, 3)));
-    assert_eq!(votes(&alone), None, "how many there are was not seen");
-}
-
-#[test]
 fn a_link_holds_what_the_answer_rests_on_and_no_text_of_the_paste() {
     let refused = "Warning  FailedMount  9m  kubelet  MountVolume.SetUp failed for volume \"v\" : token hunter2 was refused\n";
     for paste in [format!("{DEAD}\npassword: hunter2\n"), refused.to_owned()] {
@@ -169,4 +147,14 @@ fn nearly_every_answer_fits_into_a_link_that_has_none_of_its_names() {
     }
     println!("{} of {all} have no link: {missed:#?}", missed.len());
     assert!(missed.len() * 10 < all);
+}
+
+#[test]
+fn a_shared_link_keeps_the_event_reason_of_a_bare_driver_error() {
+    let error = "rpc error: code = ResourceExhausted desc = the pool has no room for 10Gi";
+    let seen = read(&format!("9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"));
+    let first = &answer(&seen, Lang::En).answers[0];
+    assert_eq!(first.cause, Cause::ProvisioningFailed);
+    let link = reduced(&seen, first, Names::Kept).expect("a text for a link");
+    assert_eq!(answer(&read(&link), Lang::En).answers[0].cause, first.cause);
 }

@@ -4,9 +4,10 @@ mod common;
 
 use common::{Case, cases, cases_in};
 use serde_json::json;
-use tsunagu_why::{
-    Action, Cause, DrainOptions, Ends, LocalizedAnswer, Verdict, answer, answer_about, read, what_if,
+use tsunagu_diagnose::{
+    Action, Cause, DrainOptions, Ends, LocalizedAnswer, Verdict, answer, answer_about, what_if,
 };
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
@@ -178,7 +179,7 @@ fn subsets(case: &Case) -> Vec<Vec<&'static str>> {
     })
 }
 
-fn recorded(case: &Case, sections: &[&str]) -> tsunagu_why::Situation {
+fn recorded(case: &Case, sections: &[&str]) -> tsunagu_kubectl::Situation {
     let outputs: Vec<&str> = sections.iter().filter_map(|name| case.section(name)).collect();
     read(&session(&outputs))
 }

@@ -1,6 +1,7 @@
 //! Credentials in the input reach neither an answer nor a share link.
 
-use tsunagu_why::{Names, answer, read, reduced};
+use tsunagu_diagnose::{Names, answer, reduced};
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 #[test]

@@ -2,8 +2,9 @@
 #![allow(clippy::unwrap_used)]
 
 use serde_json::{Value, json};
-use tsunagu_why::situation::Kind;
-use tsunagu_why::{Action, DrainOptions, Ends, Runs, Situation, Verdict, WhatIf, read, waits, what_if};
+use tsunagu_diagnose::{Action, DrainOptions, Ends, Runs, Verdict, WhatIf, waits, what_if};
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::{Situation, read};
 use tsunagu_words::Lang;
 
 fn node(name: &str) -> Value {
@@ -214,7 +215,7 @@ fn pods_of_one_name_are_told_apart_by_their_namespace() {
     let seen = cluster(|all| all[A]["status"]["conditions"][0]["status"] = "Unknown".into());
     let [wait] = &waits(&seen, Lang::En)[..] else { panic!("one waits") };
     assert_eq!((wait.namespace.as_str(), wait.ends), ("shop", Ends::Never));
-    assert_eq!(tsunagu_why::pictures(&seen, wait).unwrap().now.nodes[0].name, "a");
+    assert_eq!(tsunagu_diagnose::pictures(&seen, wait).unwrap().now.nodes[0].name, "a");
 }
 
 #[test]

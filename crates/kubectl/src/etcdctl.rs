@@ -1,8 +1,8 @@
 //! What was said about etcd: its members, who of them answers, and what their logs complain of.
 
-use crate::json::Json;
-use crate::lines::Line;
 use crate::phrases::Phrases;
+use crate::syntax::json::Json;
+use crate::syntax::lines::Line;
 use std::collections::HashSet;
 use std::sync::LazyLock;
 use tsunagu_model::quorum::paste::{self, Pasted};
@@ -177,7 +177,7 @@ impl Etcd {
     }
 
     fn endpoint(&mut self, address: &str, up: bool, line: u32) {
-        let address = crate::redact(address);
+        let address = crate::redact::redact(address);
         self.endpoints.retain(|other| other.address != address);
         self.endpoints.push(Endpoint {
             address,
@@ -210,7 +210,7 @@ impl Etcd {
         // `-w fields` has blank lines inside.
         let fields = |line: &Line<'_>| line.text.trim_start().starts_with('"');
         let inside = |at: usize| {
-            !lines[at].text.is_empty() && crate::shell::command(&lines[at].text).is_none()
+            !lines[at].text.is_empty() && crate::syntax::prompt::command(&lines[at].text).is_none()
                 || (fields(first) && lines.get(at + 1).is_some_and(fields))
         };
         let length = (0..lines.len()).take_while(|at| inside(*at)).count();

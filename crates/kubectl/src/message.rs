@@ -4,187 +4,20 @@
 //! Letters are compared without regard to case, for several changed it over time.
 
 #[cfg(test)]
-mod document;
-pub(crate) mod forms;
+mod docs;
+mod kind;
+mod patterns;
+mod scheduler;
 #[cfg(test)]
 mod tests;
 
+pub use kind::{Fault, Reason, What};
+pub use scheduler::{reason_phrases, reasons, rules_out_storage};
+
 use crate::phrases::Phrases;
-use forms::{EVENT_REASONS, FAULTS, MESSAGES};
+use crate::redact::redact;
+use patterns::{EVENT_REASONS, FAULTS, MESSAGES};
 use std::sync::LazyLock;
-
-/// What a message says.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum What {
-    /// Not known.
-    #[default]
-    Other,
-    /// The volume is attached elsewhere, and these pods there want it.
-    UsedByPods,
-    /// The volume is attached elsewhere, and pods of other namespaces want it.
-    UsedByOthers,
-    /// The volume is attached elsewhere, and no pod there wants it any more.
-    AttachedElsewhere,
-    /// The volume is attached elsewhere; how the message ends was not seen.
-    HeldSomehow,
-    /// Attaching failed.
-    AttachFailed,
-    /// Attached.
-    Attached,
-    /// Detaching failed.
-    DetachFailed,
-    /// Unmounting failed.
-    UnmountFailed,
-    /// Mounting failed.
-    MountFailed,
-    /// The kubelet gave up waiting for the volumes, and begins again.
-    MountTimeout,
-    /// The scheduler found no node.
-    Unschedulable,
-    /// The scheduler chose a node, and the volumes did not come.
-    BindingFailed,
-    /// The scheduler found a node.
-    Scheduled,
-    /// The claim waits for a pod.
-    WaitsForConsumer,
-    /// The claim waits for this pod to get a node.
-    WaitsForPod,
-    /// No volume fits, and the claim has no class.
-    NoClass,
-    /// There is no such class.
-    ClassMissing,
-    /// A provisioner was asked for a volume.
-    ProvisionerAsked,
-    /// The provisioner has begun.
-    Provisioning,
-    /// The provisioner failed.
-    ProvisioningFailed,
-    /// The volume is made.
-    Provisioned,
-    /// The volume that the claim names belongs to another claim.
-    VolumeTaken,
-    /// The volume that the claim names does not fit.
-    VolumeUnfit,
-    /// The claim's volume is gone.
-    ClaimLost,
-    /// The claim does not exist.
-    ClaimMissing,
-    /// The claim is being deleted.
-    ClaimDeleted,
-    /// The volume grows.
-    Resizing,
-    /// The file system has to grow, on a node.
-    ResizeOnNode,
-    /// The volume could not grow.
-    ResizeFailed,
-    /// A change of the size was refused.
-    ResizeRefused,
-    /// The volume has grown.
-    Resized,
-    /// The volume could not be deleted.
-    DeleteFailed,
-    /// The kubelet gives every file on the volume a new owner first.
-    ChangingOwner,
-    /// The node does not answer.
-    NodeNotReady,
-    /// The pod is being deleted, since its node does not answer.
-    Evicting,
-    /// That deletion was called off, or the pod is gone.
-    EvictionCancelled,
-    /// The pod's sandbox, with its network, could not be made.
-    SandboxFailed,
-    /// An image could not be pulled.
-    ImageFailed,
-    /// A container ends again and again.
-    CrashLoop,
-    /// A Secret, ConfigMap or the like is missing.
-    ConfigMissing,
-    /// A container runs.
-    Started,
-    /// A container is ended.
-    Killing,
-    /// A controller made this pod.
-    PodCreated,
-    /// More machines were asked for.
-    ScaleUp,
-    /// A pod or a claim could not be made at all.
-    CreateFailed,
-    /// What kubectl asked for does not exist.
-    NotFound,
-    /// kubectl has removed a pod without waiting for its node.
-    ForceDeleted,
-    /// What kubectl asked for is not allowed to be seen.
-    Forbidden,
-}
-
-impl What {
-    /// Whether it is one of the four endings of the Multi-Attach error.
-    pub(crate) fn is_multi_attach(self) -> bool {
-        matches!(self, What::UsedByPods | What::UsedByOthers | What::AttachedElsewhere | What::HeldSomehow)
-    }
-}
-
-/// Why a call failed, where the text of the error tells.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Fault {
-    /// Only the driver's own words tell.
-    #[default]
-    Other,
-    /// The claim of a pod that has its node is not bound.
-    ClaimUnbound,
-    /// That claim is being deleted.
-    ClaimDeleted,
-    /// That claim does not exist.
-    ClaimMissing,
-    /// The volume that a claim names is too small.
-    TooSmall,
-    /// It has another class.
-    OtherClass,
-    /// It has another volumeMode.
-    VolumeMode,
-    /// It lacks an access mode.
-    AccessMode,
-    /// It is being deleted.
-    VolumeDeleted,
-    /// A Secret is missing.
-    Secret,
-    /// A ConfigMap is missing.
-    ConfigMap,
-    /// The kubelet knows no such driver.
-    DriverMissing,
-    /// The node takes no more volumes.
-    TooMany,
-    /// The driver did not answer.
-    Silent,
-    /// The attachment is being deleted.
-    AttachmentDeleted,
-    /// The storage has it attached to another machine.
-    HeldElsewhere,
-    /// A folder or file of the node is missing.
-    PathMissing,
-    /// Another pod has the ReadWriteOncePod volume.
-    SinglePod,
-    /// An earlier call for the same volume has not ended.
-    Busy,
-    /// The account, or the storage, has no more room.
-    Full,
-    /// The node is not the volume's.
-    WrongPlace,
-    /// It may work next time.
-    Passing,
-    /// The volume is gone.
-    VolumeGone,
-}
-
-/// A row of a table in `forms.rs`.
-pub(crate) struct Form<T> {
-    pub(crate) what: T,
-    /// Its words, in small letters.
-    pub(crate) form: &'static str,
-    /// Component, versions, source.
-    #[cfg(test)]
-    origin: [&'static str; 3],
-}
 
 /// A driver's error with nothing around it.
 const RPC_ERROR: &str = "rpc error: code = {_} desc = {error}";
@@ -216,11 +49,11 @@ pub struct Message {
 impl Message {
     /// Parses a message. All free text in an answer or a share link comes through here, so credentials
     /// are redacted first.
-    pub(crate) fn read(text: &str) -> Message {
+    pub fn read(text: &str) -> Message {
         // Logs write quotation marks inside a text with a backslash.
         let plain =
             if text.contains('\\') { text.replace("\\\"", "\"").replace("\\n", " ") } else { text.into() };
-        let text = crate::redact(&plain.split_ascii_whitespace().collect::<Vec<_>>().join(" "));
+        let text = redact(&plain.split_ascii_whitespace().collect::<Vec<_>>().join(" "));
         let (messages, errors) = (KNOWN.of(&text), ERRORS.of(&text));
         if messages.is_empty() && errors.is_empty() {
             return Message { text, ..Message::default() };
@@ -253,7 +86,7 @@ impl Message {
     }
 
     /// What was filled in under this name.
-    pub(crate) fn get(&self, name: &str) -> Option<&str> {
+    pub fn get(&self, name: &str) -> Option<&str> {
         self.filled
             .iter()
             .find(|(known, value)| *known == name && !value.is_empty())
@@ -261,7 +94,7 @@ impl Message {
     }
 
     /// The pods that a Multi-Attach error names. Logs write the namespace in front.
-    pub(crate) fn pods(&self) -> Vec<&str> {
+    pub fn pods(&self) -> Vec<&str> {
         let words = self.get("pods").unwrap_or_default().split([',', ' ', '|', '`']);
         words
             .take_while(|word| *word != "and")
@@ -271,7 +104,7 @@ impl Message {
     }
 
     /// Kind and name of the Secret or ConfigMap that a pod lacks.
-    pub(crate) fn missing_object(&self) -> Option<(&'static str, &str)> {
+    pub fn missing_object(&self) -> Option<(&'static str, &str)> {
         let missing = self.what == What::ConfigMissing
             || self.what == What::MountFailed && matches!(self.fault, Fault::Secret | Fault::ConfigMap);
         let name =
@@ -283,11 +116,11 @@ impl Message {
     }
 
     /// What stands in a restated message for free text.
-    pub(crate) const LEFT_OUT: &str = "(details left out)";
+    pub const LEFT_OUT: &str = "(details left out)";
 
     /// The same message in the words of its form. `fill` is given each place's name and what stood there;
     /// of an error only the words stay by which its [`Fault`] is known.
-    pub(crate) fn restated(&self, fill: &dyn Fn(&str, &str) -> String) -> Option<String> {
+    pub fn restated(&self, fill: &dyn Fn(&str, &str) -> String) -> Option<String> {
         let small = self.text.to_ascii_lowercase();
         let restate = |form: &'static str, error: &str| {
             let filled = fit(form, &small, &self.text)?;
@@ -314,13 +147,13 @@ impl Message {
     }
 
     /// Whether its error is too short to be all that was said.
-    pub(crate) fn cut_off(&self) -> bool {
+    pub fn cut_off(&self) -> bool {
         let error = self.error();
         self.fault == Fault::Other && (error.len() < 12 || error.starts_with("rpc error"))
     }
 
     /// What the failing side said itself, without what stands around it.
-    pub(crate) fn error(&self) -> &str {
+    pub fn error(&self) -> &str {
         let error = self
             .filled
             .iter()

@@ -750,7 +750,7 @@ fn attachment_name(one: &Attachment) -> String {
 }
 
 /// Columns as wide as their longest word.
-pub(crate) fn table<R: AsRef<[String]>>(head: &[&str], rows: Vec<R>, gap: &str) -> String {
+pub fn table<R: AsRef<[String]>>(head: &[&str], rows: Vec<R>, gap: &str) -> String {
     if rows.is_empty() {
         return String::new();
     }
@@ -766,7 +766,7 @@ pub(crate) fn table<R: AsRef<[String]>>(head: &[&str], rows: Vec<R>, gap: &str) 
 }
 
 /// A length of time as `kubectl` shortens it.
-pub(crate) fn age(length: Millis) -> String {
+pub fn age(length: Millis) -> String {
     let seconds = length.0 / 1000;
     let (minutes, hours, days) = (seconds / 60, seconds / 3600, seconds / 86400);
     let two = |first: u64, a: char, rest: u64, b: char| match rest {

@@ -2,7 +2,7 @@
 //!
 //! A [`Cluster`] is read once into a [`Recording`], or followed: then a [`Session`] adds each change
 //! to the recording and keeps a [`Snapshot`] of the present up to date. Any moment of a recording is
-//! a situation that `tsunagu_why` answers, just as it does a paste.
+//! a situation that `tsunagu_diagnose` answers, just as it does a paste.
 
 mod cluster;
 mod object;

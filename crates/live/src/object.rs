@@ -3,8 +3,8 @@
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind};
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
-use tsunagu_why::Resource;
-use tsunagu_why::situation::Kind;
+use tsunagu_kubectl::Resource;
+use tsunagu_kubectl::observed::Kind;
 
 /// A kind that is read.
 pub(crate) struct Watched {
@@ -81,7 +81,7 @@ impl Object {
     }
 }
 
-/// What `tsunagu_why` reads, and nothing else: a recording is passed around, and a pod's
+/// What `tsunagu_diagnose` reads, and nothing else: a recording is passed around, and a pod's
 /// environment or a driver's parameters may be secrets. Heartbeats are left out too, so that they
 /// are no change.
 static FIELDS: LazyLock<Value> = LazyLock::new(|| {
@@ -116,7 +116,7 @@ fn keep(value: &mut Value, fields: &Value) {
 /// Redacts every string: error messages and volume handles can contain credentials.
 fn redact(value: &mut Value) {
     match value {
-        Value::String(text) => *text = tsunagu_why::redact(text),
+        Value::String(text) => *text = tsunagu_kubectl::redact(text),
         Value::Array(items) => items.iter_mut().for_each(redact),
         Value::Object(map) => map.values_mut().for_each(redact),
         _ => {}

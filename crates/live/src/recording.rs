@@ -10,8 +10,8 @@ use serde_json::Value;
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Write;
 use std::sync::Arc;
-use tsunagu_why::Situation;
-use tsunagu_why::situation::Kind;
+use tsunagu_kubectl::Situation;
+use tsunagu_kubectl::observed::Kind;
 
 /// With more changes than this the beginning moves on. One takes about 2 kB.
 const MOST_CHANGES: usize = 30_000;
@@ -248,7 +248,7 @@ mod tests {
     }
 
     fn waiting(recording: &Recording, at: Time) -> Vec<String> {
-        tsunagu_why::answer(&recording.situation(at), Lang::En)
+        tsunagu_diagnose::answer(&recording.situation(at), Lang::En)
             .answers
             .into_iter()
             .map(|one| one.object)

@@ -9,7 +9,8 @@ use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
-use tsunagu_why::{LocalizedAnswer, NodeOverview, Situation};
+use tsunagu_diagnose::{LocalizedAnswer, NodeOverview};
+use tsunagu_kubectl::Situation;
 use tsunagu_words::{Lang, watch as words};
 
 /// Answers change with time alone, too.
@@ -45,8 +46,8 @@ impl Snapshot {
     fn new(at: Time, seen: Situation, lang: Lang) -> Arc<Snapshot> {
         Arc::new(Snapshot {
             at,
-            waits: tsunagu_why::waits(&seen, lang),
-            nodes: tsunagu_why::overview(&seen),
+            waits: tsunagu_diagnose::waits(&seen, lang),
+            nodes: tsunagu_diagnose::overview(&seen),
             seen,
         })
     }

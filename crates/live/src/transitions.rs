@@ -3,7 +3,7 @@
 use crate::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use tsunagu_why::{Cause, Ends, LocalizedAnswer};
+use tsunagu_diagnose::{Cause, Ends, LocalizedAnswer};
 
 /// How long an answer must hold to be told: every pod waits for a moment when it starts, and
 /// objects that change together arrive one by one.
@@ -79,7 +79,8 @@ impl Tracker {
 #[cfg(test)]
 mod tests {
     use super::{Step, Tracker};
-    use tsunagu_why::{answer, read};
+    use tsunagu_diagnose::answer;
+    use tsunagu_kubectl::read;
 
     #[test]
     fn a_wait_is_told_once_from_its_beginning_and_a_passing_one_not_at_all() {

@@ -168,7 +168,7 @@ impl Answer {
 mod tests {
     use super::*;
     use crate::terminal;
-    use tsunagu_why::Cause;
+    use tsunagu_diagnose::Cause;
 
     /// Follows the press that stands out, and tells what came of each.
     fn follow(body: &str) -> Vec<&'static str> {

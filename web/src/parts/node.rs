@@ -1,5 +1,5 @@
 use super::{Disk, Pods};
-use tsunagu_why::PodPicture;
+use tsunagu_diagnose::PodPicture;
 use tsunagu_words::Lang;
 use tsunagu_words::volume::Label;
 use yew::prelude::*;

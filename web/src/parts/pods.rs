@@ -1,5 +1,5 @@
 use super::{Icon, Shape};
-use tsunagu_why::{PodPicture, PodState};
+use tsunagu_diagnose::{PodPicture, PodState};
 use tsunagu_words::Lang;
 use tsunagu_words::volume::Label;
 use yew::prelude::*;

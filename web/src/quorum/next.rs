@@ -45,8 +45,8 @@ mod tests {
     use super::*;
     use crate::terminal;
     use std::rc::Rc;
+    use tsunagu_diagnose::Cause;
     use tsunagu_model::quorum::Needs;
-    use tsunagu_why::Cause;
     use yew::Reducible;
 
     /// Follows the press that stands out, and tells where that leads and whether there are writes.

@@ -117,7 +117,7 @@ impl Demo {
 mod tests {
     use super::*;
     use crate::terminal;
-    use tsunagu_why::Cause;
+    use tsunagu_diagnose::Cause;
 
     #[test]
     fn the_press_that_stands_out_leads_to_every_surprise() {

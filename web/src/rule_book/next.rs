@@ -49,8 +49,8 @@ mod tests {
     use super::super::demo::{Action, Demo};
     use crate::terminal;
     use std::rc::Rc;
+    use tsunagu_diagnose::Cause;
     use tsunagu_lessons::rule_book::link;
-    use tsunagu_why::Cause;
     use yew::Reducible;
 
     #[test]

@@ -72,7 +72,7 @@ mod tests {
     use super::*;
     use crate::terminal;
     use std::rc::Rc;
-    use tsunagu_why::Cause;
+    use tsunagu_diagnose::Cause;
     use yew::Reducible;
 
     /// Follows the press that stands out, from a link's body, and tells what came of each.

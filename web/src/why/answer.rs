@@ -2,7 +2,7 @@ use super::happen::Happen;
 use super::ticket;
 use crate::clipboard;
 use crate::parts::{Command, Icon, Shape};
-use tsunagu_why::{Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause, LocalizedRemedy, Pictures};
+use tsunagu_diagnose::{Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause, LocalizedRemedy, Pictures};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 use yew::platform::spawn_local;

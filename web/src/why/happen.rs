@@ -1,7 +1,7 @@
 use crate::parts::{Barrier, NodeCard, Wire};
 use gloo::utils::window;
 use std::time::Duration;
-use tsunagu_why::{Frame, NodePicture, NodeState, Picture, PodPicture, PodState};
+use tsunagu_diagnose::{Frame, NodePicture, NodeState, Picture, PodPicture, PodState};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, later};
 use web_sys::HtmlInputElement;

@@ -1,7 +1,8 @@
 //! Reading a paste and answering, in a worker of its own: a long one must not stop the typing.
 
+use super::quorum::quorum_link;
 use serde::{Deserialize, Serialize};
-use tsunagu_why::{Answers, LocalizedAnswer, Names, Pictures};
+use tsunagu_diagnose::{Answers, LocalizedAnswer, Names, Pictures};
 use tsunagu_words::Lang;
 
 /// How many lines of a cause are quoted, and how many letters of each.
@@ -40,24 +41,24 @@ impl Judged {
 /// Replies in JSON to a question in JSON about a text.
 #[must_use]
 pub fn respond(question: &str, text: &str) -> Option<String> {
-    let seen = tsunagu_why::read(text);
+    let seen = tsunagu_kubectl::read(text);
     match serde_json::from_str(question).ok()? {
         Question::Answer { lang, shown } => {
-            let answers = tsunagu_why::answer(&seen, Lang::from_tag(&lang));
+            let answers = tsunagu_diagnose::answer(&seen, Lang::from_tag(&lang));
             let answer = answers.answers.get(shown);
             serde_json::to_string(&Judged {
                 understood: !seen.is_empty(),
                 shown,
-                pictures: answer.and_then(|answer| tsunagu_why::pictures(&seen, answer)),
-                quorum: answer.and_then(|answer| tsunagu_why::quorum_link(&seen, answer)),
+                pictures: answer.and_then(|answer| tsunagu_diagnose::pictures(&seen, answer)),
+                quorum: answer.and_then(|answer| quorum_link(&seen, answer)),
                 quotes: answer.map(|answer| quotes(text, answer)).unwrap_or_default(),
                 answers,
             })
         }
         Question::Link { shown, replace } => {
-            let answers = tsunagu_why::answer(&seen, Lang::En).answers;
+            let answers = tsunagu_diagnose::answer(&seen, Lang::En).answers;
             let names = if replace { Names::Replaced } else { Names::Kept };
-            serde_json::to_string(&tsunagu_why::reduced(&seen, answers.get(shown)?, names)?)
+            serde_json::to_string(&tsunagu_diagnose::reduced(&seen, answers.get(shown)?, names)?)
         }
     }
     .ok()
@@ -67,7 +68,7 @@ fn quotes(text: &str, answer: &LocalizedAnswer) -> Vec<Vec<String>> {
     let lines: Vec<&str> = text.lines().collect();
     let quote = |number: u32| {
         let line = lines.get((number as usize).checked_sub(1)?)?;
-        Some(tsunagu_why::redact(line.trim()).chars().take(QUOTED.1).collect())
+        Some(tsunagu_kubectl::redact(line.trim()).chars().take(QUOTED.1).collect())
     };
     let causes = answer.because.iter().map(|because| {
         let mut numbers: Vec<u32> =

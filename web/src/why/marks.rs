@@ -1,6 +1,6 @@
 //! The lines on which an answer rests, marked behind a text.
 
-use tsunagu_why::LocalizedAnswer;
+use tsunagu_diagnose::LocalizedAnswer;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 use crate::quorum::Picture;
 use gloo::utils::window;
 use std::rc::Rc;
+use tsunagu_diagnose::Ends;
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
-use tsunagu_why::Ends;
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The members of etcd in a paste, as a state of the lesson `quorum`.
 
-use crate::answer::{Cause, Ends, LocalizedAnswer};
-use crate::situation::Situation;
+use tsunagu_diagnose::{Cause, Ends, LocalizedAnswer};
+use tsunagu_kubectl::Situation;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_model::quorum::{
     self, Command, Domain, DomainId, Domains, Kind, Link, Member, MemberId, Needs, Numbered, Placement,
@@ -12,8 +12,7 @@ use tsunagu_model::time::Millis;
 /// The permalink code of the reader's members, each on a machine of its own, with those lost that do not
 /// answer. Of a member list alone all run that were ever started. `None` where the members that were
 /// seen do not lead to the answer.
-#[must_use]
-pub fn quorum_link(seen: &Situation, answer: &LocalizedAnswer) -> Option<String> {
+pub(super) fn quorum_link(seen: &Situation, answer: &LocalizedAnswer) -> Option<String> {
     let etcd = &seen.etcd;
     let count = etcd.members.len().max(etcd.endpoints.len());
     if answer.object != "etcd" || answer.cause == Cause::MemberMismatch || count >= Domains::MOST {
@@ -68,4 +67,34 @@ pub fn quorum_link(seen: &Situation, answer: &LocalizedAnswer) -> Option<String>
     let writes = plan.replay(done).now().leader().is_some();
     let agrees = if writes { answer.cause != Cause::QuorumLost } else { answer.ends == Ends::Never };
     agrees.then_some(code)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::quorum_link;
+    use tsunagu_diagnose::answer;
+    use tsunagu_kubectl::read;
+    use tsunagu_words::Lang;
+
+    #[test]
+    fn members_of_etcd_are_drawn_only_as_the_answer_has_them() {
+        let votes = |text: &str| {
+            let seen = read(text);
+            let code = quorum_link(&seen, &answer(&seen, Lang::En).answers[0])?;
+            let (_, body) = tsunagu_lessons::permalink::decode(&code).expect("a valid link");
+            let (plan, done) = tsunagu_lessons::quorum::Plan::read(body).expect("a valid link");
+            let votes = plan.replay(done).now().votes();
+            Some((votes.together.len(), votes.all))
+        };
+        let down = |name| {
+            format!("Failed to get the status of endpoint https://{name}:2379 (context deadline exceeded)\n")
+        };
+        let row = |name, leads, error| {
+            format!("https://{name}:2379, {name}, 3.5.21, 20 kB, {leads}, false, 2, 4, 4, {error}\n")
+        };
+        let alone = row("a", false, "etcdserver: no leader");
+        assert_eq!(votes(&(down("b") + &down("c") + &alone)), Some((1, 3)));
+        assert_eq!(votes(&(row("b", true, "") + &row("c", false, "") + &alone)), Some((2, 3)));
+        assert_eq!(votes(&alone), None, "how many there are was not seen");
+    }
 }

@@ -1,7 +1,7 @@
 //! An answer as Markdown, for a ticket or a chat.
 
 use std::fmt::Write;
-use tsunagu_why::{LocalizedAnswer, LocalizedAsk};
+use tsunagu_diagnose::{LocalizedAnswer, LocalizedAsk};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 

@@ -3,8 +3,8 @@
 use crate::page::{View, ViewProps};
 use crate::route::Trial;
 use std::collections::BTreeMap;
+use tsunagu_diagnose::{Action, DiskOverview, NodeOverview, NodeState, PodOutcome, Runs};
 use tsunagu_web::parts::{Disk, Icon, Pods, Shape};
-use tsunagu_why::{Action, DiskOverview, NodeOverview, NodeState, PodOutcome, Runs};
 use tsunagu_words::watch::{self as words, Label};
 use tsunagu_words::{Lang, why};
 use yew::prelude::*;
@@ -122,7 +122,7 @@ fn what_if(view: &View, node: &NodeOverview, trial: Trial) -> Html {
         Trial::Lose => Action::LoseNode(node.name.clone()),
         Trial::LoseZone => Action::LoseZone(node.zone.clone().unwrap_or_default()),
     };
-    let found = match tsunagu_why::what_if(&view.snapshot.seen, &action, lang) {
+    let found = match tsunagu_diagnose::what_if(&view.snapshot.seen, &action, lang) {
         Ok(found) => found,
         Err(why) => return html! { <p class="notice">{ why }</p> },
     };

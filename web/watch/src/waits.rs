@@ -1,9 +1,9 @@
 //! What waits: a list, and beside it the whole answer about one.
 
 use crate::page::{View, ViewProps};
+use tsunagu_diagnose::{Ends, LocalizedAnswer, LocalizedRemedy, Pictures};
 use tsunagu_web::parts::{Icon, Shape};
 use tsunagu_web::why::{Happen, headline, instructions, shape, slug};
-use tsunagu_why::{Ends, LocalizedAnswer, LocalizedRemedy, Pictures};
 use tsunagu_words::watch::{self as words, Label};
 use tsunagu_words::{Lang, why};
 use yew::prelude::*;
@@ -59,7 +59,7 @@ fn countdown(answer: &LocalizedAnswer, lang: Lang) -> Html {
 
 fn answer(view: &View, answer: &LocalizedAnswer) -> Html {
     let lang = view.lang;
-    let pictures = tsunagu_why::pictures(&view.snapshot.seen, answer);
+    let pictures = tsunagu_diagnose::pictures(&view.snapshot.seen, answer);
     html! {
         <article class="answer" data-ends={slug(answer.ends)}>
             { headline(answer) }

@@ -1,35 +1,36 @@
-//! The steps of a fix. [`super::script`] turns them into commands and [`super::simulation`] runs them.
+//! The steps of a fix. `remedy::script` turns them into commands and `remedy::simulation` runs them.
 
+use crate::convert;
 use crate::evidence::workload_of;
-use crate::situation::{Kind, Object, Pod, Situation, text};
-use crate::world;
+use tsunagu_kubectl::observed::{Kind, Object, Pod, Situation, text};
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
 use tsunagu_model::place::Name;
 
 /// A namespaced object, named as in the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ObjectRef {
-    pub(super) kind: Kind,
+    pub(crate) kind: Kind,
     /// Empty if the input does not show it.
-    pub(super) namespace: String,
-    pub(super) name: String,
+    pub(crate) namespace: String,
+    pub(crate) name: String,
 }
 
 impl ObjectRef {
-    pub(super) fn of<T: Object>(object: &T) -> ObjectRef {
+    pub(crate) fn of<T: Object>(object: &T) -> ObjectRef {
         let meta = object.meta();
         ObjectRef { kind: T::KIND, namespace: meta.namespace.clone(), name: meta.name.clone() }
     }
 
-    pub(super) fn model_name(&self) -> Option<(Name, Name)> {
-        world::name(crate::unnamed::or(&self.namespace, "default")).zip(world::name(&self.name))
+    pub(crate) fn model_name(&self) -> Option<(Name, Name)> {
+        convert::name(tsunagu_kubectl::placeholder::or(&self.namespace, "default"))
+            .zip(convert::name(&self.name))
     }
 
-    pub(super) fn pod(&self, world: &World) -> Option<PodId> {
+    pub(crate) fn pod(&self, world: &World) -> Option<PodId> {
         self.model_name().and_then(|(namespace, name)| world.pod_named(&namespace, &name))
     }
 
-    pub(super) fn claim(&self, world: &World) -> Option<ClaimId> {
+    pub(crate) fn claim(&self, world: &World) -> Option<ClaimId> {
         self.model_name().and_then(|(namespace, name)| world.claim_named(&namespace, &name))
     }
 }
@@ -37,9 +38,9 @@ impl ObjectRef {
 /// A Deployment or StatefulSet.
 #[derive(Clone, Debug, Eq)]
 pub(crate) struct WorkloadRef {
-    pub(super) object: ObjectRef,
+    pub(crate) object: ObjectRef,
     /// One of its pods in the input, through which the simulation finds it.
-    pub(super) pod: ObjectRef,
+    pub(crate) pod: ObjectRef,
 }
 
 impl PartialEq for WorkloadRef {
@@ -51,8 +52,8 @@ impl PartialEq for WorkloadRef {
 /// A PV and its PVC. If the input does not name it, commands look it up through its PVC.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct VolumeRef {
-    pub(super) name: String,
-    pub(super) claim: ObjectRef,
+    pub(crate) name: String,
+    pub(crate) claim: ObjectRef,
 }
 
 /// A change to a pod or pod template. Each also clears `nodeName`, so that the scheduler places the pod.
@@ -87,7 +88,7 @@ pub(crate) enum Manifest {
 }
 
 impl Manifest {
-    pub(super) fn object(&self) -> &ObjectRef {
+    pub(crate) fn object(&self) -> &ObjectRef {
         let (Manifest::Pod(object, _) | Manifest::Claim(object, _)) = self;
         object
     }
@@ -156,21 +157,21 @@ pub(crate) enum Action {
 }
 
 impl Action {
-    pub(super) fn manual(effect: Command) -> Action {
+    pub(crate) fn manual(effect: Command) -> Action {
         Action::Manual(effect.into())
     }
 
-    pub(super) fn by_hand(self) -> Action {
+    pub(crate) fn by_hand(self) -> Action {
         Action::ByHand(self.into())
     }
 
     /// The step itself, whoever performs it.
-    pub(super) fn inner(&self) -> &Action {
+    pub(crate) fn inner(&self) -> &Action {
         if let Action::ByHand(action) = self { action.inner() } else { self }
     }
 
     /// Whether it is safe even if the steps around it are skipped.
-    pub(super) fn is_independent(&self) -> bool {
+    pub(crate) fn is_independent(&self) -> bool {
         matches!(
             self,
             Action::RetainVolume(_)
@@ -182,7 +183,7 @@ impl Action {
     }
 
     /// The workload whose pods this step replaces through a rollout.
-    pub(super) fn rolls_out(&self) -> Option<&ObjectRef> {
+    pub(crate) fn rolls_out(&self) -> Option<&ObjectRef> {
         match self {
             Action::EditTemplate(workload, _)
             | Action::UseRecreateStrategy(workload)
@@ -192,7 +193,7 @@ impl Action {
     }
 
     /// The workload that this step changes.
-    pub(super) fn workload(&self) -> Option<&ObjectRef> {
+    pub(crate) fn workload(&self) -> Option<&ObjectRef> {
         match self {
             Action::Scale(workload, _)
             | Action::RetainClaims(workload)
@@ -202,7 +203,7 @@ impl Action {
     }
 
     /// The PVC whose deletion this step waits for.
-    pub(super) fn awaited_claim(&self) -> Option<&ObjectRef> {
+    pub(crate) fn awaited_claim(&self) -> Option<&ObjectRef> {
         match self.inner() {
             Action::DeleteClaim(claim)
             | Action::AwaitClaim(claim)
@@ -212,7 +213,7 @@ impl Action {
     }
 
     /// The node on which this step lets Terminating pods finish.
-    pub(super) fn clears_node(&self) -> Option<&str> {
+    pub(crate) fn clears_node(&self) -> Option<&str> {
         match self {
             Action::TaintOutOfService(node) | Action::RestartNode(node) => Some(node),
             _ => None,
@@ -220,7 +221,7 @@ impl Action {
     }
 
     /// Whether this step can end a pod of the input.
-    pub(super) fn may_stop(&self, input: &Situation, pod: &Pod) -> bool {
+    pub(crate) fn may_stop(&self, input: &Situation, pod: &Pod) -> bool {
         let is =
             |object: &ObjectRef, name: &str| object.name == name && pod.meta.may_be_in(&object.namespace);
         match self.inner() {
@@ -235,7 +236,7 @@ impl Action {
     }
 
     /// By how many seconds a real control plane can lag behind the simulation of this step.
-    pub(super) fn extra_delay(&self) -> u64 {
+    pub(crate) fn extra_delay(&self) -> u64 {
         match self {
             // The attach/detach controller cannot resolve the volume of a Lost PVC, so it notices that the pod is
             // gone only in its next sweep (`DesiredStateOfWorldPopulatorLoopSleepPeriod`).
@@ -247,7 +248,7 @@ impl Action {
     }
 
     /// Whether it deletes, stops or unbinds something that may be in use.
-    pub(super) fn is_destructive(&self) -> bool {
+    pub(crate) fn is_destructive(&self) -> bool {
         matches!(
             self,
             Action::DeleteClaim(_)
@@ -259,7 +260,7 @@ impl Action {
     }
 
     /// Whether it is safe only if a node is really powered off.
-    pub(super) fn needs_fencing(&self) -> bool {
+    pub(crate) fn needs_fencing(&self) -> bool {
         matches!(self, Action::TaintOutOfService(_) | Action::ForceDeletePod(_))
     }
 }

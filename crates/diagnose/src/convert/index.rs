@@ -1,10 +1,12 @@
 //! Who uses what in a situation, and the part of it that some pods depend on.
 
-use super::workloads::{WorkloadKey, key};
-use crate::message::What;
-use crate::situation::{Attachment, Claim, Kind, Node, Pod, Situation, Volume, When, Workload, text};
+use super::workloads::key;
 use std::collections::{HashMap, HashSet};
 use std::ptr;
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{
+    Attachment, Claim, Kind, Node, Pod, Situation, Volume, When, Workload, WorkloadKey, text,
+};
 
 /// A situation, with its references turned round.
 pub(crate) struct Index<'s> {

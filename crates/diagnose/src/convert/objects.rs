@@ -1,12 +1,11 @@
 //! Single objects in the model's words.
 
-use crate::constraints::{NOT_READY, OUT_OF_SERVICE, UNREACHABLE};
-use crate::situation::{self, Object, text};
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+use tsunagu_kubectl::observed::{self, NOT_READY, OUT_OF_SERVICE, Object, UNREACHABLE, text};
 use tsunagu_model::cluster::seen::{Claim, ClaimOwner, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
-    ClaimName, Class, Condition, Effect, HOSTNAME, Label, Modes, Operator, PodPhase, PodSpec, Quantity,
-    Requirement, Term, VolumePhase, ZONE,
+    ClaimName, Class, Condition, Effect, Label, Modes, Operator, PodPhase, PodSpec, Quantity, Requirement,
+    Term, VolumePhase, ZONE,
 };
 use tsunagu_model::place::{Name, Zone};
 use tsunagu_model::time::Millis;
@@ -17,7 +16,7 @@ pub(super) const NOW: Millis = Millis::hours(24 * 3650);
 /// For a time that was not seen, and for all that are earlier, in seconds.
 const LONG_AGO: u64 = 30 * 24 * 3600;
 
-pub(super) fn at(when: situation::When) -> Millis {
+pub(super) fn at(when: observed::When) -> Millis {
     NOW - Millis::secs(when.ago.map_or(LONG_AGO, |ago| ago.min(LONG_AGO)))
 }
 
@@ -51,7 +50,7 @@ pub(super) fn policy(policy: Option<&str>) -> Reclaim {
     if policy == Some("Retain") { Reclaim::Retain } else { Reclaim::Delete }
 }
 
-pub(super) fn volume(volume: &situation::Volume, driver: Name) -> Option<Volume> {
+pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> {
     let name = name(&volume.meta.name)?;
     let (namespace, claim) = text(&volume.claim).and_then(|claim| claim.split_once('/')).unzip();
     let claim_ref = namespace.zip(claim).and_then(|(namespace, name)| {
@@ -85,7 +84,7 @@ pub(super) fn volume(volume: &situation::Volume, driver: Name) -> Option<Volume>
 
 /// Where a volume can be used. A description has lost which conditions belong to which term: those
 /// on one label are taken as alternatives.
-pub(crate) fn affinity(volume: &situation::Volume) -> Option<Vec<Term>> {
+pub(crate) fn affinity(volume: &observed::Volume) -> Option<Vec<Term>> {
     volume.affinity.clone().or_else(|| {
         let mut expressions: Vec<Requirement> = Vec::new();
         for (key, values) in &volume.places.as_ref()?.value {
@@ -104,11 +103,11 @@ pub(crate) fn affinity(volume: &situation::Volume) -> Option<Vec<Term>> {
 }
 
 /// Whether a volume can be used on a node.
-pub(crate) fn reaches(volume: &situation::Volume, node: &situation::Node) -> bool {
-    affinity(volume).is_none_or(|terms| terms.iter().any(|term| term.holds(&labels(node))))
+pub(crate) fn reaches(volume: &observed::Volume, node: &observed::Node) -> bool {
+    affinity(volume).is_none_or(|terms| terms.iter().any(|term| term.holds(&node.model_labels())))
 }
 
-pub(super) fn claim(claim: &situation::Claim, volume: Option<Name>) -> Option<Claim> {
+pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Claim> {
     let mut found = match volume {
         Some(volume) => Claim::bound(namespace(claim)?, name(&claim.meta.name)?, volume),
         None => Claim::pending(namespace(claim)?, name(&claim.meta.name)?),
@@ -143,7 +142,7 @@ pub(super) fn claim(claim: &situation::Claim, volume: Option<Name>) -> Option<Cl
     Some(found)
 }
 
-pub(super) fn class(class: &situation::Class) -> Option<Class> {
+pub(super) fn class(class: &observed::Class) -> Option<Class> {
     let late = text(&class.binding) == Some("WaitForFirstConsumer");
     let places = class.places.iter().flat_map(|places| &places.value);
     Some(Class {
@@ -157,16 +156,8 @@ pub(super) fn class(class: &situation::Class) -> Option<Class> {
     })
 }
 
-pub(crate) fn labels(node: &situation::Node) -> Vec<Label> {
-    let mut labels: Vec<Label> = node.labels.iter().map(|(key, value)| Label::new(key, value)).collect();
-    if Label::find(&labels, HOSTNAME).is_none() {
-        labels.push(Label::new(HOSTNAME, &node.meta.name));
-    }
-    labels
-}
-
 /// `lost`: when an event said that it does not answer.
-pub(super) fn node(node: &situation::Node, lost: situation::When) -> Option<Node> {
+pub(super) fn node(node: &observed::Node, lost: observed::When) -> Option<Node> {
     let (name, status) = (name(&node.meta.name)?, text(&node.status)?);
     let mut found = match !node.silent() {
         true => Node::ready(name),
@@ -182,13 +173,13 @@ pub(super) fn node(node: &situation::Node, lost: situation::When) -> Option<Node
     if node.taints.is_some() && ![UNREACHABLE, NOT_READY].map(effect).contains(&Some(Effect::NoExecute)) {
         found.no_execute = None;
     }
-    found.spec.labels = labels(node);
+    found.spec.labels = node.model_labels();
     found.spec.zone = Label::find(&found.spec.labels, ZONE).and_then(|zone| Zone::new(zone).ok());
     Some(found)
 }
 
 /// `answers`: whether its node does.
-pub(super) fn pod(pod: &situation::Pod, spec: PodSpec, answers: bool) -> Option<Pod> {
+pub(super) fn pod(pod: &observed::Pod, spec: PodSpec, answers: bool) -> Option<Pod> {
     let mut found = Pod::pending(spec);
     found.deleted = pod.meta.deleted.as_ref().map(|deleted| at(deleted.value));
     let Some(node) = pod.on() else { return Some(found) };

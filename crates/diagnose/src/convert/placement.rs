@@ -2,8 +2,8 @@
 
 use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
-use crate::situation::{Node, Pod, text};
 use std::sync::Arc;
+use tsunagu_kubectl::observed::{Node, Pod, text};
 use tsunagu_model::cluster::seen::{self, Seen};
 use tsunagu_model::cluster::{
     Background, BackgroundPod, Label, Limit, PodPhase, PodSelector, PodSpec, ResourceQuota, Scheduling,
@@ -95,7 +95,7 @@ impl<'s> Index<'s> {
 
     /// The quotas for a `world` that already has its pods and PVCs.
     pub(super) fn quotas(&self, world: &Seen) -> Vec<ResourceQuota> {
-        let convert = |quota: &crate::situation::ResourceQuota| {
+        let convert = |quota: &tsunagu_kubectl::observed::ResourceQuota| {
             let mut converted = ResourceQuota {
                 namespace: namespace(quota)?,
                 name: name(&quota.meta.name)?,

@@ -4,52 +4,9 @@
 //! running pod is the only evidence of what admission adds: priority, sidecars, a RuntimeClass's selector.
 
 use super::Index;
-use crate::situation::{JobPolicy, Kind, Pod, Situation, Workload, text};
 use std::sync::Arc;
+use tsunagu_kubectl::observed::{Kind, Pod, Workload, text};
 use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, Requirement, Term, Toleration};
-
-/// The label that holds the revision of a StatefulSet's pod.
-pub(crate) const REVISION_LABEL: &str = "controller-revision-hash";
-
-impl Situation {
-    /// The manifest of a workload, if the input has it.
-    pub(crate) fn manifest(&self, kind: Kind, namespace: &str, name: &str) -> Option<&Workload> {
-        let table = Kind::WORKLOADS.contains(&kind).then(|| self.workloads(kind))?;
-        table.get(namespace, name).filter(|workload| workload.template.constraints.from_manifest)
-    }
-
-    /// The manifest of a pod's direct controller, if the input has it.
-    pub(crate) fn controller_of(&self, pod: &Pod) -> Option<&Workload> {
-        let (kind, name) = pod.controller()?;
-        self.manifest(kind, &pod.meta.namespace, name)
-    }
-
-    /// The policy of a pod's Job, if deleting the pod would fail that Job.
-    pub(crate) fn last_attempt(&self, pod: &Pod) -> Option<JobPolicy> {
-        self.controller_of(pod)?.job.filter(|job| job.retries_left == 0)
-    }
-}
-
-impl Pod {
-    pub(crate) fn revision_hash(&self) -> Option<&str> {
-        Label::find(&self.constraints.scheduling.labels, REVISION_LABEL)
-    }
-}
-
-impl Workload {
-    /// Whether a pod is known to come from the current template.
-    fn created(&self, pod: &Pod) -> bool {
-        match pod.controller() {
-            Some((Kind::StatefulSet, _)) => {
-                self.update_revision.is_some() && self.update_revision.as_deref() == pod.revision_hash()
-            }
-            // Only a ReplicaSet without an owner is edited in place.
-            Some((Kind::ReplicaSet, name)) => name == self.meta.name && self.owner.is_some(),
-            Some((Kind::Job, _)) => true,
-            _ => false,
-        }
-    }
-}
 
 impl Index<'_> {
     /// The replacement of a pod, under the same name. Without a template it is a copy of the pod.

@@ -2,9 +2,9 @@
 
 use super::objects::{self, name};
 use super::{Index, Slice};
-use crate::situation::{self, Kind, Pod, text};
 use std::cmp::Reverse;
 use std::collections::HashMap;
+use tsunagu_kubectl::observed::{self, Kind, Pod, WorkloadKey, text};
 use tsunagu_model::cluster::seen::{Claim, Owner, Workload};
 use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use tsunagu_model::place::Name;
@@ -13,10 +13,7 @@ use tsunagu_model::volume::Reclaim;
 /// Larger workloads are not simulated.
 const MAX_REPLICAS: u32 = 5000;
 
-/// Kind, namespace and name.
-pub(crate) type WorkloadKey<'s> = (Kind, &'s str, &'s str);
-
-pub(crate) fn key(pod: &situation::Pod) -> Option<WorkloadKey<'_>> {
+pub(crate) fn key(pod: &observed::Pod) -> Option<WorkloadKey<'_>> {
     match pod.controller()? {
         // A Deployment's ReplicaSet has its name and a hash.
         (Kind::ReplicaSet, set) => Some((Kind::Deployment, &pod.meta.namespace, set.rsplit_once('-')?.0)),
@@ -25,20 +22,8 @@ pub(crate) fn key(pod: &situation::Pod) -> Option<WorkloadKey<'_>> {
     }
 }
 
-impl situation::Workload {
-    /// The name of the Deployment that owns this ReplicaSet.
-    pub(crate) fn deployment(&self) -> Option<&str> {
-        text(&self.owner)?.strip_prefix("deployment/")
-    }
-
-    pub(crate) fn key(&self) -> WorkloadKey<'_> {
-        let stateful = self.strategy == Some(WorkloadKind::StatefulSet);
-        (if stateful { Kind::StatefulSet } else { Kind::Deployment }, &self.meta.namespace, &self.meta.name)
-    }
-}
-
 impl<'s> Index<'s> {
-    fn workload(&self, (kind, namespace, name): WorkloadKey<'_>) -> Option<&'s situation::Workload> {
+    fn workload(&self, (kind, namespace, name): WorkloadKey<'_>) -> Option<&'s observed::Workload> {
         self.seen.workloads(kind).get(namespace, name).filter(|one| one.strategy.is_some())
     }
 
@@ -51,7 +36,7 @@ impl<'s> Index<'s> {
     /// ReplicaSet that no Deployment is resizing. It is simulated as a workload with one replica.
     fn is_independent(&self, pod: &'s Pod) -> bool {
         let Some(key) = key(pod) else { return pod.controller().is_some() };
-        let standalone = |set: &situation::Workload| key.0 == Kind::Deployment && set.deployment().is_none();
+        let standalone = |set: &observed::Workload| key.0 == Kind::Deployment && set.deployment().is_none();
         self.seen.controller_of(pod).is_some_and(standalone)
             || self.workload(key).is_some_and(|one| one.partial || one.paused && self.is_rolling_out(key))
     }
@@ -205,8 +190,7 @@ pub(super) fn add<'s>(
 ) -> Option<Vec<Option<Owner>>> {
     let mut added = HashMap::new();
     let managed = slice.pods.iter().filter(|pod| !index.is_independent(pod) && !pod.finished());
-    for key in
-        slice.scaled.map(situation::Workload::key).into_iter().chain(managed.filter_map(|pod| key(pod)))
+    for key in slice.scaled.map(observed::Workload::key).into_iter().chain(managed.filter_map(|pod| key(pod)))
     {
         if added.contains_key(&key) {
             continue;
@@ -251,6 +235,6 @@ fn new(kind: WorkloadKind, replicas: u32, template: PodSpec, claims: Vec<ClaimSp
 }
 
 /// The number at the end of a pod's name.
-pub(crate) fn ordinal(pod: &situation::Pod) -> Option<u32> {
+pub(crate) fn ordinal(pod: &observed::Pod) -> Option<u32> {
     pod.meta.name.rsplit('-').next()?.parse::<u16>().ok().map(u32::from)
 }

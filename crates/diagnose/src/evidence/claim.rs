@@ -1,8 +1,8 @@
 //! Where a claim is in its life.
 
 use super::Evidence;
-use crate::message::What;
-use crate::situation::{Claim, Event, Fact, Kind, Node, filled, text};
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{Claim, Event, Fact, Kind, Node, filled, text};
 use tsunagu_model::cluster::{Condition, Quantity};
 
 /// How long after its last word on a claim the binder is done with it, in seconds.

@@ -1,9 +1,9 @@
 //! Whether a node lives.
 
 use super::{Evidence, Life};
-use crate::message::What;
-use crate::situation::{Kind, Pod, lines, text};
-use crate::{Lines, unnamed};
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{Kind, Pod, lines, text};
+use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::Tolerates;
 
 /// How a node stands.
@@ -22,7 +22,7 @@ pub(crate) enum NodeLife {
 impl Evidence<'_> {
     pub(crate) fn node_life(&self, name: &str) -> NodeLife {
         match self.seen.nodes.get("", name).filter(|node| node.status.is_some()) {
-            _ if unnamed::as_seen(name).is_empty() => NodeLife::Unknown,
+            _ if placeholder::as_seen(name).is_empty() => NodeLife::Unknown,
             Some(node) if node.out_of_service().is_some() => NodeLife::OutOfService,
             Some(node) if node.silent() => NodeLife::Silent,
             Some(node) if node.ready() => NodeLife::Ready,

@@ -1,12 +1,11 @@
 //! Where a pod is in its life, and what was last said of it.
 
 use super::{Evidence, NodeLife};
-use crate::Lines;
-use crate::message::{Message, What};
-use crate::schedule::{Reason, reasons};
-use crate::situation::{Claim, Event, Fact, Kind, Pod, Situation, filled, text};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use tsunagu_kubectl::Lines;
+use tsunagu_kubectl::message::{Message, Reason, What, reasons};
+use tsunagu_kubectl::observed::{Claim, Event, Fact, Kind, Pod, Situation, filled, text};
 
 /// Where a pod is in its life.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,12 +1,13 @@
 //! A pod and its node, a disk and the node that has it.
 
 use super::Teller;
-use crate::answer::{Cause, Ends, say};
-use crate::diagnosis::Objects;
-use crate::message::What;
-use crate::situation::{Kind, lines, text};
-use crate::unnamed;
-use crate::world::workload_key;
+use crate::answer::Cause;
+use crate::convert::workload_key;
+use crate::simulation::{Ends, Objects};
+use crate::text::say;
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{Kind, lines, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Link, Rule};
 
 impl Teller<'_> {
@@ -22,7 +23,7 @@ impl Teller<'_> {
             Rule::StillWanted if of.pod.meta.deleted.is_some() => self.still_terminating(of),
             Rule::StillWanted if link.about.volume.is_none() => self.single_pod(of),
             Rule::StillWanted => {
-                let sentence = match unnamed::is(node) {
+                let sentence = match placeholder::is(node) {
                     true => say!(
                         "{name} は、{other} が使っているディスクを待っています。",
                         "{name} waits for a disk that {other} is using."
@@ -159,11 +160,11 @@ impl Teller<'_> {
         true
     }
 
-    fn pod_lines(&self) -> crate::Lines {
+    fn pod_lines(&self) -> tsunagu_kubectl::Lines {
         self.outcome.hypothesis.cluster.pods.iter().next().map_or((0, 0), |pod| pod.lines())
     }
 
-    pub(super) fn attachment_lines(&self, volume: &str, node: &str) -> crate::Lines {
+    pub(super) fn attachment_lines(&self, volume: &str, node: &str) -> tsunagu_kubectl::Lines {
         let mut all = self.outcome.hypothesis.cluster.attachments.iter();
         all.find(|one| text(&one.volume) == Some(volume) && text(&one.node) == Some(node))
             .map_or((0, 0), |one| (one.meta.line, one.meta.line))
@@ -212,7 +213,7 @@ impl Teller<'_> {
                 ),
             ),
         }
-        let sentence = match (unnamed::is(node), unnamed::is(&there)) {
+        let sentence = match (placeholder::is(node), placeholder::is(&there)) {
             (true, true) => {
                 say!("ディスクは別のノードにつながっています。", "The disk is attached to another node.")
             }

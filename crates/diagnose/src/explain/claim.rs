@@ -1,10 +1,11 @@
 //! Why a claim gets no volume, does not grow or does not go.
 
 use super::Teller;
-use crate::answer::{Cause, Ends, Text, listed, say};
-use crate::diagnosis::Objects;
-use crate::situation::{Claim, Kind, Pod, TextFact, Volume, filled, lines, text};
-use crate::{Lines, unnamed};
+use crate::answer::Cause;
+use crate::simulation::{Ends, Objects};
+use crate::text::{Text, listed, say};
+use tsunagu_kubectl::observed::{Claim, Kind, Pod, TextFact, Volume, filled, lines, text};
+use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Link, Rule};
 
 impl Teller<'_> {
@@ -320,7 +321,7 @@ impl Teller<'_> {
     }
 
     fn first_consumer(&mut self, claim: &Claim, at: &[Lines]) {
-        let (name, class) = (claim.name(), filled(&claim.class).unwrap_or(unnamed::CLASS));
+        let (name, class) = (claim.name(), filled(&claim.class).unwrap_or(placeholder::CLASS));
         let user = self.outcome.hypothesis.cluster.pods.iter().find(|pod| pod.mounts(name));
         if let Some((pod, node)) = user.and_then(|pod| Some((pod, pod.on()?))) {
             let (claim_name, name) = (name, pod.name());
@@ -386,7 +387,7 @@ impl Teller<'_> {
     }
 
     pub(super) fn lost(&mut self, claim: &Claim, told: Lines) {
-        let (name, volume) = (claim.name(), text(&claim.volume).unwrap_or(unnamed::VOLUME));
+        let (name, volume) = (claim.name(), text(&claim.volume).unwrap_or(placeholder::VOLUME));
         self.claim_waits(
             name,
             Cause::ClaimLost,
@@ -443,5 +444,5 @@ impl Teller<'_> {
 
 /// The claim in a volume's `claimRef`.
 fn owner(volume: &Volume) -> &str {
-    filled(&volume.claim).map_or(unnamed::OTHER_CLAIM, |claim| claim.trim_start_matches('/'))
+    filled(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| claim.trim_start_matches('/'))
 }

@@ -1,13 +1,13 @@
 //! An operation that fails. The model knows only which; the reason is in what told of it.
 
 use super::Teller;
-use crate::answer::{Cause, Text, say};
-use crate::diagnosis::Objects;
+use crate::answer::Cause;
 use crate::hypothesis::Sign;
-use crate::message::{Fault, Message, What};
-use crate::schedule::{Reason, reasons, rules_out_storage};
-use crate::situation::{Fact, Kind, Meta, Pod, lines, text};
-use crate::{Lines, unnamed};
+use crate::simulation::Objects;
+use crate::text::{Text, say};
+use tsunagu_kubectl::message::{Fault, Message, Reason, What, reasons, rules_out_storage};
+use tsunagu_kubectl::observed::{Fact, Kind, Meta, Pod, lines, text};
+use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Link, Operation};
 
 impl Teller<'_> {
@@ -93,7 +93,7 @@ impl Teller<'_> {
 
     /// A scale-up says nothing about the cause; the scheduler's reasons do.
     fn scale_up_cause(&mut self, pod: &Pod) -> Cause {
-        let seen = self.evidence.seen.pods.get(&pod.meta.namespace, unnamed::as_seen(pod.name()));
+        let seen = self.evidence.seen.pods.get(&pod.meta.namespace, placeholder::as_seen(pod.name()));
         let Some(event) = seen.and_then(|pod| self.evidence.last(pod, &[What::Unschedulable])) else {
             return Cause::Unknown;
         };
@@ -109,7 +109,7 @@ impl Teller<'_> {
         let (name, node, volume, error) =
             (self.name, of.node.meta.name.as_str(), of.volume.meta.name.as_str(), message.error());
         let node = message.get("node").filter(|_| message.fault == Fault::DriverMissing).unwrap_or(node);
-        let claim = message.get("claim").unwrap_or(unnamed::CLAIM);
+        let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
         let (driver_says, node_says) = (
             say!("ドライバーの返事: {error}", "The driver says: {error}"),
             say!("ノードの返事: {error}", "The node says: {error}"),
@@ -189,7 +189,7 @@ impl Teller<'_> {
             (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => {
                 let driver = message
                     .get("driver")
-                    .map_or(unnamed::DRIVER, |name| name.trim_end_matches(['.', ',', ')', '"']));
+                    .map_or(placeholder::DRIVER, |name| name.trim_end_matches(['.', ',', ')', '"']));
                 self.see_also(
                     format!("kubectl describe csinode {node}"),
                     say!("ノードに登録されているドライバー", "which drivers the node has"),
@@ -306,7 +306,7 @@ impl Teller<'_> {
 
     fn provisioner(&mut self, message: &Message, at: Lines, of: &Objects) {
         let (name, error, who) =
-            (of.claim.name(), message.error(), message.get("provisioner").unwrap_or(unnamed::DRIVER));
+            (of.claim.name(), message.error(), message.get("provisioner").unwrap_or(placeholder::DRIVER));
         let failed = say!(
             "ストレージが PVC {name} のボリュームを作れません。",
             "The storage cannot make the volume for the claim {name}."
@@ -323,7 +323,7 @@ impl Teller<'_> {
                     "The provisioner has begun, and nothing tells of a failure."
                 ),
             ),
-            What::ProvisionerAsked if self.answer.ends == crate::Ends::Never => {
+            What::ProvisionerAsked if self.answer.ends == crate::simulation::Ends::Never => {
                 self.see_also(
                     "kubectl get pods -A".into(),
                     say!("{who} の Pod が動いているか", "whether the pod of {who} runs"),

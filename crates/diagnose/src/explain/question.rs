@@ -1,40 +1,16 @@
 //! What a paste can leave open, and the command that shows it.
 
-use crate::answer::{Ask, Text, say};
+use crate::answer::Ask;
+use crate::hypothesis::Question;
 use crate::shell::{in_namespace, is_safe};
-use crate::situation::Kind;
-use crate::unnamed;
-
-/// Something that is so or not, with the name of what it is about.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Question {
-    NodeAnswers(String),
-    OutOfService(String),
-    NodeJoins,
-    PodRuns(String),
-    PodFinishes(String),
-    PodOnNode(String, String),
-    MakesRoom(String),
-    AttachedElsewhere,
-    DetachFails,
-    DiskAtNode(String),
-    ClaimPending(String),
-    ClaimUsed(String),
-    ClaimExists(String),
-    DefaultClass,
-    UnmountFails(String),
-    ClassProvisions(String),
-    VolumeReleased(String),
-    /// Whether an error that often passes goes on.
-    KeepsFailing(Kind, String),
-    /// Whether something is wrong of which no sign was seen.
-    HeldUp(Kind, String),
-}
+use crate::text::{Text, say};
+use tsunagu_kubectl::observed::Kind;
+use tsunagu_kubectl::placeholder;
 
 impl Question {
     pub(crate) fn whether(&self) -> Text {
         match self {
-            Self::NodeAnswers(node) if node == unnamed::LOST_NODE => say!(
+            Self::NodeAnswers(node) if node == placeholder::LOST_NODE => say!(
                 "テイントのあるノードが、今は Ready に戻っているか",
                 "whether a tainted node is Ready again by now"
             ),
@@ -122,9 +98,9 @@ pub(crate) fn ask(questions: &[&Question], namespace: &str) -> Option<Ask> {
     let mut objects: Vec<(Kind, &str)> =
         settled.iter().map(|one| (one.shown_by().1, one.shown_by().2)).collect();
     // Only pods and attachments say which of the nodes that is.
-    if objects.contains(&(Kind::Node, unnamed::OTHER_NODE)) {
+    if objects.contains(&(Kind::Node, placeholder::OTHER_NODE)) {
         objects.extend([(Kind::Pod, ""), (Kind::VolumeAttachment, "")]);
-    } else if objects.contains(&(Kind::Node, unnamed::NODE)) {
+    } else if objects.contains(&(Kind::Node, placeholder::NODE)) {
         objects.push((Kind::Pod, ""));
     }
     objects.sort_unstable();

@@ -1,11 +1,12 @@
 //! Why a pod gets no node.
 
 use super::Teller;
-use crate::answer::{Cause, say};
-use crate::diagnosis::Objects;
-use crate::schedule::reasons;
-use crate::situation::{Claim, Kind, Places, Pod, filled, lines, text};
-use crate::unnamed;
+use crate::answer::Cause;
+use crate::simulation::Objects;
+use crate::text::say;
+use tsunagu_kubectl::message::reasons;
+use tsunagu_kubectl::observed::{Claim, Kind, Places, Pod, filled, lines, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Link, Rule};
 
 impl<'a> Teller<'a> {
@@ -171,7 +172,7 @@ impl<'a> Teller<'a> {
         } else if outcome
             .hypothesis
             .message(Kind::Pod, name)
-            .is_some_and(|(message, _)| !crate::schedule::rules_out_storage(&message.text))
+            .is_some_and(|(message, _)| !tsunagu_kubectl::message::rules_out_storage(&message.text))
         {
             self.waits(Cause::Unknown, say!("{name} をスケジュールできるノードがありません。ストレージが関係している可能性があります。", "{name} cannot be scheduled on any node. Storage may be involved."));
         } else {
@@ -184,14 +185,14 @@ impl<'a> Teller<'a> {
             );
         }
         match closed.map(|found| (found.meta.name.as_str(), found.silent(), lines(&found.status))) {
-            Some((unnamed::LOST_NODE, ..)) => self.waits(
+            Some((placeholder::LOST_NODE, ..)) => self.waits(
                 Cause::NodeDead,
                 say!(
                     "{name} のディスクに届くのは、応答しないノードだけです。",
                     "Only a node that does not answer can reach the disk of {name}."
                 ),
             ),
-            Some((unnamed::CORDONED_NODE, ..)) => self.waits(
+            Some((placeholder::CORDONED_NODE, ..)) => self.waits(
                 Cause::ZoneConflict,
                 say!(
                     "{name} のディスクに届くのは、cordon されたノードだけです。",
@@ -231,7 +232,7 @@ impl<'a> Teller<'a> {
                 );
             }
             None => {
-                let seen = self.evidence.seen.pods.get(&pod.meta.namespace, unnamed::as_seen(name));
+                let seen = self.evidence.seen.pods.get(&pod.meta.namespace, placeholder::as_seen(name));
                 for one in seen.into_iter().flat_map(|pod| &pod.selector) {
                     let wish = format!("{}={}", one.value.0, one.value.1);
                     self.because(
@@ -306,7 +307,7 @@ impl<'a> Teller<'a> {
     fn nothing_to_bind(&mut self, pod: &Pod) {
         let claim = self.claim_that(pod, |claim| text(&claim.status) == Some("Pending"));
         let (name, claim_name, class_name) =
-            (pod.name(), claim.name(), filled(&claim.class).unwrap_or(unnamed::CLASS));
+            (pod.name(), claim.name(), filled(&claim.class).unwrap_or(placeholder::CLASS));
         let at = [self.message_lines(Kind::Pod, name), lines(&claim.status)];
         self.because(
             say!(
@@ -364,7 +365,7 @@ impl<'a> Teller<'a> {
     /// The pod that has a ReadWriteOncePod claim.
     pub(super) fn single_pod(&mut self, holder: &Objects) {
         let (name, other, space) = (self.name, holder.pod.name(), &self.space);
-        if unnamed::is(other) {
+        if placeholder::is(other) {
             return self.see_also(
                 format!("kubectl describe pvc{space}"),
                 say!("どの Pod が使っているか(Used By)", "which pod has it (Used By)"),
@@ -395,7 +396,7 @@ impl<'a> Teller<'a> {
         let claim = pod
             .claim_names()
             .find(|name| self.outcome.hypothesis.cluster.claims.get("", name).is_none())
-            .unwrap_or(unnamed::CLAIM);
+            .unwrap_or(placeholder::CLAIM);
         self.waits(
             Cause::ClaimMissing,
             say!(

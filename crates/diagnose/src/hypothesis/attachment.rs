@@ -1,12 +1,12 @@
 //! A volume that is at another node than it should be: which node, and who has it there.
 
 use super::objects::{assume, assumed, seen_or_blank};
+use super::question::Question;
 use super::{Draft, MOST_NEIGHBOURS, Sign};
 use crate::evidence::{Life, NodeLife, may_finish, owner};
-use crate::message::{Fault, What};
-use crate::question::Question;
-use crate::situation::{Event, Kind, Pod, Volume, When, filled, text};
-use crate::unnamed;
+use tsunagu_kubectl::message::{Fault, What};
+use tsunagu_kubectl::observed::{Event, Kind, Pod, Volume, When, filled, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
 use tsunagu_model::cluster::{Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
@@ -34,13 +34,13 @@ impl Draft<'_> {
         let node = match (attached, &holder) {
             (Some(node), _) => node.into(),
             (None, Some((holder, _))) if here.is_empty() || evidence.home(holder).0 != here => {
-                self.home(holder, unnamed::OTHER_NODE)
+                self.home(holder, placeholder::OTHER_NODE)
             }
             _ => {
                 let named = event.map(|event| event.message.pods()).unwrap_or_default();
                 let mut nodes =
                     named.iter().filter_map(|name| self.seen.pods.get(self.namespace, name)?.on());
-                nodes.find(|node| *node != here).unwrap_or(unnamed::OTHER_NODE).into()
+                nodes.find(|node| *node != here).unwrap_or(placeholder::OTHER_NODE).into()
             }
         };
         self.attach(volume, &node);
@@ -133,10 +133,10 @@ impl Draft<'_> {
         let cut_short = |name: &str| seen.pods.iter().any(|other| other.meta.name.starts_with(name));
         let name = match (event.map(|event| event.message.what), named.first()) {
             (Some(What::AttachedElsewhere), _) => None,
-            (Some(What::UsedByOthers), _) => Some(unnamed::OTHER_POD),
+            (Some(What::UsedByOthers), _) => Some(placeholder::OTHER_POD),
             (_, Some(name)) => (!seen.would_list(Kind::Pod, name) || cut_short(name)).then_some(*name),
             (_, None) => {
-                unchecked().map(Pod::name).or((!seen.lists(Kind::Pod)).then_some(unnamed::OTHER_POD))
+                unchecked().map(Pod::name).or((!seen.lists(Kind::Pod)).then_some(placeholder::OTHER_POD))
             }
         }?;
         self.probably(Question::PodRuns(name.into()))
@@ -244,7 +244,7 @@ impl Draft<'_> {
         } else if let Some(event) = self.evidence.last(volume, &[What::DeleteFailed]) {
             let found = self.volume(id);
             assume(&mut found.status, "Released");
-            found.claim = found.claim.take().or(assumed(format!("/{}", unnamed::CLAIM)));
+            found.claim = found.claim.take().or(assumed(format!("/{}", placeholder::CLAIM)));
             found.meta.deleted = assumed(When::default());
             match event.message.get("node") {
                 Some(node) => {

@@ -1,12 +1,12 @@
 //! A claim that does not go, does not grow, or has lost its volume; and who uses it.
 
 use super::objects::{assume, reported, seen_or_blank};
+use super::question::Question;
 use super::{Draft, Sign};
 use crate::evidence::{ClaimLife, Growth, Life};
-use crate::message::What;
-use crate::question::Question;
-use crate::situation::{Claim, Kind, Pod, fact, filled};
-use crate::unnamed;
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{Claim, Kind, Pod, fact, filled};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, Condition, Operation};
 
 impl Draft<'_> {
@@ -25,7 +25,7 @@ impl Draft<'_> {
         let named = self
             .seen
             .claims
-            .get(self.namespace, unnamed::as_seen(claim))
+            .get(self.namespace, placeholder::as_seen(claim))
             .and_then(|claim| claim.used_by.as_ref());
         let Some(named) = named.filter(|named| !named.value.is_empty()) else {
             return self.evidence.index.users(self.namespace, claim).cloned().collect();
@@ -54,7 +54,8 @@ impl Draft<'_> {
         let user = self.users(name).into_iter().find(|pod| !pod.finished()).or_else(|| {
             let named = event.and_then(|event| event.message.get("pod"));
             let named = named.or_else(|| {
-                (outdated && self.possibly(Question::ClaimUsed(name.into()))).then_some(unnamed::OTHER_POD)
+                (outdated && self.possibly(Question::ClaimUsed(name.into())))
+                    .then_some(placeholder::OTHER_POD)
             });
             Some(seen_or_blank(&self.seen.pods, self.namespace, named?))
         });
@@ -72,7 +73,7 @@ impl Draft<'_> {
         let id = self.add_claim(name, "Lost");
         let claim = self.claim(id);
         if filled(&claim.volume).is_none() {
-            claim.volume = fact(volume.unwrap_or(unnamed::VOLUME), 0);
+            claim.volume = fact(volume.unwrap_or(placeholder::VOLUME), 0);
         }
         id
     }
@@ -87,7 +88,7 @@ impl Draft<'_> {
             if claim.meta.foreign_finalizers().is_some() {
                 self.finalizer(Operation::FinalizeClaim(id), claim);
             } else if !self.evidence.unused(claim) && self.probably(Question::ClaimUsed(name.into())) {
-                users.push(seen_or_blank(&self.seen.pods, self.namespace, unnamed::OTHER_POD));
+                users.push(seen_or_blank(&self.seen.pods, self.namespace, placeholder::OTHER_POD));
             } else {
                 self.may_fail(Operation::FinalizeClaim(id), Question::HeldUp(Kind::Pvc, name.into()));
             }
@@ -123,11 +124,11 @@ impl Draft<'_> {
             let lasts = !freed || self.probably(Question::KeepsFailing(Kind::Pvc, name.into()));
             self.failure(Operation::Expand(id), sign, lasts);
             users.clear();
-            users.push(seen_or_blank(&self.seen.pods, self.namespace, unnamed::OTHER_POD));
+            users.push(seen_or_blank(&self.seen.pods, self.namespace, placeholder::OTHER_POD));
         } else if users.is_empty() && growth.disk_grown && self.evidence.idle(claim) {
             return id;
         } else if users.is_empty() && self.probably(Question::ClaimUsed(name.into())) {
-            users.push(seen_or_blank(&self.seen.pods, self.namespace, unnamed::OTHER_POD));
+            users.push(seen_or_blank(&self.seen.pods, self.namespace, placeholder::OTHER_POD));
         } else if !runs
             || growth.since.is_none_or(|since| since > super::SLOW_CALL)
             || !self.seen.all_events_of(Kind::Pvc, &claim.meta.name)

@@ -3,9 +3,9 @@
 
 use super::pod::unmounting_since;
 use super::{Failure, Hypothesis, SLOW_CALL, Sign};
-use crate::situation::{Claim, Kind, Node, Object, Pod, Situation, Table, filled, text};
-use crate::unnamed;
-use crate::world::{Index, Slice};
+use crate::convert::{Index, Slice};
+use tsunagu_kubectl::observed::{Claim, Kind, Node, Object, Pod, Situation, Table, filled, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::seen::Seen;
 use tsunagu_model::cluster::{Operation, PodId};
 
@@ -72,7 +72,7 @@ impl Hypothesis {
         let claims = originals(cluster.claims.iter(), &input.claims)?;
         let volumes = originals(cluster.volumes.iter(), &input.volumes)?;
         let nodes =
-            originals(cluster.nodes.iter().filter(|node| !unnamed::is(&node.meta.name)), &input.nodes)?;
+            originals(cluster.nodes.iter().filter(|node| !placeholder::is(&node.meta.name)), &input.nodes)?;
         // Such a pod is not expected to recover on another node.
         if let Some((Kind::DaemonSet | Kind::Node, _)) = pods.first().and_then(|pod| pod.controller()) {
             return None;

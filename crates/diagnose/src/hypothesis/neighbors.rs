@@ -2,10 +2,10 @@
 //! of each stand for all.
 
 use super::{Draft, MOST_NEIGHBOURS};
+use crate::convert::{Neighbourhood, affinity, ordinal, reaches, workload_key};
 use crate::evidence::{Life, NodeLife};
-use crate::situation::{Kind, Node, Pod, Volume, Workload, fact, many_nodes, text};
-use crate::unnamed;
-use crate::world::{Neighbourhood, affinity, ordinal, reaches, workload_key};
+use tsunagu_kubectl::observed::{Kind, Node, Pod, Volume, Workload, fact, many_nodes, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 
 /// How many nodes of each sort.
@@ -68,8 +68,8 @@ impl Draft<'_> {
     pub(super) fn add_neighbour(&mut self, pod: &Pod) -> PodId {
         match self.evidence.life(pod) {
             Life::Unplaced => self.add_pod(pod, Life::Unplaced, ""),
-            Life::Unknown => self.add_pod(pod, Life::Running, pod.on().unwrap_or(unnamed::OTHER_NODE)),
-            life => self.add_pod(pod, life, pod.on().unwrap_or(unnamed::OTHER_NODE)),
+            Life::Unknown => self.add_pod(pod, Life::Running, pod.on().unwrap_or(placeholder::OTHER_NODE)),
+            life => self.add_pod(pod, life, pod.on().unwrap_or(placeholder::OTHER_NODE)),
         }
     }
 
@@ -202,7 +202,7 @@ impl Draft<'_> {
         }
         // A list of one node, which is dead, is rather a part of a cluster than all of it.
         if !seen.lists(Kind::Node) || seen.nodes.iter().len() <= 1 && !seen.nodes.iter().any(Node::ready) {
-            self.add_node(unnamed::SPARE_NODE);
+            self.add_node(placeholder::SPARE_NODE);
         }
     }
 
@@ -232,7 +232,7 @@ impl Draft<'_> {
         let required = terms.flat_map(|term| term.expressions).filter(|one| one.operator == Operator::In);
         wanted
             .extend(required.filter_map(|one| Some((one.key.to_string(), one.values.first()?.to_string()))));
-        wanted.retain(|(_, value)| !unnamed::is(value));
+        wanted.retain(|(_, value)| !placeholder::is(value));
         let cluster = &mut self.so_far.cluster;
         for node in cluster.nodes.iter_mut().filter(|node| node.labels.is_empty()) {
             let own = cluster.pods[id.index()].on() == Some(&node.meta.name);

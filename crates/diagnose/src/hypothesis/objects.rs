@@ -1,14 +1,14 @@
 //! Objects come into a hypothesis as they were seen; what is missing of them is as usual.
 
+use super::question::Question;
 use super::{Draft, Sign};
+use crate::convert::affinity;
 use crate::evidence::{Life, NodeLife, owner};
-use crate::message::Message;
-use crate::question::Question;
-use crate::situation::{
+use tsunagu_kubectl::message::Message;
+use tsunagu_kubectl::observed::{
     Attachment, Claim, Fact, Node, Object, Pod, Table, TextFact, Volume, When, fact, filled, text,
 };
-use crate::unnamed;
-use crate::world::affinity;
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, PodId, Requirement, Term, VolumeId};
 use tsunagu_model::place::NodeId;
 
@@ -26,7 +26,7 @@ pub(super) fn assume(seen: &mut TextFact, value: &str) {
 
 /// An object as it was seen, or one of which only the name is known.
 pub(super) fn seen_or_blank<T: Object>(table: &Table<T>, namespace: &str, name: &str) -> T {
-    let as_seen = if [unnamed::POD, unnamed::CLAIM].contains(&name) { "" } else { name };
+    let as_seen = if [placeholder::POD, placeholder::CLAIM].contains(&name) { "" } else { name };
     let mut object = table.get(namespace, as_seen).cloned().unwrap_or_default();
     let meta = object.meta_mut();
     (meta.namespace, meta.name) = (namespace.into(), name.into());
@@ -138,7 +138,7 @@ impl Draft<'_> {
     pub(super) fn add_bound_claim(&mut self, name: &str, volume: Option<&str>) -> (ClaimId, VolumeId) {
         let known = self.so_far.cluster.claims.position(name).map(ClaimId::nth);
         let id = known.unwrap_or_else(|| self.add_claim(name, "Bound"));
-        let nameless = unnamed::nth(unnamed::VOLUME, id.index());
+        let nameless = placeholder::nth(placeholder::VOLUME, id.index());
         let claim = self.claim(id);
         let volume = filled(&claim.volume).or(volume).map_or(nameless, Into::into);
         assume(&mut claim.volume, &volume);
@@ -220,7 +220,7 @@ impl Draft<'_> {
                     .volume,
             )
         };
-        let nameless = unnamed::nth(unnamed::CLAIM, self.so_far.cluster.claims.iter().len());
+        let nameless = placeholder::nth(placeholder::CLAIM, self.so_far.cluster.claims.iter().len());
         let by_volume =
             || self.seen.claims.iter().find(|claim| volume.is_some() && text(&claim.volume) == volume);
         let claim = (names.iter().map(String::as_str).find(|name| volume.is_none() || of(name) == volume))

@@ -1,13 +1,14 @@
 //! A pod that has a node: it does not start, does not end, or its node is in doubt.
 
 use super::objects::{assume, assumed};
+use super::question::Question;
 use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL, Sign};
-use crate::constraints::OUT_OF_SERVICE;
 use crate::evidence::{Life, NodeLife};
-use crate::message::{Fault, Message, What};
-use crate::question::Question;
-use crate::situation::{Event, Kind, Pod, When, fact, filled, lines, many_nodes, text};
-use crate::unnamed;
+use tsunagu_kubectl::message::{Fault, Message, What};
+use tsunagu_kubectl::observed::{
+    Event, Kind, OUT_OF_SERVICE, Pod, When, fact, filled, lines, many_nodes, text,
+};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Operation, PodId};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
@@ -24,7 +25,7 @@ impl Draft<'_> {
         if life == Life::Unplaced {
             return self.unplaced(pod);
         }
-        let node = self.home(pod, unnamed::NODE);
+        let node = self.home(pod, placeholder::NODE);
         let id = self.add_pod(pod, life, &node);
         if life == Life::Ending && pod.runs == Some(false) && pod.meta.foreign_finalizers().is_some() {
             self.finalizer(Operation::FinalizePod(id), pod);
@@ -57,7 +58,7 @@ impl Draft<'_> {
         if pod.on().is_none() && !node.is_empty() {
             self.so_far.inferred = Some(Question::PodOnNode(pod.name().into(), node.clone()));
         }
-        unnamed::or(&node, nameless).into()
+        placeholder::or(&node, nameless).into()
     }
 
     /// Whether a node, on which this pod is, answers. One that was not seen does, unless it is `in_doubt`.
@@ -234,8 +235,8 @@ impl Draft<'_> {
             }
             (_, Fault::WrongPlace) => {
                 let (_, volume) = self.volume_in_question(id, volume);
-                self.add_node(unnamed::OTHER_NODE);
-                self.pin(volume, unnamed::OTHER_NODE);
+                self.add_node(placeholder::OTHER_NODE);
+                self.pin(volume, placeholder::OTHER_NODE);
             }
             (_, Fault::AttachmentDeleted) => {
                 let (_, volume) = self.volume_in_question(id, volume);

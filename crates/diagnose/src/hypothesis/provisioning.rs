@@ -1,14 +1,15 @@
 //! A claim without a volume: its class, the volumes that it could take, and what its provisioner does.
 
 use super::objects::{assume, assumed, seen_or_blank};
-
+use super::question::Question;
 use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL};
-use crate::message::{Fault, What};
-use crate::question::Question;
-use crate::shell::Get;
-use crate::situation::{Claim, Class, Event, Kind, Volume, When, fact, filled, lines, text};
-use crate::unnamed::{self, NOWHERE};
-use crate::world::{NO_PROVISIONER, affinity};
+use crate::convert::affinity;
+use tsunagu_kubectl::message::{Fault, What};
+use tsunagu_kubectl::observed::{
+    Claim, Class, Event, Kind, NO_PROVISIONER, Volume, When, fact, filled, lines, text,
+};
+use tsunagu_kubectl::parse::Get;
+use tsunagu_kubectl::placeholder::{self, NOWHERE};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::Binding;
@@ -32,7 +33,7 @@ impl Draft<'_> {
             .filter(|event| !provisioner.into_iter().chain(waits).any(|other| event.older_than(other)));
         // A list of events keeps the binder's complaint for an hour after a volume has come.
         let outdated = claim.status.is_none()
-            && !unnamed::is(name)
+            && !placeholder::is(name)
             && classless.is_some_and(|event| event.last.ago.is_some() && event.first == event.last);
         if outdated && !self.probably(Question::ClaimPending(name.into())) {
             return self.add_bound_claim(name, None).0;
@@ -101,15 +102,15 @@ impl Draft<'_> {
         if name.is_none() && claim.selector.as_ref().is_some_and(|selector| !selector.value.is_empty()) {
             self.so_far.untried = Some(Question::DefaultClass);
         }
-        let name = name.or(only.map(|class| class.meta.name.as_str())).unwrap_or(unnamed::CLASS);
+        let name = name.or(only.map(|class| class.meta.name.as_str())).unwrap_or(placeholder::CLASS);
         assume(&mut self.claim(id).class, name);
         let missing = complaint.is_some_and(|event| event.message.what == What::ClassMissing)
-            || !unnamed::is(name) && seen.lists(Kind::StorageClass) && !seen.cut;
+            || !placeholder::is(name) && seen.lists(Kind::StorageClass) && !seen.cut;
         if seen.classes.get("", name).is_none() && missing {
             return;
         }
         let mut class = seen_or_blank(&seen.classes, "", name);
-        class.provisioner = class.provisioner.or(claim.provisioner).or(fact(unnamed::DRIVER, 0));
+        class.provisioner = class.provisioner.or(claim.provisioner).or(fact(placeholder::DRIVER, 0));
         class.binding = class.binding.or(binding.and_then(|binding| fact(binding.as_str(), 0)));
         // Without the labels of nodes, only the scheduler can tell that it allows none of them.
         class.places = class.places.filter(|_| seen.nodes.iter().any(|node| !node.labels.is_empty()));
@@ -154,7 +155,7 @@ impl Draft<'_> {
             if seen.is_none_or(|volume| volume.status.is_none()) {
                 let released = self.probably(Question::VolumeReleased(name.into()));
                 self.volume(at).status = fact(if released { "Released" } else { "Bound" }, 0);
-                self.volume(at).claim = fact(format!("/{}", unnamed::OTHER_CLAIM), line);
+                self.volume(at).claim = fact(format!("/{}", placeholder::OTHER_CLAIM), line);
             }
             return;
         }
@@ -167,7 +168,7 @@ impl Draft<'_> {
             }
             Fault::AccessMode => self.claim(id).modes = fact("RWX,RWOP", 0),
             Fault::OtherClass if text(&self.volume(at).class) == class.as_deref() => {
-                self.volume(at).class = fact(unnamed::CLASS, 0)
+                self.volume(at).class = fact(placeholder::CLASS, 0)
             }
             Fault::VolumeDeleted => self.volume(at).meta.deleted = assumed(When::default()),
             _ => {}
@@ -186,7 +187,7 @@ impl Draft<'_> {
         let related = |volume: &&Volume| {
             text(&volume.class)
                 .zip(text(&claim.class))
-                .is_none_or(|(has, wants)| has == wants || unnamed::is(wants))
+                .is_none_or(|(has, wants)| has == wants || placeholder::is(wants))
                 || text(&volume.claim)
                     .is_some_and(|owner| owner == format!("{}/{}", self.namespace, claim.name()))
         };
@@ -218,7 +219,7 @@ impl Draft<'_> {
                 .iter()
                 .any(|one| text(&one.class) == Some(name) && !one.meta.name.starts_with("pvc-"));
         let provisions = match text(&class.provisioner) {
-            Some(unnamed::DRIVER) => self.either(Question::ClassProvisions(name.clone()), !by_hand),
+            Some(placeholder::DRIVER) => self.either(Question::ClassProvisions(name.clone()), !by_hand),
             provisioner => provisioner != Some(NO_PROVISIONER),
         };
         let class = self.so_far.cluster.classes.entry("", name, 0);
@@ -246,11 +247,9 @@ impl Draft<'_> {
         let unbound =
             || {
                 evidence
-                    .events_of(
-                        self.so_far.cluster.pods.iter().next().and_then(|pod| {
-                            self.seen.pods.get(self.namespace, unnamed::as_seen(pod.name()))
-                        })?,
-                    )
+                    .events_of(self.so_far.cluster.pods.iter().next().and_then(|pod| {
+                        self.seen.pods.get(self.namespace, placeholder::as_seen(pod.name()))
+                    })?)
                     .filter(|event| event.message.what == What::Unschedulable)
                     .filter_map(|event| event.first.ago)
                     .max()
@@ -265,8 +264,8 @@ impl Draft<'_> {
             .filter_map(|event| event.first.ago)
             .max()
             .max(claim.meta.made.ago.or_else(unbound).filter(|_| at_once));
-        let all_events = (claim.status.is_some() || unnamed::is(claim.name()))
-            && self.seen.all_events_of(Kind::Pvc, unnamed::as_seen(claim.name()));
+        let all_events = (claim.status.is_some() || placeholder::is(claim.name()))
+            && self.seen.all_events_of(Kind::Pvc, placeholder::as_seen(claim.name()));
         let begun = evidence.last(claim, &[What::Provisioning]);
         let repeated = asked.last.ago.is_none_or(|last| asked.first.ago > Some(last.saturating_add(60)));
         let works = match since {

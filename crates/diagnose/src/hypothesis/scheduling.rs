@@ -1,15 +1,13 @@
 //! A pod without a node. The scheduler's message says how claims and nodes stand that were not seen.
 
 use super::objects::{assume, assumed, seen_or_blank};
+use super::question::Question;
 use super::{Draft, Sign};
-use crate::Lines;
+use crate::convert::{affinity, reaches};
 use crate::evidence::{Life, NodeLife, Subject, may_finish};
-use crate::message::{Message, What};
-use crate::question::Question;
-use crate::schedule::{Reason, reasons};
-use crate::situation::{Kind, Node, Pod, When, fact, filled, text};
-use crate::unnamed;
-use crate::world::{affinity, reaches};
+use tsunagu_kubectl::message::{Message, Reason, What, reasons};
+use tsunagu_kubectl::observed::{Kind, Node, Pod, When, fact, filled, text};
+use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::Binding;
@@ -65,7 +63,7 @@ impl Draft<'_> {
             self.failure(schedule, Sign::State, false);
         } else if message.what == What::ScaleUp {
             // The autoscaler asks for a node that will do.
-            self.add_node(unnamed::SPARE_NODE);
+            self.add_node(placeholder::SPARE_NODE);
             let joins = self.probably(Question::NodeJoins);
             self.failure(schedule, Sign::Message(message, at), !joins);
         } else if told.is_none() && !chosen && self.ignored(pod) {
@@ -135,7 +133,7 @@ impl Draft<'_> {
             let named = message.get("claim") == Some(&name);
             let by_events = seen
                 .claims
-                .get(namespace, unnamed::as_seen(&name))
+                .get(namespace, placeholder::as_seen(&name))
                 .is_some_and(|claim| self.evidence.pending(claim));
             match (status(&name), message.what) {
                 (None, What::ClaimMissing) if named => self.missing_claim = Some(name),
@@ -154,7 +152,7 @@ impl Draft<'_> {
             }
         }
         // The message speaks of one that was not seen, if there can be one.
-        let unseen = unseen.or((pod.claim_names().next().is_none()).then(|| unnamed::CLAIM.into()));
+        let unseen = unseen.or((pod.claim_names().next().is_none()).then(|| placeholder::CLAIM.into()));
         let unbound = has(Reason::Unbound)
             || has(Reason::NoVolume)
             || has(Reason::Full)
@@ -208,7 +206,7 @@ impl Draft<'_> {
         let modes = |name: &str| text(&seen.claims.get(&pod.meta.namespace, name)?.modes);
         let name =
             self.mounted(id).into_iter().find(|name| modes(name).is_none_or(|modes| modes.contains("RWOP")));
-        let name = name.unwrap_or(unnamed::CLAIM.into());
+        let name = name.unwrap_or(placeholder::CLAIM.into());
         self.mount(id, &name);
         let (claim, volume) = self.add_bound_claim(&name, None);
         assume(&mut self.claim(claim).modes, "RWOP");
@@ -228,7 +226,7 @@ impl Draft<'_> {
         let holder = match &holders[..] {
             [holder] => holder.clone(),
             [] if evidence.all_users_seen(self.namespace) => return false,
-            _ => seen_or_blank(&seen.pods, self.namespace, unnamed::OTHER_POD),
+            _ => seen_or_blank(&seen.pods, self.namespace, placeholder::OTHER_POD),
         };
         let ending = evidence.life(&holder) == Life::Ending;
         let holder = match self.pod(id).on().map(String::from) {
@@ -247,7 +245,7 @@ impl Draft<'_> {
     fn nodes_as_told(&mut self, id: PodId, reasons: &[Reason], crowded: bool) {
         let has = |reason| reasons.contains(&reason);
         if (has(Reason::VolumePlace) || has(Reason::TooMany)) && self.mounted(id).is_empty() {
-            self.mount(id, unnamed::CLAIM);
+            self.mount(id, placeholder::CLAIM);
         }
         self.add_nodes_for(id);
         let nodes = &self.so_far.cluster.nodes;
@@ -257,8 +255,8 @@ impl Draft<'_> {
         let (dead, cordoned) =
             (unlisted(Reason::Dead, Node::silent), unlisted(Reason::Cordoned, Node::cordoned));
         for (missing, name, status) in [
-            (dead, unnamed::LOST_NODE, "NotReady"),
-            (cordoned, unnamed::CORDONED_NODE, "Ready,SchedulingDisabled"),
+            (dead, placeholder::LOST_NODE, "NotReady"),
+            (cordoned, placeholder::CORDONED_NODE, "Ready,SchedulingDisabled"),
         ] {
             if let Some(node) = missing.then(|| self.add_node(name)).flatten() {
                 self.node(node).status = fact(status, 0);
@@ -286,8 +284,9 @@ impl Draft<'_> {
         let cluster = &mut self.so_far.cluster;
         let classes = cluster.classes.iter().map(|class| &class.provisioner);
         let drivers = cluster.volumes.iter().map(|volume| &volume.driver).chain(classes);
-        let none_more: Vec<_> =
-            drivers.map(|driver| (filled(driver).unwrap_or(unnamed::DRIVER).to_owned(), Some(0))).collect();
+        let none_more: Vec<_> = drivers
+            .map(|driver| (filled(driver).unwrap_or(placeholder::DRIVER).to_owned(), Some(0)))
+            .collect();
         for node in cluster.nodes.iter_mut() {
             // Of room and limits the scheduler has seen more than any paste shows.
             node.drivers = assumed(none_more.clone()).filter(|_| full);
@@ -304,7 +303,7 @@ impl Draft<'_> {
             };
             // So it is one of those that the message rules out for CPU, taints, labels or other pods.
             let ruled_out =
-                unfit || unnamed::is(&node.meta.name) && (has(Reason::Dead) || has(Reason::Cordoned));
+                unfit || placeholder::is(&node.meta.name) && (has(Reason::Dead) || has(Reason::Cordoned));
             node.unfit = ruled_out
                 && node.open()
                 && storage_allows
@@ -319,18 +318,20 @@ impl Draft<'_> {
         if !self.so_far.cluster.nodes.iter().any(Node::open)
             && reasons.iter().all(|one| !matches!(one, Reason::Dead | Reason::Cordoned | Reason::Taint))
         {
-            self.add_node(unnamed::SPARE_NODE);
+            self.add_node(placeholder::SPARE_NODE);
         }
-        if dead && self.possibly(Question::NodeAnswers(unnamed::LOST_NODE.into())) {
-            self.so_far.cluster.nodes.entry("", unnamed::LOST_NODE, 0).status = fact("Ready", 0);
+        if dead && self.possibly(Question::NodeAnswers(placeholder::LOST_NODE.into())) {
+            self.so_far.cluster.nodes.entry("", placeholder::LOST_NODE, 0).status = fact("Ready", 0);
         }
     }
 
     /// Which nodes reach a pod's disk, where the scheduler says that not all do and no labels show it.
     fn locate(&mut self, id: PodId, volumes: &[VolumeId], reasons: &[Reason]) {
         let (cluster, evidence) = (&self.so_far.cluster, self.evidence);
-        let labelled =
-            cluster.nodes.iter().all(|node| !node.labels.is_empty() || node.meta.name == unnamed::SPARE_NODE);
+        let labelled = cluster
+            .nodes
+            .iter()
+            .all(|node| !node.labels.is_empty() || node.meta.name == placeholder::SPARE_NODE);
         let shown = |at: &VolumeId| {
             labelled && self.seen.lists(Kind::Node) && affinity(&cluster.volumes[at.index()]).is_some()
         };
@@ -362,6 +363,6 @@ impl Draft<'_> {
             Some(node) => self.add_node(&node).is_some_and(|at| !self.node(at).open()).then_some(node),
             None => closed.into_iter().take(2).find(|node| self.probably(Question::DiskAtNode(node.clone()))),
         };
-        self.pin(volume, home.as_deref().unwrap_or(unnamed::NOWHERE));
+        self.pin(volume, home.as_deref().unwrap_or(placeholder::NOWHERE));
     }
 }

@@ -1,13 +1,13 @@
 //! Plans against a PVC that is not bound or not deleted. Where somebody has to write a new object, the
 //! simulation is given a suitable one.
 
-use super::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use super::simulation::working_class;
 use super::{Context, Intent, Plan};
-use crate::answer::{Text, listed, say};
-use crate::situation::{self, Claim, Class, Pod, filled, many_nodes, text};
-use crate::unnamed;
-use crate::world::name;
+use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
+use crate::convert::name;
+use crate::text::{Text, listed, say};
+use tsunagu_kubectl::observed::{self, Claim, Class, Pod, filled, many_nodes, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::seen::{Node, Volume};
 use tsunagu_model::cluster::{
     self, ClaimId, ClaimSpec, Command, Goal, Label, Link, Operation, PodSpec, Rule, VolumeId, VolumeSpec,
@@ -204,7 +204,8 @@ impl<'a> Context<'a> {
             plan.actions
                 .extend([Action::DeleteClaim(ObjectRef::of(claim)), Action::DeletePod(ObjectRef::of(pod))]);
         }
-        if unnamed::is(class) || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
+        if placeholder::is(class)
+            || declared.is_none_or(|declared| declared.meta.name != template.name.as_str())
         {
             plan.actions = plan.actions.into_iter().map(Action::by_hand).collect();
         }
@@ -226,7 +227,7 @@ impl<'a> Context<'a> {
                 .pods
                 .iter()
                 .filter(|pod| pod.on().is_some() && pod.meta.namespace == claim.meta.namespace);
-            let unused = self.input.lists(situation::Kind::Pod)
+            let unused = self.input.lists(observed::Kind::Pod)
                 && others.all(|pod| pod.claims.is_some() && !pod.mounts(claim.name()));
             let wanted = say!("WaitForFirstConsumer の StorageClass", "a WaitForFirstConsumer StorageClass");
             self.reprovision(claim, self.best_class(claim, binds_late).filter(|_| unused), wanted)
@@ -334,7 +335,7 @@ impl<'a> Context<'a> {
             ));
         }
         let claim = ObjectRef {
-            kind: situation::Kind::Pvc,
+            kind: observed::Kind::Pvc,
             namespace: pod.namespace.to_string(),
             name: missing.to_string(),
         };
@@ -378,7 +379,7 @@ impl<'a> Context<'a> {
         &self,
         id: ClaimId,
         at: VolumeId,
-        shown: &situation::Volume,
+        shown: &observed::Volume,
         plans: &mut Vec<Plan>,
     ) -> Option<()> {
         let (spec, volume) = (&self.outcome.world.claim(id)?.spec, self.outcome.world.volume(at)?);
@@ -455,7 +456,7 @@ fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
 
 /// The name of an object that somebody has yet to write.
 fn placeholder() -> String {
-    unnamed::nth(unnamed::CLASS, 1)
+    placeholder::nth(placeholder::CLASS, 1)
 }
 
 fn new_name() -> Option<Name> {
@@ -469,6 +470,6 @@ fn fitting_volume(claim: &ClaimSpec) -> Option<Command> {
         .filter(|one| !one.holds(&[]))
         .map(|one| Label::new(&one.key, one.values.first().map_or("", |value| value)))
         .collect();
-    let plain = Volume::bound(volume.or(new_name())?, name(unnamed::DRIVER)?, namespace, claim).spec;
+    let plain = Volume::bound(volume.or(new_name())?, name(placeholder::DRIVER)?, namespace, claim).spec;
     Some(Command::CreateVolume(VolumeSpec { class, size, modes, block, labels, claim_ref: None, ..plain }))
 }

@@ -1,10 +1,10 @@
 //! Maps the simulator's objects back to those of the input.
 
-use super::action::{ObjectRef, WorkloadRef};
-use crate::data_loss::Loss;
-use crate::diagnosis::Outcome;
-use crate::situation::{Claim, Kind, Pod, Situation, text};
-use crate::world::workload_key;
+use crate::answer::action::{ObjectRef, WorkloadRef};
+use crate::convert::workload_key;
+use crate::simulation::Outcome;
+use crate::simulation::data_loss::Loss;
+use tsunagu_kubectl::observed::{Claim, Kind, Pod, Situation, text};
 use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
 
 /// The input, and the simulated wait for which fixes are sought.

@@ -1,11 +1,13 @@
 //! Withdraws time estimates that rest on scheduling or admission that is not simulated.
 
+use super::join;
 use super::simulation::{Simulation, related};
-use super::{Action, join};
-use crate::answer::{Answer, Cause, Ends, Remedy, say};
-use crate::coverage::{Coverage, Gap};
-use crate::diagnosis::Outcome;
-use crate::world::Index;
+use crate::answer::action::Action;
+use crate::answer::{Answer, Cause, Remedy};
+use crate::convert::Index;
+use crate::simulation::coverage::{Coverage, Gap};
+use crate::simulation::{Ends, Outcome};
+use crate::text::say;
 
 /// Removes the duration of a fix that depends on something unmodelled, and says why.
 pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Remedy) {

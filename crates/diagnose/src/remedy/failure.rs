@@ -1,11 +1,11 @@
 //! Against an operation that fails: a repair, after which it is tried again.
 
-use super::action::{Action, ObjectRef};
 use super::{Context, Plan};
-use crate::answer::say;
+use crate::answer::action::{Action, ObjectRef};
 use crate::hypothesis::Sign;
-use crate::message::{Fault, Message, What};
-use crate::situation::text;
+use crate::text::say;
+use tsunagu_kubectl::message::{Fault, Message, What};
+use tsunagu_kubectl::observed::text;
 use tsunagu_model::cluster::{Command, Goal, Link, Operation, PodId};
 
 impl Context<'_> {

@@ -1,11 +1,11 @@
 //! Plans against an unreachable node, a pod that holds a volume, and the lack of a suitable node.
 
-use super::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use super::{Context, Intent, Plan, script};
-use crate::answer::{Text, say};
-use crate::situation::{Kind, Pod};
-use crate::unnamed;
-use crate::world::name;
+use crate::answer::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use crate::convert::name;
+use crate::text::{Text, say};
+use tsunagu_kubectl::observed::{Kind, Pod};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::seen::Node;
 use tsunagu_model::cluster::{
     Command, Goal, HOSTNAME, Label, Link, NodeSpec, Operation, Operator, PodId, PodPhase, Rule, Taint,
@@ -274,7 +274,7 @@ impl Context<'_> {
         if holder.controller().is_none() {
             let file = script::file(&object);
             plan.actions.insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
-            if !unnamed::is(name) {
+            if !placeholder::is(name) {
                 plan.warn(say!(
                     "ボリュームが空いたら、kubectl create -f {file} で作り直せます。",
                     "Once the volume is free again, recreate the pod with: kubectl create -f {file}."
@@ -466,7 +466,7 @@ impl Context<'_> {
         // Where the pod and its volumes leave the choice, the node is in a new topology domain.
         for key in pod.scheduling.pod_anti_affinity.iter().map(|term| &term.topology_key) {
             if **key != *HOSTNAME && Label::find(&labels, key).is_none() {
-                labels.push(Label::new(key, unnamed::SPARE_NODE));
+                labels.push(Label::new(key, placeholder::SPARE_NODE));
             }
         }
         // Otherwise it resembles an existing node, so that it has the topology keys of spread and affinity.
@@ -478,7 +478,7 @@ impl Context<'_> {
                 labels.push(label.clone());
             }
         }
-        let node = Node::ready(name(&unnamed::nth(unnamed::SPARE_NODE, 1))?);
+        let node = Node::ready(name(&placeholder::nth(placeholder::SPARE_NODE, 1))?);
         Some(Action::manual(Command::Join(NodeSpec { labels, ..node.spec })))
     }
 

@@ -1,15 +1,15 @@
 //! Adds to a fix whatever the simulation shows it would destroy: PVs are retained and rebound, and PVCs and
 //! pods that no controller recreates are saved first and created again afterwards.
 
-use super::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use super::simulation::{Simulation, losses_between};
 use super::{Context, Intent, Plan, script};
-use crate::answer::{Text, listed, say};
-use crate::data_loss::Loss;
+use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::shell::{cluster_options, in_namespace, is_plain};
-use crate::situation::{Claim, Kind, Pod, filled, text};
-use crate::unnamed;
+use crate::simulation::data_loss::Loss;
+use crate::text::{Text, listed, say};
 use std::cell::LazyCell;
+use tsunagu_kubectl::observed::{Claim, Kind, Pod, filled, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{self, Command, Goal, PodId, VolumeId, World};
 
 impl Context<'_> {
@@ -91,7 +91,8 @@ impl Context<'_> {
         let retain = |(pod, name): (&Pod, &str)| {
             let claim =
                 cluster.claims.get(&pod.meta.namespace, name).filter(|claim| !self.is_unbound(claim))?;
-            let volume = filled(&claim.volume).filter(|volume| !unnamed::is(volume) || !unnamed::is(name))?;
+            let volume =
+                filled(&claim.volume).filter(|volume| !placeholder::is(volume) || !placeholder::is(name))?;
             let known =
                 input.claims.get(&pod.meta.namespace, name).is_some_and(|claim| claim.request.is_some());
             (!known && !self.is_retained(volume, deleted) && !pod.ephemeral.iter().any(|own| own == name))

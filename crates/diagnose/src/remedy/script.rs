@@ -3,13 +3,12 @@
 //! Names come from untrusted input. An action with a name that could mean anything to the shell, to JSON or
 //! to kubectl has no command.
 
-use super::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::answer::ManualStep;
-use crate::constraints::OUT_OF_SERVICE;
+use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::shell::{cluster_options, is_plain};
-use crate::situation::{Kind, Situation, text};
-use crate::unnamed;
 use std::cell::Cell;
+use tsunagu_kubectl::observed::{Kind, OUT_OF_SERVICE, Situation, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
 
 /// How long a command waits before it fails, in seconds.
@@ -214,7 +213,7 @@ impl Kubectl<'_> {
     }
 
     fn volume(&self, volume: &VolumeRef) -> Option<String> {
-        if unnamed::is(&volume.name) {
+        if placeholder::is(&volume.name) {
             return Some(format!("pv {}", self.lookup(&self.object(&volume.claim)?, ".spec.volumeName")));
         }
         Some(format!("pv {}", name(&volume.name)?))

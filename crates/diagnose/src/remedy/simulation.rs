@@ -1,12 +1,12 @@
 //! Actions as steps of the simulator, and what comes of them.
 
-use super::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, WorkloadRef};
 use super::script::TIMEOUT;
-use crate::diagnosis::Outcome;
-use crate::unnamed;
-use crate::world::name;
+use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, WorkloadRef};
+use crate::convert::name;
+use crate::simulation::Outcome;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimSpec, Class, Command, DataLoss, Effect, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
@@ -191,7 +191,7 @@ impl<'a> Simulation<'a> {
                 // The simulator cannot change a StorageClass, so a copy becomes the default.
                 let class = self.class(class)?;
                 Command::CreateClass(Class {
-                    name: name(&unnamed::nth(unnamed::CLASS, 2))?,
+                    name: name(&placeholder::nth(placeholder::CLASS, 2))?,
                     default: true,
                     ..class
                 })
@@ -246,7 +246,7 @@ impl<'a> Simulation<'a> {
             }
             Action::CreateMissingClaim(claim) => {
                 let (namespace, claim) = claim.model_name()?;
-                let class = Some(self.class(&unnamed::nth(unnamed::CLASS, 1))?.name);
+                let class = Some(self.class(&placeholder::nth(placeholder::CLASS, 1))?.name);
                 Command::CreateClaim(ClaimSpec { class, ..seen::Claim::pending(namespace, claim).spec })
             }
             Action::ByHand(action) => return self.perform(action),
@@ -347,7 +347,7 @@ fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
 pub(super) fn working_class(class: Name) -> Option<Class> {
     Some(Class {
         name: class,
-        driver: name(unnamed::DRIVER)?,
+        driver: name(placeholder::DRIVER)?,
         binding: Binding::Immediate,
         reclaim: Reclaim::Delete,
         expand: false,

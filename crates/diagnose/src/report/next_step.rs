@@ -1,8 +1,11 @@
 //! Keeps an answer from asking for output that the input already contains.
 
-use crate::answer::{Answer, Ask, Ends, say};
-use crate::shell::{Get, in_namespace};
-use crate::situation::{Kind, Object, Situation, Table};
+use crate::answer::{Answer, Ask};
+use crate::shell::in_namespace;
+use crate::simulation::Ends;
+use crate::text::say;
+use tsunagu_kubectl::observed::{Kind, Object, Situation, Table};
+use tsunagu_kubectl::parse::Get;
 
 /// The commands to suggest for an answer. If an undecided answer has had all it asks for, this is a dump
 /// of the namespace, and after that a watch: only time can show more.

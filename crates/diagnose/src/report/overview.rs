@@ -1,12 +1,9 @@
 //! A whole cluster at a glance: what waits for storage, and which node has which disk.
 
-use crate::answer::{Answers, LocalizedAnswer};
-use crate::judge;
-use crate::picture::{NodeState, PodPicture, PodState};
-use crate::situation::{Kind, Pod, Situation, many_nodes, text};
-use crate::world::Index;
+use super::picture::{NodeState, PodPicture, PodState};
+use crate::convert::Index;
 use std::collections::BTreeMap;
-use tsunagu_words::Lang;
+use tsunagu_kubectl::observed::{Kind, Pod, Situation, many_nodes, text};
 
 /// A node with the disks that are attached to it or wanted there.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,12 +51,6 @@ impl NodeOverview {
     pub fn troubled(&self) -> bool {
         self.state != NodeState::Well || self.cordoned || self.disks.iter().any(DiskOverview::awaited)
     }
-}
-
-/// Every pod with a claim, every claim and every volume that waits; what never ends comes first.
-#[must_use]
-pub fn waits(seen: &Situation, lang: Lang) -> Vec<LocalizedAnswer> {
-    Answers::new(&judge::storage_waits(seen), seen, lang).answers
 }
 
 /// Every node, by name.

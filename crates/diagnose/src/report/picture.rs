@@ -1,17 +1,15 @@
 //! The part of a cluster that an answer is about, for somebody who draws it: as it is now, and after
 //! each way out. A disk that moves is played by the model; of other waits only the end is sketched.
 
-mod quorum;
 mod sketch;
 
-pub use quorum::quorum_link;
-
-use crate::answer::{Cause, Ends, LocalizedAnswer, LocalizedRemedy};
-use crate::diagnosis::{Diagnosis, Outcome};
+use crate::answer::{Cause, LocalizedAnswer, LocalizedRemedy};
 use crate::evidence::{Evidence, Subject};
-use crate::situation::{Kind, Situation, text};
-use crate::{remedy, unnamed};
+use crate::remedy;
+use crate::simulation::{Diagnosis, Ends, Outcome};
 use serde::{Deserialize, Serialize};
+use tsunagu_kubectl::observed::{Kind, Situation, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, PodId, PodPhase, VolumeId, World};
 use tsunagu_model::time::Millis;
@@ -169,7 +167,7 @@ impl Scene<'_> {
         let claim = cluster.claims.iter().nth(before.volume(self.volume)?.claim?.index())?;
         let label = [claim.name(), text(&claim.volume)?]
             .into_iter()
-            .find(|name| !unnamed::is(name))
+            .find(|name| !placeholder::is(name))
             .unwrap_or_default();
         let users = |world: &World, node| -> Vec<PodId> {
             let here = world
@@ -201,7 +199,7 @@ impl Scene<'_> {
                 .attachments_of(self.volume)
                 .any(|one| one.node == id && one.attached)
                 .then(|| label.into());
-            let name = unnamed::as_seen(&self.outcome.node(id).meta.name).into();
+            let name = placeholder::as_seen(&self.outcome.node(id).meta.name).into();
             (state != NodeState::Gone || disk.is_some() || !pods.is_empty()).then_some(NodePicture {
                 name,
                 state,
@@ -219,7 +217,7 @@ impl Scene<'_> {
                 .filter(|one| matches!(one.controller(), Some((Kind::StatefulSet, _))))
         };
         let name = match seen.iter().nth(id.index()).or(seen.get("", pod.name.as_str())).or_else(namesake) {
-            Some(seen) => unnamed::as_seen(seen.name()).into(),
+            Some(seen) => placeholder::as_seen(seen.name()).into(),
             // Whoever makes it will draw lots for the end of its name.
             None => {
                 let owner = format!("{}-", world.workload(pod.owner?.workload)?.name());

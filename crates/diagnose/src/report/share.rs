@@ -1,13 +1,15 @@
 //! What an answer rests on, short enough for a link: names and states of its objects, and its events
 //! in the fixed words of Kubernetes.
 
-mod names;
+mod anonymize;
 mod print;
 
+use super::localized;
 use crate::answer::LocalizedAnswer;
-use crate::situation::Situation;
-pub use names::Names;
+pub use anonymize::Names;
 use print::{Item, items, print};
+use tsunagu_kubectl::observed::Situation;
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 /// The part of a situation that an answer rests on, as `kubectl` and `etcdctl` print it. No text of the
@@ -15,13 +17,13 @@ use tsunagu_words::Lang;
 /// `None` where that does not lead to the same cause and the same end.
 #[must_use]
 pub fn reduced(seen: &Situation, answer: &LocalizedAnswer, names: Names) -> Option<String> {
-    let names = names::Dictionary::new(names);
+    let names = anonymize::Dictionary::new(names);
     let object = match answer.object.split_once('/') {
         Some((kind, name)) => format!("{kind}/{}", names.of(name)),
         None => answer.object.clone(),
     };
     let judged = |items: &[Item], prompt| {
-        let all = crate::answer(&crate::read(&print(seen, items, prompt)), Lang::En).answers;
+        let all = localized::answer(&read(&print(seen, items, prompt)), Lang::En).answers;
         let mut found = all.into_iter().find(|one| one.object == object)?;
         found.because.iter_mut().for_each(|because| because.lines.clear());
         Some(found)

@@ -1,12 +1,11 @@
 //! What the simulator cannot vouch for when a pod is replaced or created.
 //!
-//! [`allowlist`](crate::allowlist) finds unknown fields in one manifest. This module follows a pod to the
+//! `allowlist` finds unknown fields in one manifest. This module follows a pod to the
 //! objects that it depends on, and adds the gaps that only show in combination.
 
-use crate::answer::{Text, say};
-use crate::constraints::PER_POD_LABELS;
-use crate::situation::{Claim, Class, Kind, Node, Pod, Volume, filled, text};
-use crate::world::{Index, reaches, workload_key};
+use crate::convert::{Index, reaches, workload_key};
+use crate::text::{Text, say};
+use tsunagu_kubectl::observed::{Claim, Class, Kind, Node, PER_POD_LABELS, Pod, Volume, filled, text};
 use tsunagu_model::cluster::{Effect, Requirement};
 
 /// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.

@@ -1,8 +1,9 @@
 //! Simulated data loss, described with the names and policies of the input.
 
-use crate::answer::{Text, say};
-use crate::situation::{Claim, Kind, Situation, text};
-use crate::{unnamed, world};
+use crate::convert;
+use crate::text::{Text, say};
+use tsunagu_kubectl::observed::{Claim, Kind, Situation, text};
+use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{DataLoss, LossKind, World};
 
 /// Harm to the data on one PV.
@@ -23,13 +24,13 @@ impl Loss {
     /// Describes a result of `data_loss_since(before)`, where `before` was built from `input`.
     pub(crate) fn new(input: &Situation, before: &World, loss: DataLoss) -> Loss {
         let name = before.volume(loss.volume).map(|volume| &volume.spec.name);
-        let volume = input.volumes.iter().find(|volume| world::name(&volume.meta.name).as_ref() == name);
-        let volume_name = volume.map_or(unnamed::VOLUME, |volume| &volume.meta.name);
+        let volume = input.volumes.iter().find(|volume| convert::name(&volume.meta.name).as_ref() == name);
+        let volume_name = volume.map_or(placeholder::VOLUME, |volume| &volume.meta.name);
         let claim = input.claims.iter().find(|claim| text(&claim.volume) == Some(volume_name));
         Loss {
             kind: loss.kind,
             volume: volume_name.into(),
-            claim: claim.map_or(unnamed::CLAIM, Claim::name).into(),
+            claim: claim.map_or(placeholder::CLAIM, Claim::name).into(),
             ephemeral: claim.is_some_and(|claim| is_ephemeral(input, claim)),
             reclaim_assumed: volume.is_none_or(|volume| volume.reclaim.is_none()),
             retention_assumed: claim.is_some_and(|claim| retention_unknown(input, claim)),
@@ -74,7 +75,7 @@ impl Loss {
 
     /// `PV pvc-1 (PVC data)`, as far as the input names them.
     pub(crate) fn subject(&self) -> Text {
-        match (unnamed::as_seen(&self.volume), unnamed::as_seen(&self.claim)) {
+        match (placeholder::as_seen(&self.volume), placeholder::as_seen(&self.claim)) {
             ("", "") => say!("この PV", "the PV"),
             ("", claim) => say!("PVC {claim} の PV", "the PV of PVC {claim}"),
             (volume, "") => say!("PV {volume}", "PV {volume}"),

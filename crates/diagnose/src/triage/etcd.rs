@@ -1,8 +1,10 @@
 //! Members of etcd that do not answer, or do not belong together. The arithmetic is the model's.
 
-use crate::answer::{Answer, Cause, Ends, say};
-use crate::etcd::{Complaint, Endpoint, Etcd};
+use crate::answer::{Answer, Cause};
 use crate::evidence::{Evidence, NodeLife};
+use crate::simulation::Ends;
+use crate::text::say;
+use tsunagu_kubectl::etcdctl::{Complaint, Endpoint, Etcd};
 use tsunagu_model::quorum::quorum;
 
 pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
@@ -92,7 +94,7 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
     let down: Vec<&str> =
         voters.iter().filter(|endpoint| !endpoint.up).map(|endpoint| endpoint.address.as_str()).collect();
     let silent = down.join(", ");
-    let at: Vec<crate::Lines> = voters
+    let at: Vec<tsunagu_kubectl::Lines> = voters
         .iter()
         .filter(|endpoint| !endpoint.up)
         .map(|endpoint| (endpoint.line, endpoint.line))

@@ -1,11 +1,13 @@
 //! What was seen to be well. There is no wait for the model to continue.
 
 use super::{MOST, of};
-use crate::answer::{Answer, Ask, Cause, Ends, Text, say};
+use crate::answer::{Answer, Ask, Cause};
 use crate::evidence::{Evidence, Life};
-use crate::message::What;
 use crate::shell::in_namespace;
-use crate::situation::{Claim, Kind, Pod, TextFact, lines, text};
+use crate::simulation::Ends;
+use crate::text::{Text, say};
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{Claim, Kind, Pod, TextFact, lines, text};
 
 /// How long after a move its old node is still asked about, in seconds.
 const MAKING_SURE: u64 = 120;

@@ -1,14 +1,18 @@
 //! Objects that are not visibly waiting, but that the evidence does not show to be healthy either.
 
 use super::{MOST, of};
-use crate::Lines;
-use crate::answer::{Answer, Cause, Ends, Text, say};
+use crate::answer::{Answer, Cause};
 use crate::evidence::{Evidence, Life, Subject, workload_of};
 use crate::hypothesis::SLOW_CALL;
-use crate::message::What;
 use crate::shell::in_namespace;
-use crate::situation::{Attachment, Claim, Event, Kind, Meta, Object, Pod, Volume, Workload, lines, text};
+use crate::simulation::Ends;
+use crate::text::{Text, say};
 use std::collections::HashSet;
+use tsunagu_kubectl::Lines;
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{
+    Attachment, Claim, Event, Kind, Meta, Object, Pod, Volume, Workload, lines, text,
+};
 
 /// Answers for the suspect objects that `answers` do not mention yet.
 pub(super) fn unexplained(evidence: &Evidence<'_>, answers: &[Answer]) -> Vec<Answer> {

@@ -1,10 +1,12 @@
 //! What the API server has refused. No object came of it, so there is none for the model to continue.
 
-use crate::answer::{Answer, Cause, Ends, ManualStep, Remedy, say};
+use crate::answer::{Answer, Cause, ManualStep, Remedy};
 use crate::evidence::{Evidence, newest, workload_of};
-use crate::message::What;
 use crate::shell::in_namespace;
-use crate::situation::{Claim, Event, Kind, filled};
+use crate::simulation::Ends;
+use crate::text::say;
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{Claim, Event, Kind, filled};
 
 /// The longest delay between retries of a workload controller, in seconds (client-go
 /// `DefaultTypedControllerRateLimiter`).
@@ -83,7 +85,9 @@ fn not_created(last: &Event, repeated: bool) -> Answer {
     let (of, what) = match (named("claim"), named("pod")) {
         (Some(claim), _) => (Kind::Pvc.object(claim), claim),
         (None, Some(pod)) => (Kind::Pod.object(pod), pod),
-        (None, None) => (kind.object(name), if name.is_empty() { crate::unnamed::POD } else { name }),
+        (None, None) => {
+            (kind.object(name), if name.is_empty() { tsunagu_kubectl::placeholder::POD } else { name })
+        }
     };
     let sentence = if what == name {
         say!(

@@ -3,10 +3,10 @@
 use super::Action;
 use super::simulation::{Simulation, covering_budgets};
 use super::target::Target;
-use crate::coverage::{Coverage, Gap};
-use crate::shell::Get;
-use crate::situation::{Kind, Pod, ResourceQuota, Situation, Workload, text};
-use crate::world::Index;
+use crate::convert::Index;
+use crate::simulation::coverage::{Coverage, Gap};
+use tsunagu_kubectl::observed::{Kind, Pod, ResourceQuota, Situation, Workload, text};
+use tsunagu_kubectl::parse::Get;
 use tsunagu_model::cluster::PodImpact;
 
 const CONTROL_PLANE_LABELS: [&str; 3] = [
@@ -135,13 +135,14 @@ pub(super) fn of_pod<'s>(
         && let Some(mut new) = index.latest_pod(workload.key())
     {
         let mounted = impact.end.pod(impact.pod).into_iter().flat_map(|pod| &pod.spec.claims);
-        new.claims = Some(mounted.filter_map(|name| crate::situation::fact(name.as_str(), 0)).collect());
+        new.claims =
+            Some(mounted.filter_map(|name| tsunagu_kubectl::observed::fact(name.as_str(), 0)).collect());
         coverage.check_new_pod(&new);
         coverage.check_host_path(&new, None);
         if new.claim_names().any(|name| index.seen.claims.get(&new.meta.namespace, name).is_none()) {
             workload.claim_templates.iter().for_each(|template| coverage.check_provisioning(template, &new));
         }
-        let siblings = unhealthy.filter(|pod| crate::world::workload_key(pod) == Some(workload.key()));
+        let siblings = unhealthy.filter(|pod| crate::convert::workload_key(pod) == Some(workload.key()));
         coverage.gaps.extend(siblings.map(failing));
     }
     coverage.gaps

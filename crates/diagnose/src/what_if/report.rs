@@ -3,13 +3,13 @@
 use super::simulation::Simulation;
 use super::target::{Target, belongs_to_node};
 use super::{Action, PodOutcome, Runs, Verdict, WhatIf, gaps};
-use crate::answer::{Text, listed, say, span};
-use crate::coverage::Gap;
-use crate::data_loss::Loss;
+use crate::convert::Index;
 use crate::remedy;
-use crate::situation::{Kind, Pod};
-use crate::world::Index;
+use crate::simulation::coverage::Gap;
+use crate::simulation::data_loss::Loss;
+use crate::text::{Text, listed, say, span};
 use std::collections::BTreeSet;
+use tsunagu_kubectl::observed::{Kind, Pod};
 use tsunagu_model::cluster::{
     DrainBlocker, Ends, Impact, Link, LossKind, Operator, PodImpact, Rule, When, WorkloadKind, World,
 };

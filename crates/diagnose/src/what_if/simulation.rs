@@ -2,10 +2,10 @@
 
 use super::Action;
 use super::target::Target;
-use crate::coverage::{Coverage, Gap};
-use crate::situation::{self, Kind, Pod};
-use crate::world::{self, Index, Slice};
+use crate::convert::{self, Index, Slice};
+use crate::simulation::coverage::{Coverage, Gap};
 use std::ptr;
+use tsunagu_kubectl::observed::{self, Kind, Pod};
 use tsunagu_model::cluster::seen::{ClaimOwner, Seen};
 use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase, PodSelector,
@@ -121,7 +121,7 @@ fn initial_state<'s>(index: &Index<'s>, slice: &Slice<'s>, target: &Target<'s>) 
             .filter(stopped)
             .find(|pod| exhausts_job(index, pod, target))
         {
-            converted.owner = world::name(&pod.meta.name).map(ClaimOwner::Pod);
+            converted.owner = convert::name(&pod.meta.name).map(ClaimOwner::Pod);
         }
     }
     Some(state)
@@ -158,8 +158,8 @@ fn disruption(
     target: &Target<'_>,
 ) -> Disruption {
     let world = forecast.world();
-    let nodes = target.nodes.iter().filter_map(|node| world.node_named(&world::name(&node.meta.name)?));
-    let pods = target.pods.iter().filter_map(|pod| world::named(forecast, pod));
+    let nodes = target.nodes.iter().filter_map(|node| world.node_named(&convert::name(&node.meta.name)?));
+    let pods = target.pods.iter().filter_map(|pod| convert::named(forecast, pod));
     let commands = match action {
         Action::Drain(_, options) => {
             let budgets = covering_budgets(index, target)
@@ -183,7 +183,7 @@ fn disruption(
     Disruption { commands, ..Disruption::default() }
 }
 
-fn covers(budget: &situation::DisruptionBudget, pod: &Pod) -> bool {
+fn covers(budget: &observed::DisruptionBudget, pod: &Pod) -> bool {
     let labels = &pod.constraints.scheduling.labels;
     budget.meta.namespace == pod.meta.namespace
         && budget.selector.as_ref().is_some_and(|all| all.iter().all(|one| one.holds(labels)))
@@ -193,22 +193,22 @@ fn covers(budget: &situation::DisruptionBudget, pod: &Pod) -> bool {
 pub(super) fn covering_budgets<'s>(
     index: &Index<'s>,
     target: &Target<'_>,
-) -> impl Iterator<Item = &'s situation::DisruptionBudget> {
+) -> impl Iterator<Item = &'s observed::DisruptionBudget> {
     index.seen.budgets.iter().filter(|budget| target.pods.iter().any(|pod| covers(budget, pod)))
 }
 
 fn convert_budget(
     index: &Index<'_>,
     slice: &Slice<'_>,
-    budget: &situation::DisruptionBudget,
+    budget: &observed::DisruptionBudget,
 ) -> Option<DisruptionBudget> {
     let simulated = slice.membership();
     let healthy =
         index.seen.pods.iter().filter(|pod| covers(budget, pod) && pod.is_ready() && !simulated(pod));
     Some(DisruptionBudget {
-        name: world::name(&budget.meta.name)?,
+        name: convert::name(&budget.meta.name)?,
         pods: PodSelector {
-            namespaces: vec![world::namespace(budget)?],
+            namespaces: vec![convert::namespace(budget)?],
             namespace_selector: None,
             labels: budget.selector.clone(),
         },

@@ -1,9 +1,9 @@
 //! Finds the objects that an action applies to.
 
 use super::Action;
-use crate::answer::{Text, say};
-use crate::situation::{Kind, Node, Object, Pod, Workload};
-use crate::world::Index;
+use crate::convert::Index;
+use crate::text::{Text, say};
+use tsunagu_kubectl::observed::{Kind, Node, Object, Pod, Workload};
 
 /// The objects that an action applies to.
 #[derive(Default)]

@@ -4,7 +4,8 @@
 
 use serde_json::Value;
 use std::path::PathBuf;
-use tsunagu_why::{Answers, LocalizedAnswer, answer, read};
+use tsunagu_diagnose::{Answers, LocalizedAnswer, answer};
+use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 pub struct Case {

@@ -1,13 +1,12 @@
 //! Makes the tables of `docs/messages.md`; what stands above them is written by hand.
 
-use super::Form;
-use super::forms::{EVENT_REASONS, FAULTS, MESSAGES, REASONS};
+use super::patterns::{EVENT_REASONS, FAULTS, Form, MESSAGES, REASONS};
 use std::fmt::Debug;
 use std::{env, fs};
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/messages.md");
-const MARK: &str = "<!-- The rest is made from forms.rs. -->\n";
-const ENUMS: &str = concat!(include_str!("../message.rs"), include_str!("../schedule.rs"));
+const MARK: &str = "<!-- The rest is made from patterns.rs. -->\n";
+const ENUMS: &str = include_str!("kind.rs");
 
 /// The documentation of a variant, with the number of its line.
 fn meaning(of: &str, variant: &impl Debug) -> (usize, &'static str) {
@@ -53,6 +52,9 @@ fn it_has_the_present_tables() {
     if env::var_os("TSUNAGU_BLESS").is_some() {
         fs::write(FILE, text).expect("it can be written");
     } else {
-        assert!(known == text, "docs/messages.md is old: TSUNAGU_BLESS=1 cargo test -p tsunagu-why --lib");
+        assert!(
+            known == text,
+            "docs/messages.md is old: TSUNAGU_BLESS=1 cargo test -p tsunagu-kubectl --lib"
+        );
     }
 }

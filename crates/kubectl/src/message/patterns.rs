@@ -3,8 +3,17 @@
 //! The first row that fits wins. `docs/messages.md` is made from these tables, and says how to read
 //! the last two columns and how to add a row.
 
-use super::{Fault, Form, What};
-use crate::schedule::Reason;
+use super::kind::{Fault, Reason, What};
+
+/// A row of a table in `patterns.rs`.
+pub(super) struct Form<T> {
+    pub(super) what: T,
+    /// Its words, in small letters.
+    pub(super) form: &'static str,
+    /// Component, versions, source.
+    #[cfg(test)]
+    pub(super) origin: [&'static str; 3],
+}
 
 /// Only tests keep the last three columns, so that the page does not have to load them.
 macro_rules! table {
@@ -19,7 +28,7 @@ macro_rules! table {
 }
 
 /// Whole messages.
-pub(crate) const MESSAGES: &[Form<What>] = table! { What:
+pub(super) const MESSAGES: &[Form<What>] = table! { What:
     // What kubectl answers.
     ResizeRefused, r#"persistentvolumeclaims "{claim}" is forbidden: only dynamically provisioned pvc can be resized{_}"#, "API server", "1.8–1.36", "plugin/pkg/admission/storage/persistentvolume/resize/admission.go";
     ResizeRefused, r#"persistentvolumeclaims "{claim}" is forbidden: only bound persistent volume claims can be expanded"#, "API server", "1.8–1.36", "plugin/pkg/admission/storage/persistentvolume/resize/admission.go";
@@ -164,14 +173,14 @@ pub(crate) const MESSAGES: &[Form<What>] = table! { What:
 };
 
 /// Reasons of events whose message may be a driver's error and nothing else.
-pub(crate) const EVENT_REASONS: &[Form<What>] = table! { What:
+pub(super) const EVENT_REASONS: &[Form<What>] = table! { What:
     DeleteFailed, "volumefaileddelete", "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
     ResizeFailed, "volumeresizefailed", "external-resizer", "1.0–2.2", "pkg/util/events.go";
     ProvisioningFailed, "provisioningfailed", "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
 };
 
 /// Errors inside messages, the more certain first.
-pub(crate) const FAULTS: &[Form<Fault>] = table! { Fault:
+pub(super) const FAULTS: &[Form<Fault>] = table! { Fault:
     TooSmall, "requested pv is too small", "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     OtherClass, "storageclassname does not match", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     VolumeMode, "incompatible volumemode", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
@@ -253,7 +262,7 @@ pub(crate) const FAULTS: &[Form<Fault>] = table! { Fault:
 };
 
 /// Why the scheduler leaves nodes out. Fixed words only.
-pub(crate) const REASONS: &[Form<Reason>] = table! { Reason:
+pub(super) const REASONS: &[Form<Reason>] = table! { Reason:
     VolumePlace, "match persistentvolume's node affinity", "scheduler", "1.33–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     VolumePlace, "had volume node affinity conflict", "scheduler", "1.10–1.32", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     VolumePlace, "had no available volume zone", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/volumezone/volume_zone.go";

@@ -1,60 +1,11 @@
 //! Why the scheduler found no node: `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) …`.
 
-use crate::message::forms::REASONS;
-
-/// A reason for which nodes are left out.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Reason {
-    /// The pod's volume is not to be had there.
-    VolumePlace,
-    /// No volume is there for the claim, and none can be made there.
-    NoVolume,
-    /// No more volumes fit on it.
-    TooMany,
-    /// Another pod has the ReadWriteOncePod claim.
-    SinglePod,
-    /// The storage has no room there.
-    Full,
-    /// The claim's volume is gone.
-    Lost,
-    /// A claim has to be bound first.
-    Unbound,
-    /// The node has not the CSI driver.
-    DriverMissing,
-    /// A pod there has the same disk, written into its manifest without a claim.
-    DiskConflict,
-    /// The claim with the name for an ephemeral volume is not this pod's.
-    NotOwner,
-    /// The node does not answer.
-    Dead,
-    /// The node is closed for new pods.
-    Cordoned,
-    /// A taint.
-    Taint,
-    /// CPU, memory, selectors, other pods: nothing of storage.
-    Other,
-}
-
-impl Reason {
-    /// Whether it is about storage, and the model has no such filter.
-    pub(crate) fn unmodelled(self) -> bool {
-        matches!(self, Reason::DriverMissing | Reason::DiskConflict | Reason::NotOwner)
-    }
-
-    /// Whether this reason, given in these `words`, can end when another pod leaves the node.
-    pub(crate) fn caused_by_other_pods(self, words: &str) -> bool {
-        self == Reason::TooMany || self == Reason::Other && !words.contains("selector")
-    }
-
-    /// Whether it tells of storage, whatever else is in the list.
-    pub(crate) fn decides(self) -> bool {
-        !matches!(self, Reason::Other | Reason::Taint | Reason::Dead | Reason::Cordoned)
-    }
-}
+use super::kind::Reason;
+use super::patterns::REASONS;
 
 /// Whether every reason in a scheduler message is known to be unrelated to storage. Extended resources,
 /// scheduler extenders and startup taints may all belong to a CSI driver.
-pub(crate) fn rules_out_storage(message: &str) -> bool {
+pub fn rules_out_storage(message: &str) -> bool {
     const UNRELATED: [&str; 10] = [
         "cpu",
         "memory",
@@ -76,7 +27,7 @@ pub(crate) fn rules_out_storage(message: &str) -> bool {
 }
 
 /// Each reason with the number of nodes and its words.
-pub(crate) fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
+pub fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
     // What preemption could do, and what each plugin says at the end, are no reasons.
     let end =
         ["preemption:", "no new claims to deallocate"].iter().filter_map(|words| message.find(words)).min();
@@ -113,6 +64,11 @@ pub(crate) fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
         reasons.pop();
     }
     reasons
+}
+
+/// The fixed wording of every known scheduler reason, in lowercase.
+pub fn reason_phrases() -> impl Iterator<Item = &'static str> {
+    REASONS.iter().map(|reason| reason.form)
 }
 
 /// At commas in front of a number: those inside a reason stay.

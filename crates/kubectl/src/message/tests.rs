@@ -1,7 +1,5 @@
-use super::forms::{FAULTS, MESSAGES, REASONS};
-use super::{Message, What};
-use crate::{Cause, Names, answer, read, reduced};
-use tsunagu_words::Lang;
+use super::patterns::{FAULTS, MESSAGES, REASONS};
+use super::{Message, What, reasons};
 
 /// The form with something filled in.
 fn sample(form: &str) -> String {
@@ -18,7 +16,7 @@ fn no_row_has_capitals_or_is_hidden_by_one_of_another_meaning() {
         assert_eq!(Message::read(&sample(row.form)).fault, row.what, "{}", row.form);
     }
     for row in REASONS {
-        assert_eq!(crate::schedule::reasons(&format!("1 {}.", row.form))[0].0, row.what, "{}", row.form);
+        assert_eq!(reasons(&format!("1 {}.", row.form))[0].0, row.what, "{}", row.form);
     }
 }
 
@@ -44,9 +42,5 @@ fn examples_are_understood_also_when_restated() {
 fn a_bare_error_is_known_by_the_reason_of_its_event() {
     let error = "rpc error: code = ResourceExhausted desc = the pool has no room for 10Gi";
     assert_eq!(Message::of_event("Unhealthy", error).what, What::Other);
-    let seen = read(&format!("9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"));
-    let first = &answer(&seen, Lang::En).answers[0];
-    assert_eq!(first.cause, Cause::ProvisioningFailed);
-    let link = reduced(&seen, first, Names::Kept).expect("a text for a link");
-    assert_eq!(answer(&read(&link), Lang::En).answers[0].cause, first.cause);
+    assert_eq!(Message::of_event("ProvisioningFailed", error).what, What::ProvisioningFailed);
 }

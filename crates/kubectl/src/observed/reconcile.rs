@@ -1,9 +1,156 @@
+//! The pass that runs after parsing: converts timestamps to ages, drops stale events, and fills in
+//! what only events or related objects reveal.
+//!
 //! Events outlive their objects, and a StatefulSet reuses the names of its pods and PVCs.
 
-use crate::evidence::{REPEAT_INTERVAL, Subject};
+use super::event::{Event, REPEAT_INTERVAL};
+use super::fact::{TextFact, fact, filled, text};
+use super::kind::Kind;
+use super::meta::Meta;
+use super::state::Situation;
+use super::workload::Pod;
 use crate::message::What;
-use crate::situation::{Event, Kind, Situation};
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
+
+impl Situation {
+    /// The present according to objects for which the input has both an age and a creation date.
+    fn now_by_ages(&self) -> Option<i64> {
+        let pods = self.pods.iter().map(|pod| pod.meta.made);
+        let created = pods.chain(self.claims.iter().map(|claim| claim.meta.made));
+        created.filter_map(|when| when.at?.checked_add(u32::try_from(when.ago?).ok()?.into())).min()
+    }
+
+    /// Turns dates into ages and takes from events what only they tell, when all was read.
+    /// `blur`: how many seconds later than `now` it may be.
+    pub(crate) fn settle(&mut self, blur: u64) {
+        self.saw_clock(self.now_by_ages());
+        let (now, blur) = (self.now, self.has_clock.then_some(blur));
+        self.pods.settle(now, blur);
+        self.pods.iter_mut().filter_map(|pod| pod.ended.as_mut()).for_each(|ended| ended.settle(now, blur));
+        self.claims.settle(now, blur);
+        self.volumes.settle(now, blur);
+        self.nodes.settle(now, blur);
+        self.nodes.iter_mut().for_each(|node| node.since.settle(now, blur));
+        self.classes.settle(now, blur);
+        self.attachments.settle(now, blur);
+        for event in &mut self.events {
+            event.last.settle(now, blur);
+            event.first.settle(now, blur);
+        }
+        self.etcd.settle();
+        self.adopt();
+        self.objects_of_events();
+        remove_stale_events(self);
+        for at in 0..self.events.len() {
+            self.learn(at);
+        }
+        self.claims_of_volumes();
+        self.volumes_of_attachments();
+    }
+
+    /// Adds the PVs that only a failed detach names, so that the failure is diagnosed.
+    fn volumes_of_attachments(&mut self) {
+        for attachment in self.attachments.iter().filter(|one| one.detach_error.is_some()) {
+            if let Some(name) = filled(&attachment.volume).filter(|name| !self.would_list(Kind::Pv, name)) {
+                self.volumes.entry("", name, attachment.meta.line);
+            }
+        }
+    }
+
+    /// A bound volume tells of its claim, where a pod mounts that and it was not seen itself.
+    fn claims_of_volumes(&mut self) {
+        let mounted: HashSet<&str> = self.pods.iter().flat_map(Pod::claim_names).collect();
+        for volume in self.volumes.iter().filter(|volume| text(&volume.status) == Some("Bound")) {
+            let Some((namespace, name)) = text(&volume.claim).and_then(|claim| claim.split_once('/')) else {
+                continue;
+            };
+            if !self.listed.contains(&Kind::Pvc)
+                && mounted.contains(name)
+                && self.claims.get(namespace, name).is_none()
+            {
+                let claim = self.claims.entry(namespace, name, volume.meta.line);
+                (claim.status, claim.modes) = (volume.status.clone(), volume.modes.clone());
+                claim.volume = fact(&volume.meta.name, volume.meta.line);
+            }
+        }
+    }
+
+    /// An event that names no object is about the one that waits, when only one does.
+    fn adopt(&mut self) {
+        let only = |waiting: Vec<&Meta>| match waiting.as_slice() {
+            [one] => Some((one.namespace.clone(), one.name.clone())),
+            _ => None,
+        };
+        let waits = |status: &TextFact| {
+            text(status).is_some_and(|status| {
+                matches!(status, "Pending" | "ContainerCreating" | "PodInitializing")
+                    || status.starts_with("Init:")
+            })
+        };
+        let pod = only(self.pods.iter().filter(|pod| waits(&pod.status)).map(|pod| &pod.meta).collect());
+        let unscheduled = |pod: &&Pod| text(&pod.status) == Some("Pending") && pod.on().is_none();
+        let unscheduled = only(self.pods.iter().filter(unscheduled).map(|pod| &pod.meta).collect());
+        let claim =
+            only(self.claims.iter().filter(|claim| waits(&claim.status)).map(|claim| &claim.meta).collect());
+        for event in self.events.iter_mut().filter(|event| event.name.is_empty()) {
+            let one = match event.kind {
+                Kind::Pod if pod.is_none() && event.message.what == What::Unschedulable => &unscheduled,
+                Kind::Pod => &pod,
+                Kind::Pvc => &claim,
+                _ => continue,
+            };
+            if let Some((namespace, name)) = one {
+                (event.namespace, event.name) = (namespace.clone(), name.clone());
+            }
+        }
+    }
+
+    /// Adds the pods and PVCs that only an event names.
+    fn objects_of_events(&mut self) {
+        for event in &self.events {
+            match event.kind {
+                _ if !event.name.is_empty() && self.would_list(event.kind, &event.name) => {}
+                Kind::Pod => _ = self.pods.entry(&event.namespace, &event.name, event.lines.0),
+                Kind::Pvc => _ = self.claims.entry(&event.namespace, &event.name, event.lines.0),
+                _ => {}
+            }
+        }
+    }
+
+    /// Takes the node or the owner of a pod from an event.
+    fn learn(&mut self, at: usize) {
+        let event = &self.events[at];
+        let line = event.lines.0;
+        match event.message.what {
+            What::Scheduled => {
+                let (Some(pod), Some(node)) =
+                    (self.pods.get_mut(&event.namespace, &event.name), event.message.get("node"))
+                else {
+                    return;
+                };
+                if pod.meta.namespace.is_empty() {
+                    let said = event.message.get("pod").and_then(|pod| pod.split_once('/'));
+                    pod.meta.namespace =
+                        said.map_or(event.namespace.as_str(), |(namespace, _)| namespace).into();
+                }
+                let node = node.split(' ').next().unwrap_or(node);
+                let half = self.nodes.get("", node).is_none()
+                    && self.nodes.iter().any(|one| one.meta.name.starts_with(node));
+                if pod.node.is_none() && !half {
+                    pod.node = fact(node, line);
+                }
+            }
+            What::PodCreated => {
+                let name = event.message.get("pod").unwrap_or_default();
+                let Some(pod) = self.pods.get_mut(&event.namespace, name) else { return };
+                if pod.owner.is_none() {
+                    pod.owner = fact(format!("{}/{}", event.kind.short(), event.name), line);
+                }
+            }
+            _ => {}
+        }
+    }
+}
 
 /// What the events of one object show about its lifetime, in seconds ago.
 #[derive(Default)]
@@ -15,9 +162,12 @@ struct Lifetime {
 }
 
 /// Removes the events of earlier objects with the same name, and those that later events supersede.
-pub(crate) fn remove_stale_events(seen: &mut Situation) {
-    let subject = |event: &Event| {
-        Subject::named(seen, &event.namespace, &event.kind.object(&event.name)).map(Subject::meta)
+fn remove_stale_events(seen: &mut Situation) {
+    let subject = |event: &Event| match event.kind {
+        Kind::Pod => seen.pods.get(&event.namespace, &event.name).map(|pod| &pod.meta),
+        Kind::Pvc => seen.claims.get(&event.namespace, &event.name).map(|claim| &claim.meta),
+        Kind::Pv => seen.volumes.get("", &event.name).map(|volume| &volume.meta),
+        _ => None,
     };
     let subjects: Vec<_> = seen.events.iter().map(subject).collect();
     let mut lifetimes: HashMap<_, Lifetime> = HashMap::new();

@@ -2,62 +2,54 @@
 //!
 //! Source: Kubernetes v1.36, `component-helpers/resource/helpers.go`.
 
-use crate::tree::Node;
-use tsunagu_model::cluster::{Quantity, ResourceList};
+use tsunagu_model::cluster::ResourceList;
 
 /// A `resources` field.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Requirements {
-    pub(crate) requests: ResourceList,
-    pub(crate) limits: ResourceList,
+pub struct Requirements {
+    /// `requests`
+    pub requests: ResourceList,
+    /// `limits`
+    pub limits: ResourceList,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum ContainerType {
+pub(crate) enum ContainerType {
     Init,
     Sidecar,
     Regular,
 }
 
+/// A regular, init or sidecar container.
 #[derive(Clone, Debug)]
-pub(crate) struct Container {
-    pub(crate) name: String,
-    kind: ContainerType,
-    pub(crate) resources: Requirements,
+pub struct Container {
+    /// The container name.
+    pub name: String,
+    pub(crate) kind: ContainerType,
+    /// Its requests and limits.
+    pub resources: Requirements,
 }
 
 /// Everything that contributes to the requests and limits of a pod.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct PodResources {
+pub struct PodResources {
     /// In start order.
-    pub(crate) containers: Vec<Container>,
+    pub containers: Vec<Container>,
     /// `spec.resources`, which overrides the sum of the containers.
-    pod_level: Requirements,
-    pub(crate) overhead: ResourceList,
-}
-
-/// Reads `{cpu: 500m, memory: 1Gi}`. Invalid quantities, which the API server rejects, are skipped.
-pub(crate) fn resource_list(node: Option<&Node<'_>>) -> ResourceList {
-    let pairs = node.map(Node::pairs).unwrap_or_default().iter();
-    pairs
-        .filter_map(|(name, amount)| Some((name, Quantity::parse(amount.text()?).ok()?.milli_value())))
-        .collect()
+    pub(crate) pod_level: Requirements,
+    /// `spec.overhead`, which a RuntimeClass sets.
+    pub overhead: ResourceList,
 }
 
 impl Requirements {
-    fn read(parent: &Node<'_>) -> Requirements {
-        let [requests, limits] =
-            ["requests", "limits"].map(|key| resource_list(parent.at(&["resources", key])));
-        Requirements { requests, limits }
-    }
-
-    pub(crate) fn default_to(&mut self, defaults: &Requirements) {
+    /// Fills in the missing requests and limits from `defaults`.
+    pub fn default_to(&mut self, defaults: &Requirements) {
         self.requests.default_to(&defaults.requests);
         self.limits.default_to(&defaults.limits);
     }
 
     /// Only those requests and limits that `other` has too.
-    pub(crate) fn restricted_to(&self, other: &Requirements) -> Requirements {
+    pub fn restricted_to(&self, other: &Requirements) -> Requirements {
         let shared = |ours: &ResourceList, theirs: &ResourceList| {
             ours.iter().filter(|(name, _)| theirs.get(name).is_some()).collect()
         };
@@ -79,34 +71,13 @@ impl Requirements {
 }
 
 impl PodResources {
-    pub(super) fn read(spec: &Node<'_>) -> PodResources {
-        let container = |node: &Node<'_>, kind| {
-            let mut resources = Requirements::read(node);
-            // A missing request defaults to its limit when the pod is created.
-            resources.requests.default_to(&resources.limits);
-            Container { name: node.text_at(&["name"]).unwrap_or_default().into(), kind, resources }
-        };
-        let init =
-            spec.list_at(&["initContainers"]).iter().map(|node| match node.text_at(&["restartPolicy"]) {
-                Some("Always") => container(node, ContainerType::Sidecar),
-                _ => container(node, ContainerType::Init),
-            });
-        let regular =
-            spec.list_at(&["containers"]).iter().map(|node| container(node, ContainerType::Regular));
-        PodResources {
-            containers: init.chain(regular).collect(),
-            pod_level: Requirements::read(spec),
-            overhead: resource_list(spec.at(&["overhead"])),
-        }
-    }
-
     /// The effective requests and limits of the whole pod.
     pub(crate) fn total(&self) -> Requirements {
         Requirements { requests: self.sum(|one| &one.requests), limits: self.sum(|one| &one.limits) }
     }
 
     /// What the pod takes from a node's `allocatable`.
-    pub(crate) fn node_requests(&self) -> ResourceList {
+    pub fn node_requests(&self) -> ResourceList {
         let mut requests = self.sum(|one| &one.requests);
         requests.set("pods", ResourceList::UNIT);
         requests

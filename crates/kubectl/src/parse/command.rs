@@ -1,47 +1,33 @@
 //! The commands in a paste: they tell how to read what follows them.
 
-use crate::situation::{Kind, Situation};
-
-/// What shells print when a command has said all.
-pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
-
-/// The command behind a prompt, or one that stands alone.
-pub(crate) fn command(text: &str) -> Option<&str> {
-    let at = ["kubectl ", "oc ", "etcdctl "].iter().filter_map(|tool| text.find(tool)).min();
-    let short = || {
-        text.find(" k ")
-            .filter(|at| text[..*at].ends_with(['$', '#', '%', '❯']))
-            .or_else(|| text.starts_with("k ").then_some(0))
-    };
-    let at = at.or_else(short)?;
-    let before = text[..at].trim_end();
-    let prompt = before.is_empty()
-        || before.ends_with(['$', '#', '%', '>', '❯', '`', '~'])
-        || before.ends_with("ETCDCTL_API=3")
-        || before == "sudo";
-    prompt.then(|| text[at..].trim_end_matches('`'))
-}
+use crate::observed::Kind;
 
 /// What a command asked for.
 #[derive(Debug, Default, PartialEq)]
-pub(crate) struct Get<'t> {
+pub struct Get<'t> {
     /// Such as `get`, `describe` or `logs`.
-    pub(crate) verb: &'t str,
+    pub verb: &'t str,
     /// The first object that it names, or empty.
-    pub(crate) name: &'t str,
+    pub name: &'t str,
     /// The value of `-o`.
-    pub(crate) output: &'t str,
-    pub(crate) all_namespaces: bool,
-    pub(crate) watch: bool,
-    pub(crate) namespace: &'t str,
-    pub(crate) context: &'t str,
-    pub(crate) kinds: Vec<Kind>,
+    pub output: &'t str,
+    /// `-A`
+    pub all_namespaces: bool,
+    /// `-w`
+    pub watch: bool,
+    /// The value of `-n`, or empty.
+    pub namespace: &'t str,
+    /// The value of `--context`, or empty.
+    pub context: &'t str,
+    /// The requested kinds that are recognized.
+    pub kinds: Vec<Kind>,
     /// It shows only some of them: by name, by selector, or through a pipe.
-    pub(crate) filtered: bool,
+    pub filtered: bool,
 }
 
 impl Get<'_> {
-    pub(crate) fn read(command: &str) -> Get<'_> {
+    /// Parses a kubectl command line. Only `get`, `describe` and `logs` set `verb`.
+    pub fn read(command: &str) -> Get<'_> {
         let mut get = Get::default();
         let own = command.split('|').next().unwrap_or_default();
         let (mut words, mut plain) = (own.split_whitespace().skip(1), Vec::new());
@@ -82,40 +68,6 @@ impl Get<'_> {
         get.filtered |= verb == "get" && (own != command || !name.is_empty());
         get
     }
-}
-
-/// The options of the commands that [`is_safe`] accepts.
-const OPTIONS: &[&str] = &["-n", "-o", "-w", "-A", "--previous", "--all-containers", "--cluster"];
-
-/// Whether a word needs no quoting and is not an option.
-pub(crate) fn is_plain(word: &str) -> bool {
-    !word.starts_with('-')
-        && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._/=:,@".contains(&byte))
-}
-
-/// Whether a command may be offered. Its names come from a paste, which may be a stranger's: none
-/// may mean anything to a shell, or be an option.
-pub(crate) fn is_safe(command: &str) -> bool {
-    command.split(' ').all(|word| is_plain(word) || OPTIONS.contains(&word))
-}
-
-/// ` -n shop`, if the namespace is known. Even `default` need not be that of the current context.
-pub(crate) fn in_namespace(namespace: &str) -> String {
-    if namespace.is_empty() { String::new() } else { format!(" -n {namespace}") }
-}
-
-/// ` --context prod`: the options that direct kubectl to the cluster from which the input came.
-pub(crate) fn cluster_options(input: &Situation) -> String {
-    let options = [("kubeconfig", &input.kubeconfig), ("context", &input.context)];
-    options
-        .iter()
-        .filter_map(|(name, value)| Some(format!(" --{name} {}", quoted(value.as_ref()?))))
-        .collect()
-}
-
-/// One word for a shell, whatever it holds.
-pub(crate) fn quoted(word: &str) -> String {
-    if is_plain(word) { word.into() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }
 
 #[cfg(test)]

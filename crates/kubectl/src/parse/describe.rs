@@ -1,9 +1,9 @@
 //! `kubectl describe`: keys and values in the order of its printers. Indentation may be lost, so
 //! a key is known by its name and by what stands before it.
 
-use crate::manifest::short_modes;
-use crate::situation::{Fact, Kind, Places, Situation, When, fact};
-use crate::time::{age, written_out};
+use super::manifest::short_modes;
+use crate::observed::{Fact, Kind, Places, Situation, When, fact};
+use crate::syntax::time::{age, written_out};
 
 /// A line of the description.
 #[derive(Clone, Debug)]
@@ -233,7 +233,7 @@ pub(crate) fn take(
                 detach_error: within("Detach Error"),
             );
             if let Some(since) = top("Deletion Timestamp") {
-                let when = When::at(crate::time::date(since.value));
+                let when = When::at(crate::syntax::time::date(since.value));
                 seen.attachments.entry("", name, line).meta.deleted =
                     Some(Fact { value: when, line: since.line });
             }

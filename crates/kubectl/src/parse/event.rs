@@ -1,9 +1,9 @@
 //! Events in a line: from `kubectl get events`, `kubectl describe`, and the logs of components.
 
-use crate::lines::Lines;
 use crate::message::{Message, What};
-use crate::situation::{Event, Kind, When};
-use crate::time::age;
+use crate::observed::{Event, Kind, When};
+use crate::syntax::lines::Lines;
+use crate::syntax::time::age;
 
 /// An event about an object, still without its message.
 pub(crate) fn about(kind: Kind, namespace: &str, name: &str, lines: Lines) -> Event {
@@ -138,7 +138,7 @@ pub(crate) fn subject(message: &Message) -> Kind {
 #[cfg(test)]
 mod tests {
     use super::row;
-    use crate::situation::Kind;
+    use crate::observed::Kind;
 
     #[test]
     fn columns_of_all_versions() {

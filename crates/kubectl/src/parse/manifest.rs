@@ -1,14 +1,23 @@
 //! Objects in YAML and JSON.
 
-use crate::allowlist::unmodelled;
-use crate::constraints::{Constraints, labels, resource_list, selector, terms};
-use crate::event::about;
+mod allowlist;
+mod constraints;
+mod policy;
+mod resources;
+mod scheduling;
+mod selector;
+
+use super::event::about;
 use crate::message::Message;
-use crate::situation::{Claim, Fact, Kind, Meta, Pod, Situation, TextFact, When, Workload, fact, filled};
-use crate::situation::{JobPolicy, Object, Table};
-use crate::time::date;
-use crate::tree::Node;
-use crate::world::REVISION_LABEL;
+use crate::observed::{
+    Claim, Constraints, Fact, JobPolicy, Kind, Meta, Object, Pod, REVISION_LABEL, Situation, Table, TextFact,
+    When, Workload, fact, filled,
+};
+use crate::syntax::time::date;
+use crate::syntax::tree::Node;
+use allowlist::unmodelled;
+use resources::resource_list;
+use selector::{labels, selector, terms};
 use tsunagu_model::cluster::{Label, ResourceList, StatefulSetPolicy, WorkloadKind};
 
 /// Takes one object over and says its kind: `List` for one whose beginning and end were seen.

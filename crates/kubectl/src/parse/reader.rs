@@ -1,17 +1,18 @@
 //! Text to facts: finds out, line by line, which tool printed what.
 
-use crate::describe::{self, Entry};
-use crate::etcd;
-use crate::event::{self, subject};
-use crate::json::Json;
-use crate::lines::{Line, clean, ranges};
-use crate::manifest;
+use super::command::Get;
+use super::describe::{self, Entry};
+use super::event::{self, subject};
+use super::manifest;
+use super::table::{self, Header, Row};
+use crate::etcdctl;
 use crate::message::{Fault, Message, What};
+use crate::observed::{BLUR, Event, Fact, Kind, Situation};
 use crate::phrases::Phrases;
-use crate::shell::{Get, PROMPTS, command};
-use crate::situation::{BLUR, Event, Fact, Kind, Situation};
-use crate::table::{self, Header, Row};
-use crate::yaml::{self, Yaml};
+use crate::syntax::json::Json;
+use crate::syntax::lines::{Line, clean, ranges};
+use crate::syntax::prompt::{PROMPTS, command};
+use crate::syntax::yaml::{self, Yaml};
 use std::collections::{BTreeMap, HashSet};
 use std::sync::LazyLock;
 
@@ -319,7 +320,7 @@ impl<'t> Reader<'t> {
         while let Some(line) = self.lines.get(self.at).filter(|line| !line.text.is_empty()) {
             let text: &'t str = &line.text;
             if self.at > 0
-                && (etcd::begins(text)
+                && (etcdctl::begins(text)
                     || yaml::begins(line)
                     || Header::read(text).is_some()
                     || describe::begins(text, line.number)

@@ -1,13 +1,13 @@
 //! Objects as an API server sends them: one by one, whole, and at a known time.
 
-use crate::json::Json;
-use crate::lines::Line;
-use crate::manifest;
+use super::manifest;
 use crate::message::What;
-use crate::situation::{
+use crate::observed::{
     Attachment, Claim, Class, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Pod, ResourceQuota,
     Situation, Volume, When, Workload, text,
 };
+use crate::syntax::json::Json;
+use crate::syntax::lines::Line;
 
 /// One object that was read, so that whoever follows a cluster reads only what has changed.
 #[derive(Clone, Debug)]

@@ -1,10 +1,10 @@
 //! Tables of `kubectl get`, with all their columns or a few, with and without a header.
 
-use crate::event;
-use crate::manifest::short_modes;
+use super::event;
+use super::manifest::short_modes;
 use crate::message::Message;
-use crate::situation::{Event, Fact, Kind, Situation, When, Workload, fact};
-use crate::time::age;
+use crate::observed::{Event, Fact, Kind, Situation, When, Workload, fact};
+use crate::syntax::time::age;
 
 /// The names of the columns, and where each begins.
 #[derive(Clone, Debug)]
@@ -319,7 +319,7 @@ pub(crate) fn headless(line: &str) -> Option<Header> {
 #[cfg(test)]
 mod tests {
     use super::{Header, take};
-    use crate::situation::{Situation, text};
+    use crate::observed::{Situation, text};
 
     fn read(table: &str) -> Situation {
         let mut seen = Situation::default();

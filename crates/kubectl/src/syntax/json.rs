@@ -1,7 +1,7 @@
 //! JSON, and what YAML has of it inside a line. Nothing is an error: what is cut off ends there.
 
-use crate::lines::Line;
-use crate::tree::{DEEPEST, Node, Take, Value};
+use super::lines::Line;
+use super::tree::{DEEPEST, Node, Take, Value};
 use std::borrow::Cow;
 
 /// Reads lines as one stream of letters.
@@ -227,8 +227,8 @@ fn escaped(letters: &mut std::str::CharIndices<'_>, text: &mut String) {
 #[cfg(test)]
 mod tests {
     use super::Json;
-    use crate::lines::clean;
-    use crate::tree::Node;
+    use crate::syntax::lines::clean;
+    use crate::syntax::tree::Node;
 
     fn read(text: &str, check: impl Fn(&[Node<'_>])) {
         let lines = clean(text);

@@ -1,9 +1,9 @@
 //! YAML as people paste it: objects as kubectl prints them and as they were written by hand, cut
 //! off at both ends. Anchors and tags are not followed.
 
-use crate::json::Json;
-use crate::lines::Line;
-use crate::tree::{DEEPEST, Node, Take, Value};
+use super::json::Json;
+use super::lines::Line;
+use super::tree::{DEEPEST, Node, Take, Value};
 use std::borrow::Cow;
 
 /// Reads blocks by their indentation.
@@ -252,8 +252,8 @@ fn again(pairs: &[(Cow<'_, str>, Node<'_>)], text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::Yaml;
-    use crate::lines::clean;
-    use crate::tree::Node;
+    use crate::syntax::lines::clean;
+    use crate::syntax::tree::Node;
 
     fn read(text: &str, check: impl Fn(&[Node<'_>], usize)) {
         let lines = clean(text);

@@ -2,9 +2,10 @@
 //! there. They show what the answer says, and nothing between now and its end.
 
 use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState};
-use crate::answer::{Cause, Ends, LocalizedAnswer};
-use crate::message::What;
-use crate::situation::{Kind, Pod, Situation, text};
+use crate::answer::{Cause, LocalizedAnswer};
+use crate::simulation::Ends;
+use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::observed::{Kind, Pod, Situation, text};
 
 /// Where the disk is.
 #[derive(Clone, Copy, PartialEq)]

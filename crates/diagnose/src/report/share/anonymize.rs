@@ -1,7 +1,7 @@
 //! Other names for the same things.
 
-use crate::message::forms::REASONS;
 use std::cell::RefCell;
+use tsunagu_kubectl::message::reason_phrases;
 
 /// What a reduced situation calls its objects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,7 +109,7 @@ impl Dictionary {
         let end = ["preemption:", "no new claims"].iter().filter_map(|words| text.find(words)).min();
         let word = |word: &str| {
             let (bare, mark) = word.split_at(word.trim_end_matches([',', '.']).len());
-            let mut own = SCHEDULER.split(' ').chain(REASONS.iter().flat_map(|row| row.form.split(' ')));
+            let mut own = SCHEDULER.split(' ').chain(reason_phrases().flat_map(|phrase| phrase.split(' ')));
             if bare.parse::<u16>().is_ok() || own.any(|own| own.eq_ignore_ascii_case(bare)) {
                 word.to_owned()
             } else if word.contains(['{', '}']) {

@@ -1,10 +1,10 @@
 //! Facts as rows of `kubectl get` and lines of `kubectl describe`. What was not seen has no column and no line.
 
-use super::names::Dictionary;
+use super::anonymize::Dictionary;
 use crate::answer::LocalizedAnswer;
-use crate::kubectl::{age, table};
-use crate::message::Message;
-use crate::situation::{self, Kind, Meta, Object, Situation, Table, When, text};
+use tsunagu_kubectl::message::Message;
+use tsunagu_kubectl::observed::{self, Kind, Meta, Object, Situation, Table, When, text};
+use tsunagu_kubectl::print::{age, table};
 use tsunagu_model::time::Millis;
 
 /// How many objects of a kind are looked at, those of the answer first.
@@ -159,7 +159,7 @@ impl Printer<'_> {
         self.text(command + &lines.collect::<String>());
     }
 
-    fn pod(&mut self, pod: &situation::Pod) {
+    fn pod(&mut self, pod: &observed::Pod) {
         let ready = pod.ready.as_ref().map_or("<unknown>", |ready| if ready.value { "1/1" } else { "0/1" });
         let node = self.name(text(&pod.node));
         let cells =
@@ -167,7 +167,7 @@ impl Printer<'_> {
         self.row(Kind::Pod, &pod.meta, "", &cells);
         let owner = text(&pod.owner).and_then(|owner| owner.split_once('/'));
         let claim =
-            |claim: &situation::Fact<String>| format!("\n  ClaimName: {}", self.names.of(&claim.value));
+            |claim: &observed::Fact<String>| format!("\n  ClaimName: {}", self.names.of(&claim.value));
         let selector = pod.selector.iter().map(|one| format!("{}={}", one.value.0, one.value.1));
         let entries = [
             ("Node", node),
@@ -180,7 +180,7 @@ impl Printer<'_> {
         self.describe(Kind::Pod, &pod.meta, &entries);
     }
 
-    fn claim(&mut self, claim: &situation::Claim) {
+    fn claim(&mut self, claim: &observed::Claim) {
         let cells = [
             ("STATUS", state(text(&claim.status))),
             ("VOLUME", self.name(text(&claim.volume))),
@@ -202,7 +202,7 @@ impl Printer<'_> {
         self.describe(Kind::Pvc, &claim.meta, &entries);
     }
 
-    fn volume(&mut self, volume: &situation::Volume) {
+    fn volume(&mut self, volume: &observed::Volume) {
         let (modes, reclaim) = (state(text(&volume.modes)), state(text(&volume.reclaim)));
         let cells = [
             ("STATUS", state(text(&volume.status))),
@@ -223,7 +223,7 @@ impl Printer<'_> {
         self.describe(Kind::Pv, &volume.meta, &entries);
     }
 
-    fn node(&mut self, node: &situation::Node) {
+    fn node(&mut self, node: &observed::Node) {
         let roles = state(Some("<unknown>"));
         self.row(
             Kind::Node,
@@ -244,7 +244,7 @@ impl Printer<'_> {
         self.describe(Kind::Node, &node.meta, &entries);
     }
 
-    fn class(&mut self, class: &situation::Class) {
+    fn class(&mut self, class: &observed::Class) {
         let cells = [
             ("PROVISIONER", self.name(text(&class.provisioner))),
             ("VOLUMEBINDINGMODE", state(text(&class.binding))),
@@ -258,7 +258,7 @@ impl Printer<'_> {
         );
     }
 
-    fn attachment(&mut self, one: &situation::Attachment) {
+    fn attachment(&mut self, one: &observed::Attachment) {
         let cells = [
             ("ATTACHER", self.name(text(&one.driver))),
             ("PV", self.name(text(&one.volume))),
@@ -276,7 +276,7 @@ impl Printer<'_> {
     }
 
     fn events(&mut self, seen: &Situation, answer: &LocalizedAnswer) {
-        let rests = |event: &situation::Event| {
+        let rests = |event: &observed::Event| {
             let mut all = answer.because.iter().flat_map(|because| &because.lines);
             all.any(|lines| lines.0 <= event.lines.1 && event.lines.0 <= lines.1)
         };
@@ -304,7 +304,7 @@ impl Printer<'_> {
 }
 
 /// Ids, versions and sizes were not kept, and are zero.
-fn etcd(etcd: &crate::etcd::Etcd, names: &Dictionary) -> String {
+fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Dictionary) -> String {
     let mut text = String::new();
     if !etcd.members.is_empty() {
         text += "$ etcdctl member list\n";

@@ -3,8 +3,8 @@
 //! Any other field may affect scheduling, admission or eviction, so a prediction that involves its object
 //! is "cannot tell". That includes fields added by future Kubernetes versions.
 
-use crate::situation::Kind;
-use crate::tree::{Node, Value};
+use crate::observed::Kind;
+use crate::syntax::tree::{Node, Value};
 
 /// A dotted path, and the keys allowed there. Lists along the path are checked item by item.
 /// `key=a|b` allows only those values.

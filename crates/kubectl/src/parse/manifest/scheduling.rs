@@ -1,19 +1,16 @@
 //! Reads the scheduling fields of a pod spec.
 
-use super::{requirement, selector};
-use crate::tree::{Node, Value};
+use super::selector::{optional_selector, requirement};
+use crate::observed::{PER_POD_LABELS, effect};
+use crate::syntax::tree::Node;
 use tsunagu_model::cluster::{
-    Effect, HostPort, Label, NAMESPACE_NAME_LABEL, Operator, POD_INDEX_LABEL, POD_NAME_LABEL,
-    PodAffinityTerm, PodSelector, Requirement, Scheduling, SpreadConstraint, Term, Toleration,
+    HostPort, Label, NAMESPACE_NAME_LABEL, Operator, PodAffinityTerm, PodSelector, Requirement, Scheduling,
+    SpreadConstraint, Term, Toleration,
 };
 use tsunagu_model::place::Name;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED: &str = "preferredDuringSchedulingIgnoredDuringExecution";
-/// Labels that differ between the pods of one template, so that it does not show which pods a selector matches.
-pub(crate) const PER_POD_LABELS: [&str; 3] =
-    [POD_NAME_LABEL, POD_INDEX_LABEL, "batch.kubernetes.io/job-completion-index"];
-
 /// Resolves selectors against the pod that declares them.
 pub(super) struct SchedulingReader<'a> {
     pub(super) namespace: Option<Name>,
@@ -102,24 +99,10 @@ impl SchedulingReader<'_> {
     }
 }
 
-/// Reads a label selector, keeping the difference between `null` (matches nothing) and `{}` (everything).
-pub(crate) fn optional_selector(node: Option<&Node<'_>>) -> Option<Vec<Requirement>> {
-    node.filter(|node| node.value != Value::Nothing).map(selector)
-}
-
 /// A node selector term in which `matchFields` are treated as labels.
 fn node_term(term: &Node<'_>) -> Term {
     let all = ["matchExpressions", "matchFields"].into_iter().flat_map(|key| term.list_at(&[key]));
     Term { expressions: all.filter_map(|one| requirement(one, "key")).collect(), fields: false }
-}
-
-/// `None` for `PreferNoSchedule`, which only affects scoring.
-pub(super) fn effect(text: &str) -> Option<Effect> {
-    match text {
-        "PreferNoSchedule" => None,
-        "NoExecute" => Some(Effect::NoExecute),
-        _ => Some(Effect::NoSchedule),
-    }
 }
 
 fn toleration(node: &Node<'_>) -> Option<Toleration> {

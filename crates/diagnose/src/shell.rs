@@ -1,0 +1,37 @@
+//! Builds suggested commands and checks that they are safe to paste into a shell.
+
+use tsunagu_kubectl::observed::Situation;
+
+/// The options of the commands that [`is_safe`] accepts.
+const OPTIONS: &[&str] = &["-n", "-o", "-w", "-A", "--previous", "--all-containers", "--cluster"];
+
+/// Whether a word needs no quoting and is not an option.
+pub(crate) fn is_plain(word: &str) -> bool {
+    !word.starts_with('-')
+        && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._/=:,@".contains(&byte))
+}
+
+/// Whether a command may be offered. Its names come from a paste, which may be a stranger's: none
+/// may mean anything to a shell, or be an option.
+pub(crate) fn is_safe(command: &str) -> bool {
+    command.split(' ').all(|word| is_plain(word) || OPTIONS.contains(&word))
+}
+
+/// ` -n shop`, if the namespace is known. Even `default` need not be that of the current context.
+pub(crate) fn in_namespace(namespace: &str) -> String {
+    if namespace.is_empty() { String::new() } else { format!(" -n {namespace}") }
+}
+
+/// ` --context prod`: the options that direct kubectl to the cluster from which the input came.
+pub(crate) fn cluster_options(input: &Situation) -> String {
+    let options = [("kubeconfig", &input.kubeconfig), ("context", &input.context)];
+    options
+        .iter()
+        .filter_map(|(name, value)| Some(format!(" --{name} {}", quoted(value.as_ref()?))))
+        .collect()
+}
+
+/// One word for a shell, whatever it holds.
+pub(crate) fn quoted(word: &str) -> String {
+    if is_plain(word) { word.into() } else { format!("'{}'", word.replace('\'', r"'\''")) }
+}

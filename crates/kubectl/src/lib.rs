@@ -1,0 +1,24 @@
+//! Parses the output of `kubectl` and `etcdctl`, and prints a simulated cluster the way `kubectl` does.
+//!
+//! [`read`] accepts any mix of tables, `describe` output, YAML, JSON and logs, even if truncated. It returns a
+//! [`Situation`], in which every value keeps the input line that it came from.
+//!
+//! ```
+//! let observed = tsunagu_kubectl::read("NAME    READY   STATUS    RESTARTS   AGE\nweb-0   0/1     Pending   0          5m\n");
+//! assert!(observed.pods.get("", "web-0").is_some());
+//! ```
+
+pub mod etcdctl;
+pub mod message;
+pub mod observed;
+pub mod parse;
+mod phrases;
+pub mod placeholder;
+pub mod print;
+mod redact;
+mod syntax;
+
+pub use observed::Situation;
+pub use parse::{Resource, read};
+pub use redact::redact;
+pub use syntax::lines::Lines;

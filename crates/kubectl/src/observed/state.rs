@@ -1,0 +1,222 @@
+//! The observed state of a whole cluster.
+
+use super::event::Event;
+use super::fact::{Fact, When, text};
+use super::kind::Kind;
+use super::meta::Meta;
+use super::node::Node;
+use super::policy::{DisruptionBudget, JobPolicy, LimitRange, ResourceQuota};
+use super::storage::{Attachment, Claim, Class, Driver, Volume};
+use super::table::Table;
+use super::workload::{Pod, Workload};
+use crate::etcdctl::Etcd;
+use crate::syntax::lines::Lines;
+use std::collections::{HashMap, HashSet};
+
+/// Everything that was understood.
+#[derive(Clone, Debug, Default)]
+pub struct Situation {
+    /// Pods.
+    pub pods: Table<Pod>,
+    /// Claims.
+    pub claims: Table<Claim>,
+    /// Volumes.
+    pub volumes: Table<Volume>,
+    /// Nodes.
+    pub nodes: Table<Node>,
+    /// Classes.
+    pub classes: Table<Class>,
+    /// Attachments.
+    pub attachments: Table<Attachment>,
+    /// Drivers.
+    pub drivers: Table<Driver>,
+    /// Deployments.
+    pub deployments: Table<Workload>,
+    /// StatefulSets.
+    pub stateful_sets: Table<Workload>,
+    /// Table rows of Deployments and StatefulSets, which show only replica counts.
+    pub workload_rows: Vec<(Kind, Workload)>,
+    /// The first file system error in container logs, by pod name (empty if the input does not name the pod).
+    pub io_errors: HashMap<String, Fact<&'static str>>,
+    /// The commands whose output is in the input.
+    pub commands: Vec<String>,
+    /// ReplicaSets.
+    pub replica_sets: Table<Workload>,
+    /// DaemonSets.
+    pub daemon_sets: Table<Workload>,
+    /// Jobs.
+    pub jobs: Table<Workload>,
+    /// PodDisruptionBudgets.
+    pub budgets: Table<DisruptionBudget>,
+    /// ResourceQuotas.
+    pub quotas: Table<ResourceQuota>,
+    /// LimitRanges.
+    pub limit_ranges: Table<LimitRange>,
+    /// Whether the input says which kinds were requested. If so, a kind missing from `listed` was not
+    /// read. Otherwise it may simply have no objects.
+    pub request_known: bool,
+    /// The kinds that kubectl was not allowed to list.
+    pub forbidden: Vec<Kind>,
+    /// Whether a List in YAML or JSON ends before its last item does.
+    pub has_truncated_list: bool,
+    /// When the last pod with a volume left a node, by both names. No object says that: only who
+    /// watched knows it.
+    pub released: HashMap<(String, String), When>,
+    /// Events, in the order in which they were seen.
+    pub events: Vec<Event>,
+    /// The kinds of which a whole list was seen: what is not in it does not exist.
+    pub listed: Vec<Kind>,
+    /// The `--context` that was asked: the commands of an answer must not go to another cluster.
+    pub context: Option<String>,
+    /// Likewise the `--kubeconfig`.
+    pub kubeconfig: Option<String>,
+    /// The one namespace that was looked at, where that is known.
+    pub scope: Option<String>,
+    /// The kind and the last name of a table with which the paste ends: it may have gone on.
+    pub last_row: Option<(Kind, String)>,
+    /// Objects whose events were seen to the last: something else follows them in the paste.
+    pub followed: HashSet<(Kind, String)>,
+    /// Whether the paste visibly ends in the middle of a line.
+    pub cut: bool,
+    /// Whether that is so for all objects.
+    pub all_followed: bool,
+    /// What `kubectl` did not find.
+    pub missing: Vec<(Kind, String)>,
+    /// What was said about etcd.
+    pub etcd: Etcd,
+    /// Lines that were not understood.
+    pub unread: Vec<Lines>,
+    /// The latest date in the paste, in seconds since 1970.
+    pub now: Option<i64>,
+    /// Whether `now` is close to the present. Heartbeats and events show that; a creation date does not.
+    pub has_clock: bool,
+}
+
+impl Situation {
+    /// Whether nothing at all was understood.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.pods.is_empty()
+            && self.claims.is_empty()
+            && self.volumes.is_empty()
+            && self.nodes.is_empty()
+            && self.attachments.is_empty()
+            && self.events.is_empty()
+            && self.etcd.is_empty()
+    }
+
+    /// Whether all events of an object were seen. A paste may have been cut off, and then an event
+    /// that is not there proves nothing.
+    pub fn all_events_of(&self, kind: Kind, name: &str) -> bool {
+        self.all_followed || self.followed.contains(&(kind, name.to_owned()))
+    }
+
+    /// The newest PV whose `claimRef` still names a PVC that is missing or Pending. It is Available if the UID has
+    /// been cleared, as after an interrupted rebinding.
+    pub fn former_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
+        // A PVC without a status is only named by events, which outlive it.
+        if self
+            .claims
+            .get(namespace, claim)
+            .and_then(|claim| text(&claim.status))
+            .is_some_and(|status| status != "Pending")
+        {
+            return None;
+        }
+        let retained = self.volumes.iter().filter(|volume| {
+            matches!(text(&volume.status), Some("Released" | "Available"))
+                && text(&volume.claim).and_then(|name| name.split_once('/')) == Some((namespace, claim))
+        });
+        retained.min_by_key(|volume| (text(&volume.reclaim) != Some("Retain"), volume.meta.made.ago))
+    }
+
+    /// The first StorageClass that is annotated as the default.
+    pub fn default_class(&self) -> Option<&Class> {
+        self.classes.iter().find(|class| class.default == Some(true))
+    }
+
+    /// The workloads of a kind in [`Kind::WORKLOADS`]; the Deployments for any other kind.
+    pub fn workloads(&self, kind: Kind) -> &Table<Workload> {
+        match kind {
+            Kind::StatefulSet => &self.stateful_sets,
+            Kind::ReplicaSet => &self.replica_sets,
+            Kind::DaemonSet => &self.daemon_sets,
+            Kind::Job => &self.jobs,
+            _ => &self.deployments,
+        }
+    }
+
+    /// The mutable form of [`Self::workloads`].
+    pub fn workloads_mut(&mut self, kind: Kind) -> &mut Table<Workload> {
+        match kind {
+            Kind::StatefulSet => &mut self.stateful_sets,
+            Kind::ReplicaSet => &mut self.replica_sets,
+            Kind::DaemonSet => &mut self.daemon_sets,
+            Kind::Job => &mut self.jobs,
+            _ => &mut self.deployments,
+        }
+    }
+
+    /// Whether a list of this kind was seen.
+    pub fn lists(&self, kind: Kind) -> bool {
+        self.listed.contains(&kind)
+    }
+
+    /// Whether an object would have been seen if it existed. kubectl lists in the order of names.
+    pub fn would_list(&self, kind: Kind, name: &str) -> bool {
+        let beyond = self.last_row.as_ref().is_some_and(|(of, last)| *of == kind && name >= last.as_str());
+        self.lists(kind) && !beyond || self.missing.iter().any(|(of, other)| *of == kind && other == name)
+    }
+
+    /// Whether a claim was seen not to exist. A list shows those of one namespace.
+    pub fn lacks_claim(&self, namespace: &str, name: &str) -> bool {
+        let looked = || {
+            self.scope.as_deref() == Some(namespace)
+                || self.claims.iter().any(|one| one.meta.namespace == namespace)
+        };
+        self.claims.get(namespace, name).is_none()
+            && self.would_list(Kind::Pvc, name)
+            && !namespace.is_empty()
+            && looked()
+    }
+
+    /// Forgets objects that a later output shows to be gone.
+    pub(crate) fn forget(&mut self, kind: Kind, gone: impl Fn(&Meta) -> bool) {
+        let keep = |meta: &Meta| !gone(meta);
+        match kind {
+            Kind::Pod => self.pods.retain(keep),
+            Kind::Pvc => self.claims.retain(keep),
+            Kind::Pv => self.volumes.retain(keep),
+            Kind::Node => self.nodes.retain(keep),
+            Kind::VolumeAttachment => self.attachments.retain(keep),
+            _ => {}
+        }
+    }
+
+    pub(crate) fn saw_date(&mut self, at: Option<i64>) {
+        self.now = self.now.max(at);
+    }
+
+    /// Records a timestamp that a running cluster keeps renewing.
+    pub(crate) fn saw_clock(&mut self, at: Option<i64>) {
+        self.saw_date(at);
+        self.has_clock |= at.is_some();
+    }
+
+    /// The manifest of a workload, if the input has it.
+    pub fn manifest(&self, kind: Kind, namespace: &str, name: &str) -> Option<&Workload> {
+        let table = Kind::WORKLOADS.contains(&kind).then(|| self.workloads(kind))?;
+        table.get(namespace, name).filter(|workload| workload.template.constraints.from_manifest)
+    }
+
+    /// The manifest of a pod's direct controller, if the input has it.
+    pub fn controller_of(&self, pod: &Pod) -> Option<&Workload> {
+        let (kind, name) = pod.controller()?;
+        self.manifest(kind, &pod.meta.namespace, name)
+    }
+
+    /// The policy of a pod's Job, if deleting the pod would fail that Job.
+    pub fn last_attempt(&self, pod: &Pod) -> Option<JobPolicy> {
+        self.controller_of(pod)?.job.filter(|job| job.retries_left == 0)
+    }
+}

@@ -1,0 +1,129 @@
+//! A collection of observed objects of one kind.
+
+use super::meta::{Meta, Object};
+use std::collections::HashMap;
+
+/// Objects of one kind, found by name.
+#[derive(Clone, Debug)]
+pub struct Table<T> {
+    all: Vec<T>,
+    by_name: HashMap<String, Vec<usize>>,
+}
+
+impl<T> Default for Table<T> {
+    fn default() -> Table<T> {
+        Table { all: Vec::new(), by_name: HashMap::new() }
+    }
+}
+
+impl<T> std::ops::Index<usize> for Table<T> {
+    type Output = T;
+
+    fn index(&self, at: usize) -> &T {
+        &self.all[at]
+    }
+}
+
+impl<T> std::ops::IndexMut<usize> for Table<T> {
+    fn index_mut(&mut self, at: usize) -> &mut T {
+        &mut self.all[at]
+    }
+}
+
+impl<T: Object> Table<T> {
+    /// Iterates mutably, in input order. Names must not be changed.
+    pub fn iter_mut(&mut self) -> std::slice::IterMut<'_, T> {
+        self.all.iter_mut()
+    }
+
+    /// The place of the first with this name.
+    pub fn position(&self, name: &str) -> Option<u32> {
+        self.find("", name).map(|at| at as u32)
+    }
+
+    /// All, in the order in which they were seen.
+    pub fn iter(&self) -> std::slice::Iter<'_, T> {
+        self.all.iter()
+    }
+
+    /// The objects whose namespace is exactly `namespace`.
+    pub fn in_namespace(&self, namespace: &str) -> impl Iterator<Item = &T> {
+        self.all.iter().filter(move |object| object.meta().namespace == namespace)
+    }
+
+    /// Whether none was seen.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.all.is_empty()
+    }
+
+    /// The one with this name. A namespace that was not said fits every other.
+    pub fn get(&self, namespace: &str, name: &str) -> Option<&T> {
+        self.find(namespace, name).map(|at| &self.all[at])
+    }
+
+    /// The one with this name, to learn more of it.
+    pub fn get_mut(&mut self, namespace: &str, name: &str) -> Option<&mut T> {
+        self.find(namespace, name).map(|at| &mut self.all[at])
+    }
+
+    fn find(&self, namespace: &str, name: &str) -> Option<usize> {
+        let named = self.by_name.get(name)?;
+        let fits = |at: &&usize| self.all[**at].meta().may_be_in(namespace);
+        let same = |at: &&usize| self.all[**at].meta().namespace == namespace;
+        named.iter().find(same).or_else(|| named.iter().find(fits)).copied()
+    }
+
+    /// Adds one, or replaces that of its name; says its place.
+    pub fn insert(&mut self, object: T) -> u32 {
+        let at = self.place(&object.meta().namespace, &object.meta().name, 0);
+        self.all[at] = object;
+        at as u32
+    }
+
+    /// Removes the objects for which `keep` returns `false`. Positions may change.
+    pub fn retain(&mut self, keep: impl Fn(&Meta) -> bool) {
+        if !self.all.iter().all(|one| keep(one.meta())) {
+            std::mem::take(self)
+                .all
+                .into_iter()
+                .filter(|one| keep(one.meta()))
+                .for_each(|one| _ = self.insert(one));
+        }
+    }
+
+    pub(crate) fn into_last(mut self) -> Option<T> {
+        self.all.pop()
+    }
+
+    fn place(&mut self, namespace: &str, name: &str, line: u32) -> usize {
+        self.find(namespace, name).unwrap_or_else(|| {
+            let mut new = T::default();
+            *new.meta_mut() =
+                Meta { namespace: namespace.into(), name: name.into(), line, ..Meta::default() };
+            self.all.push(new);
+            self.by_name.entry(name.into()).or_default().push(self.all.len() - 1);
+            self.all.len() - 1
+        })
+    }
+
+    /// The one with this name, which is made if it is not there yet.
+    pub fn entry(&mut self, namespace: &str, name: &str, line: u32) -> &mut T {
+        let at = self.place(namespace, name, line);
+        let object = &mut self.all[at];
+        if object.meta().namespace.is_empty() {
+            object.meta_mut().namespace = namespace.into();
+        }
+        object
+    }
+
+    pub(super) fn settle(&mut self, now: Option<i64>, blur: Option<u64>) {
+        for object in &mut self.all {
+            let meta = object.meta_mut();
+            meta.made.settle(now, blur);
+            if let Some(deleted) = &mut meta.deleted {
+                deleted.value.settle(now, blur);
+            }
+        }
+    }
+}

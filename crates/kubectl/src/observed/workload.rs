@@ -1,0 +1,206 @@
+//! Pods and their controllers.
+
+use super::constraints::Constraints;
+use super::fact::{Fact, TextFact, When, filled, lines, text};
+use super::kind::Kind;
+use super::meta::{Meta, Object, objects};
+use super::node::Node;
+use super::policy::JobPolicy;
+use super::storage::Claim;
+use crate::placeholder;
+use crate::syntax::lines::Lines;
+use tsunagu_model::cluster::{Label, StatefulSetPolicy, WorkloadKind};
+
+/// The label that holds the revision of a StatefulSet's pod.
+pub(crate) const REVISION_LABEL: &str = "controller-revision-hash";
+
+/// Kind, namespace and name.
+pub type WorkloadKey<'s> = (Kind, &'s str, &'s str);
+
+objects! {
+    /// A pod.
+    Pod: Pod {
+        /// The word in the column STATUS of `kubectl get pods`.
+        status: TextFact,
+        /// Whether its phase is Succeeded or Failed, which that word does not always tell.
+        terminal: Option<bool>,
+        /// Whether `status.phase` is Running, as it is even while a container is in CrashLoopBackOff.
+        phase_running: bool,
+        /// Whether its containers run and are ready.
+        ready: Option<Fact<bool>>,
+        /// Its node; an empty text when it has none yet.
+        node: TextFact,
+        /// The claims that it mounts.
+        claims: Option<Vec<Fact<String>>>,
+        /// Those of them that are made for it and go with it.
+        ephemeral: Vec<String>,
+        /// The `volumeClaimTemplate` of each generic ephemeral volume.
+        ephemeral_templates: Vec<Claim>,
+        /// What controls it, such as `replicaset/web-5d7`.
+        owner: TextFact,
+        /// Whether any of its containers runs.
+        runs: Option<bool>,
+        /// The node that was cleared for it: pods with lower priority go.
+        nominated: TextFact,
+        /// When its last container ended.
+        ended: Option<When>,
+        /// Whether its containers run, but the cluster has lost sight of them.
+        cut_off: Option<Fact<bool>>,
+        /// The labels that its node must have.
+        selector: Vec<Fact<(String, String)>>,
+        /// Who is to place it.
+        scheduler: TextFact,
+        /// What holds it back from the scheduler.
+        gates: Option<Fact<Vec<String>>>,
+        /// Why the scheduler has not placed it, or why a container waits.
+        message: TextFact,
+        /// Whether the scheduler has ever looked at it.
+        considered: Option<bool>,
+        /// Whether the description of its node has it among those that have not ended.
+        listed_by_node: bool,
+        /// What else it asks of its node.
+        constraints: Constraints,
+    }
+    /// A Deployment, StatefulSet, ReplicaSet, DaemonSet or Job.
+    Workload: Other {
+        /// How many pods it wants.
+        replicas: u32,
+        /// `status.readyReplicas`, if its status was seen.
+        ready_replicas: Option<Fact<u32>>,
+        /// Whether its status shows fewer pods than it wants, Ready or not.
+        lacks_pods: bool,
+        /// How it renews them.
+        strategy: Option<WorkloadKind>,
+        /// How a StatefulSet orders and updates its pods.
+        stateful: StatefulSetPolicy,
+        /// A StatefulSet's `status.currentRevision`.
+        current_revision: Option<String>,
+        /// A StatefulSet's `status.updateRevision`: the hash of its current template.
+        update_revision: Option<String>,
+        /// A Deployment's `spec.paused`.
+        paused: bool,
+        /// `spec.minReadySeconds`
+        min_ready_seconds: u32,
+        /// How a Job replaces its pods.
+        job: Option<JobPolicy>,
+        /// In a hypothesis: only some of its pods are simulated, each on its own.
+        partial: bool,
+        /// What its pods are made from.
+        template: Pod,
+        /// `volumeClaimTemplates`
+        claim_templates: Vec<Claim>,
+        /// `persistentVolumeClaimRetentionPolicy.whenScaled`: Retain or Delete.
+        when_scaled: TextFact,
+        /// `persistentVolumeClaimRetentionPolicy.whenDeleted`: Retain or Delete.
+        when_deleted: TextFact,
+        /// Its owner, such as `deployment/web`.
+        owner: TextFact,
+        /// The annotation `deployment.kubernetes.io/revision`.
+        revision: Option<u32>,
+    }
+}
+
+impl Pod {
+    /// What a sentence calls it.
+    pub fn name(&self) -> &str {
+        placeholder::or(&self.meta.name, placeholder::POD)
+    }
+
+    /// Where its status stands, or else where it was first seen.
+    pub fn lines(&self) -> Lines {
+        if self.status.is_some() { lines(&self.status) } else { (self.meta.line, self.meta.line) }
+    }
+
+    /// Its scheduler, if that is not the usual one.
+    pub fn other_scheduler(&self) -> Option<&str> {
+        text(&self.scheduler).filter(|name| *name != "default-scheduler")
+    }
+
+    /// Its node, if it was seen to have one.
+    pub fn on(&self) -> Option<&str> {
+        filled(&self.node)
+    }
+
+    /// The claims that it was seen to mount.
+    pub fn claim_names(&self) -> impl Iterator<Item = &str> {
+        self.claims.iter().flatten().map(|claim| claim.value.as_str())
+    }
+
+    /// Whether the pod is known to mount the PVC with this name.
+    pub fn mounts(&self, claim: &str) -> bool {
+        self.claim_names().any(|name| name == claim)
+    }
+
+    /// Whether its containers have ended for good.
+    pub fn finished(&self) -> bool {
+        self.terminal.unwrap_or(matches!(
+            text(&self.status),
+            Some("Completed" | "Succeeded" | "Evicted" | "Error" | "Failed" | "Shutdown" | "NodeShutdown")
+        ))
+    }
+
+    /// Whether it was observed to be Ready and is not Terminating.
+    pub fn is_ready(&self) -> bool {
+        self.ready.as_ref().is_some_and(|ready| ready.value)
+            && self.cut_off.is_none()
+            && self.meta.deleted.is_none()
+    }
+
+    /// Kind and name of what controls it.
+    pub fn controller(&self) -> Option<(Kind, &str)> {
+        text(&self.owner)?.split_once('/').map(|(kind, name)| (Kind::named(kind), name))
+    }
+
+    /// Whether the pod's nodeSelector, node affinity and tolerations allow a node. Unknown labels match the selector.
+    pub fn allows(&self, node: &Node) -> bool {
+        let scheduling = &self.constraints.scheduling;
+        (node.labels.is_empty() || self.selector.iter().all(|wanted| node.labels.contains(&wanted.value)))
+            && node.custom_taints().all(|taint| scheduling.tolerates(&taint))
+            && (scheduling.node_affinity.is_none()
+                || scheduling.matches_node(&node.meta.name, &node.model_labels()))
+    }
+
+    /// The `controller-revision-hash` label of a StatefulSet pod.
+    pub fn revision_hash(&self) -> Option<&str> {
+        Label::find(&self.constraints.scheduling.labels, REVISION_LABEL)
+    }
+}
+
+impl Workload {
+    /// The name of the object that owns a Deployment or StatefulSet. It is usually an operator's custom resource.
+    pub fn operator(&self) -> Option<&str> {
+        Some(text(&self.owner)?.split_once('/')?.1)
+    }
+
+    /// Whether a PVC's name is that of one of the `volumeClaimTemplates`, for any ordinal.
+    pub fn creates_claim(&self, claim: &str) -> bool {
+        self.claim_templates.iter().any(|template| {
+            let ordinal = claim.strip_prefix(&format!("{}-{}-", template.meta.name, self.meta.name));
+            ordinal.is_some_and(|ordinal| ordinal.parse::<u32>().is_ok())
+        })
+    }
+
+    /// The name of the Deployment that owns this ReplicaSet.
+    pub fn deployment(&self) -> Option<&str> {
+        text(&self.owner)?.strip_prefix("deployment/")
+    }
+
+    /// Identifies a Deployment or StatefulSet.
+    pub fn key(&self) -> WorkloadKey<'_> {
+        let stateful = self.strategy == Some(WorkloadKind::StatefulSet);
+        (if stateful { Kind::StatefulSet } else { Kind::Deployment }, &self.meta.namespace, &self.meta.name)
+    }
+
+    /// Whether a pod is known to come from the current template.
+    pub fn created(&self, pod: &Pod) -> bool {
+        match pod.controller() {
+            Some((Kind::StatefulSet, _)) => {
+                self.update_revision.is_some() && self.update_revision.as_deref() == pod.revision_hash()
+            }
+            // Only a ReplicaSet without an owner is edited in place.
+            Some((Kind::ReplicaSet, name)) => name == self.meta.name && self.owner.is_some(),
+            Some((Kind::Job, _)) => true,
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! Reads labels, label selectors and node selector terms.
+
+use crate::syntax::tree::{Node, Value};
+use tsunagu_model::cluster::{Label, Operator, Requirement, Term};
+
+/// The `nodeSelectorTerms` of a volume.
+pub(super) fn terms(node: &Node<'_>) -> Vec<Term> {
+    let term = |one| Term { expressions: selector(one), fields: !one.list_at(&["matchFields"]).is_empty() };
+    node.list().iter().map(term).collect()
+}
+
+/// `matchLabels` and `matchExpressions`
+pub(super) fn selector(node: &Node<'_>) -> Vec<Requirement> {
+    let expressions = node.list_at(&["matchExpressions"]).iter().filter_map(|one| requirement(one, "key"));
+    labels(node.at(&["matchLabels"])).into_iter().map(Requirement::is).chain(expressions).collect()
+}
+
+pub(super) fn labels(node: Option<&Node<'_>>) -> Vec<Label> {
+    let pairs = node.map(Node::pairs).unwrap_or_default();
+    pairs.iter().map(|(key, value)| Label::new(key, value.text().unwrap_or_default())).collect()
+}
+
+/// Reads a match expression whose key is in `key_field`.
+pub(super) fn requirement(one: &Node<'_>, key_field: &str) -> Option<Requirement> {
+    let operator = one.text_at(&["operator"])?;
+    Some(Requirement {
+        key: one.text_at(&[key_field])?.into(),
+        operator: Operator::ALL.into_iter().find(|known| known.as_str() == operator)?,
+        values: one.list_at(&["values"]).iter().filter_map(Node::text).map(Into::into).collect(),
+    })
+}
+
+/// Reads a label selector, keeping the difference between `null` (matches nothing) and `{}` (everything).
+pub(super) fn optional_selector(node: Option<&Node<'_>>) -> Option<Vec<Requirement>> {
+    node.filter(|node| node.value != Value::Nothing).map(selector)
+}

@@ -1,0 +1,21 @@
+//! Recognizes shell prompts and the commands that follow them.
+
+/// What shells print when a command has said all.
+pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
+
+/// The command behind a prompt, or one that stands alone.
+pub(crate) fn command(text: &str) -> Option<&str> {
+    let at = ["kubectl ", "oc ", "etcdctl "].iter().filter_map(|tool| text.find(tool)).min();
+    let short = || {
+        text.find(" k ")
+            .filter(|at| text[..*at].ends_with(['$', '#', '%', '❯']))
+            .or_else(|| text.starts_with("k ").then_some(0))
+    };
+    let at = at.or_else(short)?;
+    let before = text[..at].trim_end();
+    let prompt = before.is_empty()
+        || before.ends_with(['$', '#', '%', '>', '❯', '`', '~'])
+        || before.ends_with("ETCDCTL_API=3")
+        || before == "sudo";
+    prompt.then(|| text[at..].trim_end_matches('`'))
+}
