@@ -73,8 +73,8 @@ fn what_cannot_be_followed_is_said_and_the_lesson_begins_anew() {
     let cases = [
         ("volumes", "nonsense", "no link"),
         ("volumes", "v7.volumes.x", "version 7"),
-        ("volumes", "v1.volumes.ReadWriteOnce.Immediate.off.Delete.a0.ffffff", "cut off or changed"),
-        ("volumes", &permalink::encode("volumes", "ReadWriteOnce.Sometimes.off.Delete."), "Part 2"),
+        ("volumes", "v1.volumes.AAAAAAABAAA.ffffff", "cut off or changed"),
+        ("volumes", &permalink::create("volumes", &"not a state"), "invalid state"),
         ("nowhere", "", "no lesson"),
     ];
     for (name, link, said) in cases {

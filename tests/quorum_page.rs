@@ -4,9 +4,10 @@
 mod html;
 
 use html::{count, lesson};
-use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::{Plan, Text};
-use tsunagu_model::quorum::{Command, Domains};
+use tsunagu_model::quorum::{
+    Command, Domain, DomainId, Domains, Kind, Member, MemberId, Needs, Numbered, Placement, Process, Settings,
+};
 use tsunagu_words::Lang;
 
 /// The lesson after these domains of a placement were lost, in English.
@@ -67,26 +68,41 @@ fn votes_that_do_not_reach_each_other_do_not_count() {
     assert!(html.contains("2 votes run, but too few reach each other"));
 }
 
-/// Bodies that the lesson before this one made: its pictures, its own placements, what operators did, what was kept.
+/// A link can hold states that the lesson has no buttons for, such as a custom placement.
 #[test]
-fn links_of_old_still_open() {
-    let bodies = [
-        ("two--sites..100.1000..f2", [2, 1, 0]),
-        ("two--sites..100.1000..f2.w2", [2, 1, 0]),
-        ("hub--and--spoke..100.1000..f0", [0, 2, 1]),
-        ("one--hypervisor..100.1000..f1.r1", [3, 0, 0]),
-        ("three--sites..100.1000..f0.f5", [0, 2, 1]),
-        ("two--sites..100.1000..a.m4.1.0.s3", [4, 0, 0]),
-        ("k1.three--sites.two--sites..100.1000..f0", [0, 1, 2]),
-        ("p1.2.h1.host.site--1.site.3.m1.vs.0_1.m2.vs.1.m3.lu..0..100.1000.", [2, 0, 1]),
+fn links_open_with_any_placement_and_command() {
+    let domain = DomainId::numbered;
+    let fail = |number| Command::Fail(Domains::one(domain(number)));
+    let write = Command::Write { via: MemberId::numbered(2), reaches: None };
+    let add =
+        Command::Add { name: "m4".into(), needs: Needs::all([domain(1)]), learner: false, links: vec![] };
+
+    let domains = vec![
+        Domain { name: "h1".into(), kind: Kind::Host },
+        Domain { name: "site-1".into(), kind: Kind::Site },
     ];
-    for (body, expected) in bodies {
-        let (plan, done) = Plan::read(body).unwrap_or_else(|bad| panic!("{body}: {bad:?}"));
-        let code = permalink::encode("quorum", body);
-        assert_eq!(plan.link(&done), code, "one link for one state");
+    let custom_members = vec![
+        Member::voter("m1", Needs::all([domain(0), domain(1)])),
+        Member::voter("m2", Needs::all([domain(1)])),
+        Member { process: Process::Unstarted, ..Member::learner("m3", Needs::default()) },
+    ];
+    let placement = Placement::new(domains, custom_members, vec![]).expect("a valid placement");
+    let custom = Plan::new(placement, Settings::default(), None).expect("a valid plan");
+
+    let cases = [
+        (Plan::text(Text::TwoSites), vec![fail(2)], [2, 1, 0]),
+        (Plan::text(Text::TwoSites), vec![fail(2), write], [2, 1, 0]),
+        (Plan::text(Text::HubAndSpoke), vec![fail(0)], [0, 2, 1]),
+        (Plan::text(Text::OneHypervisor), vec![fail(1), Command::Repair(Domains::one(domain(1)))], [3, 0, 0]),
+        (Plan::text(Text::ThreeSites), vec![fail(0), fail(5)], [0, 2, 1]),
+        (Plan::text(Text::TwoSites), vec![add, Command::Start(MemberId::numbered(3))], [4, 0, 0]),
+        (Plan::text(Text::TwoSites), vec![fail(0)], [0, 1, 2]),
+        (custom, vec![], [2, 0, 1]),
+    ];
+    for (plan, commands, expected) in cases {
         for lang in Lang::ALL {
-            let html = lesson("quorum", &code, lang, true);
-            assert_eq!((count(&html, "role", "alert"), members(&html)), (0, expected), "{body}");
+            let html = lesson("quorum", &plan.link(&commands), lang, true);
+            assert_eq!((count(&html, "role", "alert"), members(&html)), (0, expected), "{commands:?}");
         }
     }
 }

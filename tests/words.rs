@@ -9,7 +9,7 @@ mod stage;
 
 use stage::Stage;
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_lessons::permalink::BadLink;
+use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
 use tsunagu_model::place::Name;
 use tsunagu_model::volume::{AccessMode, Binding, Event, Given, Reclaim, Refusal, Rule, World};
@@ -193,11 +193,11 @@ fn refusals_of_what_a_page_cannot_ask_name_what_was_asked_for() {
 #[test]
 fn every_fault_of_a_link_is_a_sentence_with_its_number() {
     let faults = [
-        (BadLink::NotALink, None),
-        (BadLink::Newer { version: 7 }, Some("7")),
-        (BadLink::TooLong, Some("8192")),
-        (BadLink::Damaged, None),
-        (BadLink::Unknown { part: 3 }, Some("3")),
+        (LinkError::NotALink, None),
+        (LinkError::UnsupportedVersion { version: 7 }, Some("7")),
+        (LinkError::TooLong, Some("8192")),
+        (LinkError::ChecksumMismatch, None),
+        (LinkError::InvalidState, None),
     ];
     let mut sentences = BTreeSet::new();
     for (fault, number) in faults {

@@ -1,7 +1,8 @@
 //! What must hold for any input whatever. cargo-fuzz calls these with what libFuzzer thinks of,
 //! `tests/fuzz.rs` with the seeds and a fixed number of changes to them, on any toolchain.
 
-use tsunagu_lessons::permalink::{self, BadLink};
+use tsunagu_lessons::permalink::{self, LinkError};
+use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_lessons::volumes::{LESSON, Press, Settings};
 use tsunagu_model::{Model, Timeline};
@@ -15,14 +16,16 @@ pub fn permalink(bytes: &[u8]) {
         assert_eq!(permalink::encode(lesson, body), text, "one text for one link");
         chapter(body);
         script(body);
+        quorum(body);
     }
     let link = permalink::encode(LESSON, text);
     match permalink::decode(&link) {
         Ok(parts) => assert_eq!(parts, (LESSON, text), "what was put in comes out"),
-        Err(bad) => assert!(link.len() > permalink::MAX, "{bad:?} for {link}"),
+        Err(bad) => assert!(link.len() > permalink::MAX_LEN, "{bad:?} for {link}"),
     }
     chapter(text);
     script(text);
+    quorum(text);
 }
 
 /// A body as the chapter's settings and presses: what is understood can be played, and its link
@@ -32,7 +35,7 @@ fn chapter(body: &str) {
     let link = settings.link(presses.iter().copied());
     if let Ok((_, again)) = permalink::decode(&link) {
         assert_eq!(Settings::read(again), Ok((settings, presses.clone())), "{link}");
-        assert!(again == body || again == [body, "."].concat(), "one link for one history: {body}");
+        assert_eq!(again, body, "each state has one link");
     }
     assert_eq!(Press::replay(settings, presses).now().broken(), None, "{link}");
 }
@@ -48,13 +51,19 @@ fn script(body: &str) {
     assert_eq!(timeline.now().broken(), None, "{body}");
 }
 
+/// Replays a body that decodes as a `quorum` link.
+fn quorum(body: &str) {
+    let Ok((plan, commands)) = Plan::read(body) else { return };
+    assert_eq!(plan.replay(commands).now().broken(), None, "{body}");
+}
+
 fn comes_back(script: &Script) {
     let link = script.link();
     match permalink::decode(&link).and_then(|(_, body)| Script::read(body)) {
         Ok(again) => assert_eq!(&again, script, "{link}"),
-        Err(BadLink::TooLong) => assert!(link.len() > permalink::MAX),
+        Err(LinkError::TooLong) => assert!(link.len() > permalink::MAX_LEN),
         // More nodes or classes than a page shows.
-        Err(bad) => assert!(matches!(bad, BadLink::Unknown { .. }), "{bad:?} for {link}"),
+        Err(bad) => assert_eq!(bad, LinkError::InvalidState, "{link}"),
     }
 }
 

@@ -74,7 +74,7 @@ test('a link comes back whole, in the other language', { url: at('ja'), permissi
   await remedy(page, 'delete Node').click();
   await choose(root(page), 'volume', 'ReadWriteMany');
   await find(page, '[data-action="copy-link"]').click();
-  await page.waitForFunction(async () => (await navigator.clipboard.readText()).includes('#v1.node-death.StatefulSet.power.g1w3s1'));
+  await page.waitForFunction(async () => (await navigator.clipboard.readText()).includes('#v1.node-death.AQEAA8DPJAEB.c0a291'));
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const other = await room.newPage();
   await other.goto(link.replace('lang=ja', 'lang=en'));

@@ -7,27 +7,29 @@ import { play } from './play.mjs';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** tests/stories/chapter/once-means-one-node.yaml, six steps. Links are for ever, and so is this one. */
+/** tests/stories/chapter/once-means-one-node.yaml, six steps. */
 const once = [
-  'v1.volumes.s1.ReadWriteOnce_-3Dy3CO-Once-3CP3Dz-_Pod_-3Dr3Dz3Du3DT3FW3GG3FR-.The_-00Y-Once-00Y-_of_ReadWriteOnce_is_one_',
-  'node-00i-_not_one_pod.k.disk.Immediate.Delete.n.node--a..n.node--b..e.3.outcome-00w-_ok.e.4.outcome-00w-_ok.e.4.volumes-',
-  '00k-pv--1-00k-attached-00w-_-01T-node--a-01V-.e.4.volumes-00k-pv--1-00k-pods-00k-node--a-00w-_-01T-web--1-00i-_web--2-00',
-  'i-_web--3-01V-.e.5.outcome-00w-_attached--elsewhere.e.5.volumes-00k-pv--1-00k-attached-00w-_-01T-node--a-01V-.e.6.outcom',
-  'e-00w-_not--attached--here.e.6.volumes-00k-pv--1-00k-phase-00w-_Bound.e.6.volumes-00k-pv--1-00k-accessModes-00w-_-01T-Re',
-  'adWriteOnce-01V-.e.6.volumes-00k-pv--1-00k-attached-00w-_-01T-node--a-01V-.e.6.volumes-00k-pv--1-00k-pods-00k-node--a-00',
-  'w-_-01T-web--1-00i-_web--2-00i-_web--3-01V-.q.data.disk.20.ReadWriteOnce..g.a.0.0..m.0.0.web--1.m.0.0.web--2.m.0.0.web--',
-  '3.a.0.1..m.0.1.web--4.3cd538',
+  'v1.volumes.AThSZWFkV3JpdGVPbmNlIOOBruOAjE9uY2XjgI3jga8gUG9kIOOBp-OBr-OBquOBj-ODjuODvOODiQE0VGhlICJPb',
+  'mNlIiBvZiBSZWFkV3JpdGVPbmNlIGlzIG9uZSBub2RlLCBub3Qgb25lIHBvZAEEZGlzawAAAgZub2RlLWEABm5vZGUtYgABAARkY',
+  'XRhBGRpc2sUAAAGAQAAAgAABXdlYi0xAgAABXdlYi0yAgAABXdlYi0zAQABAgABBXdlYi00CwMLb3V0Y29tZTogb2sEC291dGNvb',
+  'WU6IG9rBB92b2x1bWVzLnB2LTEuYXR0YWNoZWQ6IFtub2RlLWFdBC92b2x1bWVzLnB2LTEucG9kcy5ub2RlLWE6IFt3ZWItMSwgd',
+  '2ViLTIsIHdlYi0zXQUbb3V0Y29tZTogYXR0YWNoZWQtZWxzZXdoZXJlBR92b2x1bWVzLnB2LTEuYXR0YWNoZWQ6IFtub2RlLWFdB',
+  'hpvdXRjb21lOiBub3QtYXR0YWNoZWQtaGVyZQYZdm9sdW1lcy5wdi0xLnBoYXNlOiBCb3VuZAYpdm9sdW1lcy5wdi0xLmFjY2Vzc',
+  '01vZGVzOiBbUmVhZFdyaXRlT25jZV0GH3ZvbHVtZXMucHYtMS5hdHRhY2hlZDogW25vZGUtYV0GL3ZvbHVtZXMucHYtMS5wb2RzL',
+  'm5vZGUtYTogW3dlYi0xLCB3ZWItMiwgd2ViLTNd.01f9ec',
 ].join('');
 /** Twelve nodes, two claims, names as long as clouds make them, five steps. */
 const large = [
-  'v1.volumes.s1.-5b35Tp3Dy9x93DI99l7D03Ds3FW3GG3FR3DQ5Xl5EK3DG3Dn3Dq3EI3CD5CD3Do7v43DP3EP5Pc3Dy3FW3GG3FR3Dv3EI8PT3DQ3ER-.T',
-  'welve_nodes_and_long_names-00i-_and_the_fifth_node_has_the_volume.k.disk.WaitForFirstConsumer.Retain.n.ip--10--0--1--17-',
-  '00k-ap--northeast--1-00k-compute-00k-internal.ap--northeast--1a.n.ip--10--0--2--18-00k-ap--northeast--1-00k-compute-00k-',
-  'internal.ap--northeast--1c--a--zone--with--a--name--as--long--as--labels--may--be--6.n.n3..n.n4..n.n5..n.n6..n.n7..n.n8.',
-  '.n.n9..n.n10..n.n11..n.n12..e.2.outcome-00w-_ok.e.5.outcome-00w-_attached--elsewhere.e.5.volumes-00k-pv--1-00k-attached-',
-  '00w-_-01T-ip--10--0--1--17-00k-ap--northeast--1-00k-compute-00k-internal-00i-_n5-01V-.e.5.volumes-00k-pv--2-00k-attached',
-  '-00w-_-01T-n3-01V-.q.data--of--the--postgres--cluster--in--production--0.disk.20.ReadWriteMany..q.data--1.disk.20.ReadWr',
-  'iteOnce..g.a.0.4..m.0.4.postgres--in--production--with--a--long--name--0.a.0.0..a.1.2..a.1.3..197572',
+  'v1.volumes.AWblkI3liY3jga7plbfjgYTopoHmsYLjgajjg47jg7zjg4njgYzljYHkuozjgYLjgaPjgabjgoLjgIHkuInjgaTnm',
+  '67jgYvjgonlhYjjga7jg47jg7zjg4njgavjgoLnuYvjgYzjgosBPlR3ZWx2ZSBub2RlcyBhbmQgbG9uZyBuYW1lcywgYW5kIHRoZ',
+  'SBmaWZ0aCBub2RlIGhhcyB0aGUgdm9sdW1lAQRkaXNrAQEMLGlwLTEwLTAtMS0xNy5hcC1ub3J0aGVhc3QtMS5jb21wdXRlLmlud',
+  'GVybmFsAQ9hcC1ub3J0aGVhc3QtMWEsaXAtMTAtMC0yLTE4LmFwLW5vcnRoZWFzdC0xLmNvbXB1dGUuaW50ZXJuYWwBPWFwLW5vc',
+  'nRoZWFzdC0xYy1hLXpvbmUtd2l0aC1hLW5hbWUtYXMtbG9uZy1hcy1sYWJlbHMtbWF5LWJlLTYCbjMAAm40AAJuNQACbjYAAm43A',
+  'AJuOAACbjkAA24xMAADbjExAANuMTIAAgAsZGF0YS1vZi10aGUtcG9zdGdyZXMtY2x1c3Rlci1pbi1wcm9kdWN0aW9uLTAEZGlza',
+  'xQCAAAGZGF0YS0xBGRpc2sUAAAFAQAEAgAEKXBvc3RncmVzLWluLXByb2R1Y3Rpb24td2l0aC1hLWxvbmctbmFtZS0wAQAAAQECA',
+  'QEDBAILb3V0Y29tZTogb2sFG291dGNvbWU6IGF0dGFjaGVkLWVsc2V3aGVyZQVJdm9sdW1lcy5wdi0xLmF0dGFjaGVkOiBbaXAtM',
+  'TAtMC0xLTE3LmFwLW5vcnRoZWFzdC0xLmNvbXB1dGUuaW50ZXJuYWwsIG41XQUbdm9sdW1lcy5wdi0yLmF0dGFjaGVkOiBbbjNd.',
+  'db382c',
 ].join('');
 
 const pageOf = (link, lang) => `/page/?lang=${lang}&theme=light#${link}`;

@@ -2,7 +2,7 @@
 
 use crate::{blackout, late_binding, node_death, quorum, reclaim, rule_book, volumes};
 use serde::Serialize;
-use tsunagu_lessons::permalink::{self, BadLink};
+use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_words::{Lang, bad_link, unknown_lesson};
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ pub struct Lesson {
     /// Draws its component.
     pub view: fn(LessonProps) -> Html,
     /// Whether the body of a permalink can be opened.
-    pub read: fn(&str) -> Result<(), BadLink>,
+    pub read: fn(&str) -> Result<(), LinkError>,
 }
 
 /// Every lesson, in the order in which one leads to the next.
@@ -139,7 +139,7 @@ impl PartialEq for Opened {
 /// Why it is not what was asked for.
 #[derive(Clone, Debug, PartialEq)]
 enum Fault {
-    Link(BadLink),
+    Link(LinkError),
     Lesson(String),
 }
 

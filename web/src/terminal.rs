@@ -4,10 +4,9 @@
 
 use std::fmt::Write;
 use tsunagu_kubectl::print::Kubectl;
-use tsunagu_lessons::permalink::{self, BadLink};
+use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::rule_book::static_provisioning::Request;
-use tsunagu_lessons::volumes::script::Script;
-use tsunagu_lessons::volumes::{self, Press, to_cluster};
+use tsunagu_lessons::volumes::{self, LinkState, Press, to_cluster};
 use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
 use tsunagu_model::cluster::small::{Outage, Remedy};
 use tsunagu_model::cluster::{Command, Event, World};
@@ -21,7 +20,7 @@ use tsunagu_words::why::Label;
 ///
 /// # Errors
 /// When the code cannot be read.
-pub fn shown(code: &str) -> Result<Option<String>, BadLink> {
+pub fn shown(code: &str) -> Result<Option<String>, LinkError> {
     let (lesson, body) = permalink::decode(code)?;
     match lesson {
         volumes::LESSON => volumes(body),
@@ -83,28 +82,23 @@ fn play(world: &mut World, commands: &[Command]) -> Vec<Event> {
     commands.iter().filter_map(|command| world.apply(command).ok()).flatten().collect()
 }
 
-fn volumes(body: &str) -> Result<Option<String>, BadLink> {
-    let timeline = match Script::read(body) {
-        Ok(story) => {
+fn volumes(body: &str) -> Result<Option<String>, LinkError> {
+    let timeline = match LinkState::read(body)? {
+        LinkState::Story(story) => {
             let mut timeline = Timeline::of(story.given);
             for command in story.steps {
                 timeline.apply(command);
             }
             timeline
         }
-        // Not a story: then it must be a link of the chapter's.
-        Err(BadLink::Unknown { part: 1 }) => {
-            let (settings, presses) = volumes::Settings::read(body)?;
-            Press::replay(settings, presses)
-        }
-        Err(bad) => return Err(bad),
+        LinkState::Demo(settings, actions) => Press::replay(settings, actions),
     };
     let (world, history) = to_cluster::cluster(&timeline);
     Ok(kubectl(&world, &history))
 }
 
 /// The moment in which somebody has to act, and has not yet.
-fn node_death(body: &str) -> Result<Option<String>, BadLink> {
+fn node_death(body: &str) -> Result<Option<String>, LinkError> {
     let saved = node_death::Saved::read(body)?;
     let outage = Outage { remedy: Remedy::Wait, ..saved.outage };
     let mut world = outage.world(Pace::Usual);
@@ -113,7 +107,7 @@ fn node_death(body: &str) -> Result<Option<String>, BadLink> {
     Ok(saved.guess.and_then(|_| kubectl(&world, &history)))
 }
 
-fn rule_book(body: &str) -> Result<Option<String>, BadLink> {
+fn rule_book(body: &str) -> Result<Option<String>, LinkError> {
     let request = Request::after(&rule_book::read(body)?);
     let mut world = request.cluster();
     let Ok(size) = request.quantity() else { return Ok(None) };
@@ -124,7 +118,7 @@ fn rule_book(body: &str) -> Result<Option<String>, BadLink> {
     Ok(kubectl(&world, &history))
 }
 
-fn reclaim(body: &str) -> Result<Option<String>, BadLink> {
+fn reclaim(body: &str) -> Result<Option<String>, LinkError> {
     let (policy, presses) = reclaim::read(body)?;
     let mut world = reclaim::world(policy);
     let history: Vec<Event> = presses.into_iter().flat_map(|press| press.play(&mut world)).collect();
@@ -132,7 +126,7 @@ fn reclaim(body: &str) -> Result<Option<String>, BadLink> {
 }
 
 /// Just before what was lost returns. Without a leader `kubectl` gets no answer, and only etcd can be asked.
-fn blackout(body: &str) -> Result<Option<String>, BadLink> {
+fn blackout(body: &str) -> Result<Option<String>, LinkError> {
     let saved = blackout::state::Saved::read(body)?;
     let world = crate::blackout::world(saved.asked(saved.presses.len()));
     let Some(answer) = world.answer() else { return Ok(kubectl(&world.at_work().cluster, &[])) };
@@ -215,32 +209,45 @@ pub(crate) fn cause(code: &str) -> Option<tsunagu_diagnose::Cause> {
 mod tests {
     use super::*;
     use tsunagu_diagnose::Cause;
+    use tsunagu_lessons::rule_book::static_provisioning::Field;
+    use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
+    use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
     #[test]
     fn what_waits_beside_the_way_of_the_guide_is_answered_too() {
-        let volumes = |body: &str| cause(&permalink::encode(volumes::LESSON, body));
-        assert_eq!(volumes("ReadWriteOncePod.Immediate.off.Delete.a0m0m0"), Some(Cause::Rwop));
+        use Press::{Attach, DeleteClaim, Mount, UnmountAll};
+        let single_pod = Settings { mode: AccessMode::ReadWriteOncePod, ..Settings::default() };
         assert_eq!(
-            volumes("ReadWriteOnce.WaitForFirstConsumer.off.Delete."),
-            Some(Cause::WaitsForFirstConsumer)
+            cause(&single_pod.link([Attach(NODE_A), Mount(NODE_A), Mount(NODE_A)])),
+            Some(Cause::Rwop)
         );
-        assert_eq!(volumes("ReadWriteOnce.Immediate.off.Delete.a0m0x"), Some(Cause::InUseProtection));
-        assert_eq!(volumes("ReadWriteOnce.Immediate.off.Delete.xa0"), Some(Cause::ClaimMissing));
+        let delayed = Settings { binding: Binding::WaitForFirstConsumer, ..Settings::default() };
+        assert_eq!(cause(&delayed.link([])), Some(Cause::WaitsForFirstConsumer));
+        let volumes = |actions: &[Press]| cause(&Settings::default().link(actions.iter().copied()));
+        assert_eq!(volumes(&[Attach(NODE_A), Mount(NODE_A), DeleteClaim]), Some(Cause::InUseProtection));
+        assert_eq!(volumes(&[DeleteClaim, Attach(NODE_A)]), Some(Cause::ClaimMissing));
         // Nothing but time is missing: a disk that is still to be attached, or to leave the other node.
-        assert_eq!(volumes("ReadWriteOnce.Immediate.off.Delete.m0"), Some(Cause::SlowButNormal));
-        assert_eq!(volumes("ReadWriteOnce.Immediate.off.Delete.a0m0ua1"), Some(Cause::SlowButNormal));
-        let written = |body: &str| cause(&permalink::encode(rule_book::LESSON, body));
-        for body in ["claim.s60Gi", "claim.s60Gi.b1", "claim.s60Gi.c2"] {
-            assert_eq!(written(body), Some(Cause::NoMatchingVolume), "{body}");
+        assert_eq!(volumes(&[Mount(NODE_A)]), Some(Cause::SlowButNormal));
+        assert_eq!(
+            volumes(&[Attach(NODE_A), Mount(NODE_A), UnmountAll, Attach(NODE_B)]),
+            Some(Cause::SlowButNormal)
+        );
+        for (field, option) in [(Field::Class, 0), (Field::Binding, 1), (Field::Class, 2)] {
+            let actions = [rule_book::Press::Size("60Gi".into()), rule_book::Press::Choose(field, option)];
+            assert_eq!(cause(&rule_book::link(&actions)), Some(Cause::NoMatchingVolume), "{actions:?}");
         }
-        assert_eq!(cause(&permalink::encode(reclaim::LESSON, "Delete.cpp")), Some(Cause::ClaimMissing));
+        let actions = [reclaim::Press::Claim, reclaim::Press::Pod, reclaim::Press::Pod];
+        assert_eq!(cause(&reclaim::link(Reclaim::Delete, &actions)), Some(Cause::ClaimMissing));
     }
 
     #[test]
     fn a_blackout_and_a_sandbox_are_answered_as_their_lessons_say() {
-        let night = |body| cause(&permalink::encode(blackout::state::LESSON, body));
-        assert_eq!(night("two-sites.hv-a"), Some(Cause::QuorumLost));
-        assert_eq!(night("three-sites.site-a"), Some(Cause::NodeDead));
+        let night = |example, domain| {
+            let presses = vec![blackout::state::Press::Lose(domain)];
+            cause(&blackout::state::Saved { example, presses }.link(1))
+        };
+        assert_eq!(night(blackout::Example::TwoSites, "hv-a"), Some(Cause::QuorumLost));
+        assert_eq!(night(blackout::Example::ThreeSites, "site-a"), Some(Cause::NodeDead));
         for change in late_binding::Change::all() {
             // A table does not show why a pod is terminating.
             let terminating = shown(&change.link()).expect("a link").expect("a text").contains("Terminating");
@@ -256,7 +263,8 @@ mod tests {
 
     #[test]
     fn a_pod_that_nothing_makes_again_is_deleted_and_not_scaled() {
-        let code = permalink::encode(volumes::LESSON, "ReadWriteOnce.Immediate.off.Delete.a0m0a1");
+        let code =
+            Settings::default().link([Press::Attach(NODE_A), Press::Mount(NODE_A), Press::Attach(NODE_B)]);
         let seen = tsunagu_kubectl::read(&shown(&code).expect("a link").expect("a text"));
         let answers = tsunagu_diagnose::answer(&seen, tsunagu_words::Lang::En);
         assert!(answers.answers[0].ways[1].commands[0].contains("kubectl delete pod web-1 "));
@@ -264,10 +272,14 @@ mod tests {
 
     #[test]
     fn where_a_terminal_tells_nothing_there_is_no_text() {
-        let text = |lesson, body| shown(&permalink::encode(lesson, body));
-        assert_eq!(text(node_death::LESSON, "StatefulSet.power."), Ok(None), "the guess is still to be made");
-        assert_eq!(text(rule_book::LESSON, "claim.s0"), Ok(None), "the claim is refused");
-        assert_eq!(text(reclaim::LESSON, "Delete.cp"), Ok(None), "claim and pod are gone");
-        assert_eq!(text(rule_book::LESSON, "claim.z"), Err(BadLink::Unknown { part: 2 }));
+        assert_eq!(shown(&node_death::Saved::default().link()), Ok(None), "the guess is still to be made");
+        assert_eq!(
+            shown(&rule_book::link(&[rule_book::Press::Size("0".into())])),
+            Ok(None),
+            "the claim is refused"
+        );
+        let deleted = reclaim::link(Reclaim::Delete, &[reclaim::Press::Claim, reclaim::Press::Pod]);
+        assert_eq!(shown(&deleted), Ok(None), "claim and pod are gone");
+        assert_eq!(shown(&rule_book::link(&[rule_book::Press::Mode(9)])), Err(LinkError::InvalidState));
     }
 }

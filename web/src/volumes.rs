@@ -17,7 +17,6 @@ use next::Next;
 use picture::Picture;
 use settings::SettingsRows;
 use story::Story;
-use tsunagu_lessons::permalink::BadLink;
 use tsunagu_lessons::volumes;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::volume::Rule;
@@ -26,8 +25,12 @@ use tsunagu_words::volume::{self as words, Departure, Label};
 use yew::prelude::*;
 
 /// Its entry in the list of lessons.
-pub const LESSON: Lesson =
-    Lesson { slug: volumes::LESSON, title: |lang| Label::Title.text(lang), view, read };
+pub const LESSON: Lesson = Lesson {
+    slug: volumes::LESSON,
+    title: |lang| Label::Title.text(lang),
+    view,
+    read: |body| volumes::LinkState::read(body).map(|_| ()),
+};
 
 /// What the page has around it.
 pub const ARTICLE: Article = Article {
@@ -43,14 +46,6 @@ fn view(props: LessonProps) -> Html {
     match Script::read(&props.state) {
         Ok(_) => html! { <Story ..props /> },
         Err(_) => html! { <Volumes ..props /> },
-    }
-}
-
-fn read(body: &str) -> Result<(), BadLink> {
-    match Script::read(body) {
-        // Not a story: then it must be a link of the chapter's.
-        Err(BadLink::Unknown { part: 1 }) => volumes::Settings::read(body).map(|_| ()),
-        story => story.map(|_| ()),
     }
 }
 

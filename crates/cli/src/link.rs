@@ -3,7 +3,7 @@
 use crate::files::{self, Unread};
 use crate::output::Output;
 use std::path::Path;
-use tsunagu_lessons::permalink::{self, BadLink};
+use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_story::{Story, volume};
 
@@ -14,8 +14,8 @@ pub(crate) fn link(file: &Path, base: Option<&str>) -> Result<Output, Unread> {
         return Err(Unread::new(&story.file, "the page plays stories of `volume` only".to_owned()));
     };
     let code = played(&story, &script?)?;
-    if permalink::decode(&code) == Err(BadLink::TooLong) {
-        let (long, most) = (code.len(), permalink::MAX);
+    if permalink::decode(&code) == Err(LinkError::TooLong) {
+        let (long, most) = (code.len(), permalink::MAX_LEN);
         let why = format!("its link has {long} bytes, and the page reads no more than {most}");
         return Err(Unread::new(&story.file, why));
     }
@@ -28,10 +28,10 @@ fn played(story: &Story, script: &Script) -> Result<String, Unread> {
     let code = script.link();
     let why = match permalink::decode(&code).and_then(|(_, body)| Script::read(body)) {
         Ok(again) if again == *script => return Ok(code),
-        Err(BadLink::TooLong) => return Ok(code),
+        Err(LinkError::TooLong) => return Ok(code),
         Ok(_) => "its link would open as another story".to_owned(),
         Err(_) => {
-            let most = Script::MOST;
+            let most = Script::MAX_OBJECTS;
             format!("the page opens stories of at most {most} nodes and {most} classes")
         }
     };

@@ -4,14 +4,14 @@
 //! Controllers act at once, with one exception: a container whose agent still works has its grace period,
 //! and the next session has begun before that is over.
 
-mod earlier;
 pub mod latency;
 pub mod matrix;
 
-use crate::permalink::{self, BadLink};
+use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use core::convert::Infallible;
+use serde::{Deserialize, Serialize};
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::board::{self, POD, SESSION, VOLUME};
@@ -24,7 +24,7 @@ use tsunagu_model::sandbox::{
 pub const LESSON: &str = "late-binding";
 
 /// A step of the orchestrator's, in its order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Step {
     /// The claim is written with a finalizer.
     ClaimFinalizer,
@@ -54,7 +54,7 @@ impl Step {
         Step::Release,
     ];
 
-    /// Its name, in links and on buttons.
+    /// The name in `data-*` attributes.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         match self {
@@ -70,7 +70,7 @@ impl Step {
 }
 
 /// In what a run differs from the careful one.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Change {
     /// In nothing.
     #[default]
@@ -81,10 +81,6 @@ pub enum Change {
     Drained,
 }
 
-/// Names in links. What is left out is named by its step.
-const NONE: &str = "all";
-const DRAINED: &str = "drain";
-
 impl Change {
     /// All, the careful run first.
     pub fn all() -> impl Iterator<Item = Change> {
@@ -92,29 +88,18 @@ impl Change {
         [Change::None].into_iter().chain(left_out).chain([Change::Drained])
     }
 
-    /// Its name in a link.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Change::None => NONE,
-            Change::LeftOut(step) => step.as_str(),
-            Change::Drained => DRAINED,
-        }
-    }
-
-    /// The permalink code.
+    /// Returns a link to the run with this change.
     #[must_use]
     pub fn link(self) -> String {
-        permalink::encode(LESSON, self.as_str())
+        permalink::create(LESSON, &self)
     }
 
-    /// Reads a link's body: a name, or what an earlier form of the lesson wrote.
+    /// Decodes the body of a link.
     ///
     /// # Errors
-    /// [`BadLink::Unknown`] with the number of the part that is not known.
-    pub fn read(body: &str) -> Result<Change, BadLink> {
-        let known = Change::all().find(|change| change.as_str() == body);
-        known.map_or_else(|| earlier::read(body), Ok)
+    /// [`LinkError::InvalidState`] if the body is malformed.
+    pub fn read(body: &str) -> Result<Change, LinkError> {
+        permalink::read(body)
     }
 }
 
@@ -390,12 +375,12 @@ mod tests {
     }
 
     #[test]
-    fn a_link_brings_the_change_back() {
+    fn every_change_round_trips() {
         for change in Change::all() {
             let link = change.link();
             let (lesson, body) = permalink::decode(&link).unwrap_or_default();
             assert_eq!((lesson, Change::read(body)), (LESSON, Ok(change)));
         }
-        assert_eq!(Change::read("strange"), Err(BadLink::Unknown { part: 1 }));
+        assert_eq!(Change::read("strange"), Err(LinkError::InvalidState));
     }
 }

@@ -19,7 +19,6 @@ extern crate alloc;
 pub mod blackout;
 pub mod late_binding;
 pub mod node_death;
-mod parts;
 pub mod permalink;
 pub mod quorum;
 pub mod reclaim;

@@ -1,13 +1,11 @@
-//! The lesson `node-death` as a link: `StatefulSet.power.g3w1a7s1`. The letters are for ever: `g` a
-//! guess, `w` a remedy, `a` the minute of it (in base 36), `s` a shared volume. Links from before the
-//! last two had `b`, a remedy to compare with, and a fourth part, a moment to look at; both are read
-//! and mean nothing now.
+//! The `node-death` lesson: a node fails, and the reader picks a remedy and guesses the downtime.
 
 pub mod history;
 
-use crate::permalink::{self, BadLink, dot};
+use crate::permalink::{self, LinkError};
 use alloc::string::String;
-use tsunagu_model::cluster::small::{ACTS_AFTER, Failure, Outage, Remedy, Workload};
+use serde::{Deserialize, Serialize};
+use tsunagu_model::cluster::small::{Failure, Outage, Remedy, Workload};
 use tsunagu_model::time::Millis;
 
 /// The lesson's name in links.
@@ -20,7 +18,7 @@ pub const GUESSES: [Option<u64>; 4] = [Some(1), Some(6), Some(11), None];
 pub const LATEST: u8 = 12;
 
 /// Where the reader is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Saved {
     /// What happens. Somebody acts at a full minute, [`LATEST`] at the latest.
     pub outage: Outage,
@@ -41,69 +39,22 @@ impl Saved {
         (self.outage.acts.0 / Millis::minutes(1).0) as u8
     }
 
-    /// The link that leads here.
+    /// Returns a link to this state.
     #[must_use]
     pub fn link(&self) -> String {
-        let outage = &self.outage;
-        let mut body = String::from(outage.workload.as_str());
-        for piece in [".", outage.failure.as_str(), "."] {
-            body += piece;
-        }
-        let acts = (outage.acts != ACTS_AFTER).then_some(self.minute());
-        let presses = [
-            ('g', self.guess.map(|guess| guess as u8)),
-            ('w', (outage.remedy != Remedy::Wait).then_some(outage.remedy as u8)),
-            ('a', acts),
-            ('s', outage.shared.then_some(1)),
-        ];
-        for (letter, which) in presses {
-            if let Some(digit) = which.and_then(|which| char::from_digit(which.into(), 36)) {
-                body.push(letter);
-                body.push(digit);
-            }
-        }
-        permalink::encode(LESSON, &body)
+        permalink::create(LESSON, self)
     }
 
-    /// What a link's body says.
+    /// Decodes the body of a link.
     ///
     /// # Errors
-    /// When a part is not known here.
-    pub fn read(body: &str) -> Result<Saved, BadLink> {
-        /// The last second that could be looked at.
-        const LAST: u16 = 1200;
-        let mut parts = body.split(dot);
-        let mut part = || parts.next().unwrap_or_default();
-        let (workload, failure, presses) = (part(), part(), part());
-        let unknown = |part| BadLink::Unknown { part };
-        let workload = Workload::ALL.into_iter().find(|one| one.as_str() == workload).ok_or(unknown(1))?;
-        let failure = Failure::ALL.into_iter().find(|one| one.as_str() == failure).ok_or(unknown(2))?;
-        let mut saved = Saved { outage: Outage::new(workload, failure, Remedy::Wait), guess: None };
-        let (pairs, rest) = presses.as_bytes().as_chunks::<2>();
-        let read = pairs.iter().try_for_each(|pair| saved.press(pair));
-        read.filter(|()| rest.is_empty()).ok_or(unknown(3))?;
-        if let Some(moment) = parts.next() {
-            moment.parse().ok().filter(|&moment: &u16| moment <= LAST).ok_or(unknown(4))?;
-        }
-        if parts.next().is_some() {
-            return Err(unknown(5));
-        }
-        Ok(saved)
-    }
-
-    /// A later press counts instead of an earlier one of its kind.
-    fn press(&mut self, &[letter, digit]: &[u8; 2]) -> Option<()> {
-        let which = char::from(digit).to_digit(36)?;
-        let remedy = || Remedy::ALL.get(which as usize).copied();
-        match letter {
-            b'g' if (which as usize) < GUESSES.len() => self.guess = Some(which as usize),
-            b'w' => self.outage.remedy = remedy()?,
-            b'a' if which <= LATEST.into() => self.outage.acts = Millis::minutes(which.into()),
-            b's' if which < 2 => self.outage.shared = which == 1,
-            b'b' => drop(remedy()?),
-            _ => return None,
-        }
-        Some(())
+    /// [`LinkError::InvalidState`] if the body is malformed, or the time or guess is out of range.
+    pub fn read(body: &str) -> Result<Saved, LinkError> {
+        let state: Saved = permalink::read(body)?;
+        let valid_time =
+            state.minute() <= LATEST && state.outage.acts == Millis::minutes(state.minute().into());
+        let valid_guess = state.guess.is_none_or(|guess| guess < GUESSES.len());
+        (valid_time && valid_guess).then_some(state).ok_or(LinkError::InvalidState)
     }
 }
 
@@ -112,7 +63,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_state_comes_back() {
+    fn every_state_round_trips() {
         for workload in Workload::ALL {
             for failure in Failure::ALL {
                 for remedy in Remedy::ALL {
@@ -132,24 +83,13 @@ mod tests {
     }
 
     #[test]
-    fn links_from_before_open_where_they_led() {
-        let saved = Saved::read("Deployment.network.g2w1b2w3b0.350").expect("a link of ours");
-        let outage = Outage::new(Workload::Deployment, Failure::Network, Remedy::DeleteNode);
-        assert_eq!(saved, Saved { outage, guess: Some(2) });
-    }
-
-    #[test]
-    fn each_part_that_is_not_known_is_told() {
-        let unknown = |body: &str| Saved::read(body).err();
-        let part = |part| Some(BadLink::Unknown { part });
-        assert_eq!(unknown(""), part(1));
-        assert_eq!(unknown("Pod"), part(2));
-        for presses in ["g", "g4", "w5", "b5", "x0", "ad", "s2", "g0w", "\u{7e4b}"] {
-            assert_eq!(unknown(&["Pod.power.", presses].concat()), part(3), "{presses}");
+    fn values_out_of_range_are_rejected() {
+        let read = |state: Saved| Saved::read(permalink::body(&state.link()));
+        let valid = Saved::default();
+        assert_eq!(read(Saved { guess: Some(GUESSES.len()), ..valid }), Err(LinkError::InvalidState));
+        for acts in [Millis::minutes(13), Millis::minutes(256), Millis::secs(90), Millis(u64::MAX)] {
+            let state = Saved { outage: Outage { acts, ..valid.outage }, ..valid };
+            assert_eq!(read(state), Err(LinkError::InvalidState), "{acts:?}");
         }
-        for moment in ["", "1201", "-1", "x", "99999"] {
-            assert_eq!(unknown(&["Pod.power.g0.", moment].concat()), part(4), "{moment}");
-        }
-        assert_eq!(unknown("Pod.power.g0.0.0"), part(5));
     }
 }

@@ -1,101 +1,114 @@
-//! The frame of a link that carries a timeline: `v1.<lesson>.<body>.<check>`.
+//! Permalinks: `v1.<lesson>.<body>.<checksum>`.
 //!
-//! Only letters, digits, `-`, `_` and `.` occur, so that a link survives chats, mails and
-//! shells without quoting. The check finds damage (a cut end, a changed letter); it protects
-//! from nobody. What the body says is the lesson's affair: for `volumes` see
-//! [`crate::volumes`] and [`crate::volumes::script`].
+//! The body is the lesson's state, serialized with [postcard] and encoded as URL-safe base64. A
+//! link contains only letters, digits, `-`, `_` and `.`, so it needs no quoting in a URL or a
+//! shell. The checksum detects truncation and typos. It is not a signature, so every lesson
+//! validates the state that it decodes.
+//!
+//! Postcard identifies fields and enum variants by position. Renaming them or appending a variant
+//! keeps existing links valid. Any other change to a serialized type needs a new [`VERSION`].
 
+use alloc::format;
 use alloc::string::String;
+use alloc::vec::Vec;
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use crc::{CRC_24_OPENPGP, Crc, NoTable};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 
-/// Longest link that is read, in bytes: about 3,900 moves.
-pub const MAX: usize = 8192;
+/// The version of the link format.
+pub const VERSION: u8 = 1;
 
-/// Why a text is no link of ours.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadLink {
-    /// It does not begin with `v` and a number.
+/// The maximum length of a link in bytes. This also bounds the number of steps to replay.
+pub const MAX_LEN: usize = 8192;
+
+/// Why a link cannot be opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LinkError {
+    /// The text does not start with `v` and a version number.
     NotALink,
-    /// It was made by a later version than this one reads.
-    Newer {
-        /// The version that it names.
-        version: u32,
+    /// The link was created by a newer release.
+    UnsupportedVersion {
+        /// The format version in the link.
+        version: u8,
     },
-    /// Longer than [`MAX`].
+    /// The link is longer than [`MAX_LEN`].
     TooLong,
-    /// Cut off or changed on its way: the check does not fit.
-    Damaged,
-    /// The check fits, but this part of the body is not known here.
-    Unknown {
-        /// Which part, counted from 1 after the lesson's name.
-        part: usize,
-    },
+    /// The checksum is missing or wrong: the link was truncated or modified.
+    ChecksumMismatch,
+    /// The checksum matches, but the body is not a valid state of the lesson.
+    InvalidState,
 }
 
-/// Frames a body.
+/// Returns a link to `state` in `lesson`.
+///
+/// The length is not checked here; [`decode`] rejects links longer than [`MAX_LEN`].
+///
+/// # Panics
+/// If postcard cannot represent `state`, such as a sequence of unknown length.
 #[must_use]
-pub fn encode(lesson: &str, body: &str) -> String {
-    let mut link = String::from("v1.");
-    for piece in [lesson, ".", body] {
-        link += piece;
-    }
-    let check = check(&link);
-    link + &check
+pub fn create(lesson: &str, state: &impl Serialize) -> String {
+    encode(lesson, &URL_SAFE_NO_PAD.encode(serialize(state)))
 }
 
-/// The lesson's name and the body.
+/// Deserializes the body of a link.
 ///
 /// # Errors
-/// When the text is no link, is damaged, or comes from a later version.
-pub fn decode(link: &str) -> Result<(&str, &str), BadLink> {
-    let (version, _) = link.split_once(dot).ok_or(BadLink::NotALink)?;
-    match version.strip_prefix('v').and_then(number) {
-        Some(1) => {}
-        None | Some(0) => return Err(BadLink::NotALink),
-        Some(version) => return Err(BadLink::Newer { version }),
+/// [`LinkError::InvalidState`] unless `body` is exactly what [`create`] writes for a `T`.
+pub fn read<T: Serialize + DeserializeOwned>(body: &str) -> Result<T, LinkError> {
+    let bytes = URL_SAFE_NO_PAD.decode(body).map_err(|_| LinkError::InvalidState)?;
+    let state = postcard::from_bytes(&bytes).map_err(|_| LinkError::InvalidState)?;
+    // Postcard accepts trailing bytes and padded integers, but each state has only one link.
+    if serialize(&state) != bytes {
+        return Err(LinkError::InvalidState);
     }
-    if link.len() > MAX {
-        return Err(BadLink::TooLong);
-    }
-    let (text, end) =
-        link.len().checked_sub(CHECK).and_then(|at| link.split_at_checked(at)).ok_or(BadLink::Damaged)?;
-    if end != check(text) {
-        return Err(BadLink::Damaged);
-    }
-    let (_, lesson_and_body) = text.split_once(dot).ok_or(BadLink::Damaged)?;
-    lesson_and_body.split_once(dot).ok_or(BadLink::Damaged)
+    Ok(state)
 }
 
-/// As a function, for splitting: a character would bring in a search for bytes (0.5 kB in the
-/// browser).
-pub(crate) fn dot(letter: char) -> bool {
-    letter == '.'
+fn serialize(state: &impl Serialize) -> Vec<u8> {
+    postcard::to_allocvec(state).unwrap_or_else(|_| panic!("postcard cannot serialize the state"))
 }
 
-/// The number that a text of digits is; the largest there is for one that is larger.
-pub(crate) fn number(text: &str) -> Option<u32> {
-    let mut number = 0_u32;
-    for letter in text.bytes() {
-        if !letter.is_ascii_digit() {
-            return None;
-        }
-        number = number.saturating_mul(10).saturating_add(u32::from(letter - b'0'));
-    }
-    (!text.is_empty()).then_some(number)
+/// Adds the version, lesson name and checksum to an encoded body.
+#[must_use]
+pub fn encode(lesson: &str, body: &str) -> String {
+    let content = format!("v{VERSION}.{lesson}.{body}");
+    format!("{content}.{}", checksum(&content))
 }
 
-/// How long the check is, with its dot.
-const CHECK: usize = 7;
-
-/// What stands behind a text: FNV-1a, folded to 24 bits, in six digits.
-fn check(text: &str) -> String {
-    let next = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    let hash = text.bytes().fold(0x811c_9dc5, next);
-    let hash = (hash >> 24) ^ (hash & 0x00ff_ffff);
-    let mut check = String::from(".");
-    for place in (0..6).rev() {
-        check.push(char::from(b"0123456789abcdef"[(hash >> (4 * place)) as usize & 15]));
+/// Verifies a link and splits it into the lesson name and the encoded body.
+///
+/// # Errors
+/// If the text is not a link, has an unsupported version, is too long or fails the checksum.
+pub fn decode(link: &str) -> Result<(&str, &str), LinkError> {
+    let (prefix, _) = link.split_once('.').ok_or(LinkError::NotALink)?;
+    match prefix.strip_prefix('v').and_then(|number| number.parse().ok()) {
+        Some(VERSION) if prefix == format!("v{VERSION}") => {}
+        Some(version) if version > VERSION => return Err(LinkError::UnsupportedVersion { version }),
+        _ => return Err(LinkError::NotALink),
     }
-    check
+    if link.len() > MAX_LEN {
+        return Err(LinkError::TooLong);
+    }
+    link.rsplit_once('.')
+        .filter(|(content, expected)| checksum(content) == *expected)
+        .and_then(|(content, _)| content.split_once('.'))
+        .and_then(|(_, lesson_and_body)| lesson_and_body.split_once('.'))
+        .ok_or(LinkError::ChecksumMismatch)
+}
+
+/// Returns the CRC-24 of `text` as six hexadecimal digits.
+#[must_use]
+pub fn checksum(text: &str) -> String {
+    let crc = Crc::<u32, NoTable>::new(&CRC_24_OPENPGP);
+    format!("{:06x}", crc.checksum(text.as_bytes()))
+}
+
+/// Returns the body of a valid link.
+#[cfg(test)]
+pub(crate) fn body(link: &str) -> &str {
+    decode(link).expect("a valid link").1
 }
 
 #[cfg(test)]
@@ -103,16 +116,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_link_comes_back_whole() {
-        let link = encode("volumes", "a.b.c");
-        assert_eq!(decode(&link), Ok(("volumes", "a.b.c")));
+    fn state_round_trips() {
+        let link = create("volumes", &(7_u8, "繋ぐ"));
+        let (lesson, body) = decode(&link).expect("a valid link");
+        assert_eq!((lesson, read(body)), ("volumes", Ok((7_u8, String::from("繋ぐ")))));
     }
 
     #[test]
-    fn every_cut_and_every_changed_letter_is_noticed() {
-        let link = encode("volumes", "ReadWriteOnce.Immediate.off.Delete.a0m0m0a1");
+    fn every_truncation_and_changed_character_is_detected() {
+        let link = create("volumes", &"some state of a lesson");
         for at in 0..link.len() {
-            assert!(decode(&link[..at]).is_err(), "cut at {at}");
+            assert!(decode(&link[..at]).is_err(), "truncated at {at}");
             let mut other = link.clone().into_bytes();
             other[at] = if other[at] == b'z' { b'y' } else { b'z' };
             let other = String::from_utf8(other).expect("ASCII");
@@ -121,13 +135,30 @@ mod tests {
     }
 
     #[test]
-    fn each_kind_of_damage_has_its_name() {
-        assert_eq!(decode(""), Err(BadLink::NotALink));
-        assert_eq!(decode("繋ぐ"), Err(BadLink::NotALink));
-        assert_eq!(decode("v0.volumes.x.000000"), Err(BadLink::NotALink));
-        assert_eq!(decode("v9.anything"), Err(BadLink::Newer { version: 9 }));
-        assert_eq!(decode("v1.volumes.x.000000"), Err(BadLink::Damaged));
-        assert_eq!(decode("v1.volumes.x.+00000"), Err(BadLink::Damaged));
-        assert_eq!(decode(&encode("volumes", &"m0".repeat(MAX))), Err(BadLink::TooLong));
+    fn each_kind_of_bad_link_has_its_own_error() {
+        assert_eq!(decode(""), Err(LinkError::NotALink));
+        assert_eq!(decode("繋ぐ"), Err(LinkError::NotALink));
+        assert_eq!(decode("v0.volumes.x.000000"), Err(LinkError::NotALink));
+        assert_eq!(decode("v01.volumes.x.000000"), Err(LinkError::NotALink));
+        assert_eq!(decode("v9.anything"), Err(LinkError::UnsupportedVersion { version: 9 }));
+        assert_eq!(decode("v1.volumes.x.000000"), Err(LinkError::ChecksumMismatch));
+        assert_eq!(decode("v1.volumes.x.+00000"), Err(LinkError::ChecksumMismatch));
+        assert_eq!(decode(&encode("volumes", &"A".repeat(MAX_LEN))), Err(LinkError::TooLong));
+    }
+
+    #[test]
+    fn only_the_canonical_encoding_is_accepted() {
+        let read_bytes = |bytes: &[u8]| read::<u32>(&URL_SAFE_NO_PAD.encode(bytes));
+        assert_eq!(read_bytes(&[1]), Ok(1));
+        assert_eq!(read_bytes(&[]), Err(LinkError::InvalidState));
+        assert_eq!(read_bytes(&[1, 0]), Err(LinkError::InvalidState), "trailing byte");
+        assert_eq!(read_bytes(&[0x81, 0]), Err(LinkError::InvalidState), "padded integer");
+        assert_eq!(read::<u32>("not base64"), Err(LinkError::InvalidState));
+    }
+
+    #[test]
+    fn a_huge_length_prefix_allocates_nothing() {
+        let link = create("volumes", &u32::MAX);
+        assert_eq!(read::<Vec<String>>(body(&link)), Err(LinkError::InvalidState));
     }
 }

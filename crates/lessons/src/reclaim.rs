@@ -1,8 +1,9 @@
 //! A claim is deleted and made again: where are its data? The lesson `reclaim`, in a small cluster.
 
-use crate::permalink::{self, BadLink};
+use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimId, ClaimSpec, Class, Command, Driver, Event, Given, NodeSpec, PodId, PodSpec, Quantity, VolumeId,
@@ -16,7 +17,7 @@ use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 pub const LESSON: &str = "reclaim";
 
 /// What the reader presses.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Press {
     /// Delete the claim, or write it again when it is gone.
     Claim,
@@ -121,15 +122,6 @@ impl Press {
         let done = [command, Command::Settle(SOON)].map(|command| world.apply(&command));
         done.into_iter().flatten().flatten().collect()
     }
-
-    /// The letter in links.
-    const fn letter(self) -> char {
-        match self {
-            Press::Claim => 'c',
-            Press::Pod => 'p',
-            Press::ClearClaimRef => 'r',
-        }
-    }
 }
 
 impl Data {
@@ -150,37 +142,28 @@ impl Data {
     }
 }
 
-/// The link that leads to where these lead.
+/// Returns a link to the state after `actions` under this reclaim policy.
 #[must_use]
-pub fn link(reclaim: Reclaim, presses: &[Press]) -> String {
-    let mut body = String::from(reclaim.as_str());
-    body.push('.');
-    body.extend(presses.iter().map(|press| press.letter()));
-    permalink::encode(LESSON, &body)
+pub fn link(policy: Reclaim, actions: &[Press]) -> String {
+    permalink::create(LESSON, &(policy, actions))
 }
 
-/// What a link's body says.
+/// Decodes the body of a link.
 ///
 /// # Errors
-/// When a part is not known here.
-pub fn read(body: &str) -> Result<(Reclaim, Vec<Press>), BadLink> {
-    let (reclaim, presses) = body.split_once('.').ok_or(BadLink::Unknown { part: 1 })?;
-    let reclaim = Reclaim::ALL.into_iter().find(|one| one.as_str() == reclaim);
-    let press = |letter| {
-        [Press::Claim, Press::Pod, Press::ClearClaimRef].into_iter().find(|press| press.letter() == letter)
-    };
-    let presses = presses.chars().map(press).collect::<Option<Vec<Press>>>();
-    Ok((reclaim.ok_or(BadLink::Unknown { part: 1 })?, presses.ok_or(BadLink::Unknown { part: 2 })?))
+/// [`LinkError::InvalidState`] if the body is malformed.
+pub fn read(body: &str) -> Result<(Reclaim, Vec<Press>), LinkError> {
+    permalink::read(body)
 }
 
 #[cfg(test)]
 mod tests {
+    use super::Press::{Claim, ClearClaimRef, Pod};
     use super::*;
 
-    fn after(reclaim: Reclaim, presses: &str) -> (World, Data) {
-        let (_, body) = (LESSON, alloc::format!("{}.{presses}", reclaim.as_str()));
+    fn after(reclaim: Reclaim, presses: &[Press]) -> (World, Data) {
         let mut world = world(reclaim);
-        for press in read(&body).expect("a body").1 {
+        for press in presses {
             press.play(&mut world);
         }
         let data = Data::of(&world);
@@ -189,14 +172,14 @@ mod tests {
 
     #[test]
     fn a_claim_stays_while_a_pod_uses_it_and_takes_the_data_along() {
-        assert_eq!(after(Reclaim::Delete, "").1, Data::Claimed);
-        assert_eq!(after(Reclaim::Delete, "c").1, Data::Terminating);
-        assert_eq!(after(Reclaim::Delete, "cp").1, Data::Deleted);
+        assert_eq!(after(Reclaim::Delete, &[]).1, Data::Claimed);
+        assert_eq!(after(Reclaim::Delete, &[Claim]).1, Data::Terminating);
+        assert_eq!(after(Reclaim::Delete, &[Claim, Pod]).1, Data::Deleted);
     }
 
     #[test]
     fn a_retained_volume_is_not_given_to_a_claim_of_the_same_name() {
-        let (world, data) = after(Reclaim::Retain, "cpcp");
+        let (world, data) = after(Reclaim::Retain, &[Claim, Pod, Claim, Pod]);
         assert_eq!(data, Data::Released);
         let claim = claim_now(&world).and_then(|id| world.claim(id)).expect("a claim");
         let volume = claim.volume.expect("a new volume");
@@ -207,19 +190,21 @@ mod tests {
 
     #[test]
     fn without_its_claim_ref_it_is() {
-        let (world, data) = after(Reclaim::Retain, "cprcp");
+        let (world, data) = after(Reclaim::Retain, &[Claim, Pod, ClearClaimRef, Claim, Pod]);
         assert_eq!(data, Data::Claimed);
         let pod = pod_now(&world).expect("a pod");
         assert_eq!(world.sees(pod, &Name::made("data")).map(|words| words.len()), Some(1));
     }
 
     #[test]
-    fn a_link_brings_everything_back() {
+    fn a_link_round_trips_and_unknown_values_are_rejected() {
         let presses = [Press::Claim, Press::Pod, Press::ClearClaimRef];
         let link = link(Reclaim::Retain, &presses);
         let (lesson, body) = permalink::decode(&link).expect("a link");
         assert_eq!((lesson, read(body)), (LESSON, Ok((Reclaim::Retain, presses.into()))));
-        assert_eq!(read("Keep."), Err(BadLink::Unknown { part: 1 }));
-        assert_eq!(read("Delete.x"), Err(BadLink::Unknown { part: 2 }));
+        let unknown_policy = permalink::create(LESSON, &(2_u8, presses.as_slice()));
+        assert_eq!(read(permalink::body(&unknown_policy)), Err(LinkError::InvalidState));
+        let unknown_action = permalink::create(LESSON, &(Reclaim::Delete, [3_u8].as_slice()));
+        assert_eq!(read(permalink::body(&unknown_action)), Err(LinkError::InvalidState));
     }
 }

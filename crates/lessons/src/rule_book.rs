@@ -1,40 +1,22 @@
-//! The lesson `rule-book` as a link: `claim`, then each press of the reader as a part, a letter and what
-//! it takes: `claim.s20G.c1.a2`. Letters are for ever.
+//! The `rule-book` lesson: the reader edits a PVC and sees which PersistentVolume it binds to.
 
 pub mod static_provisioning;
 
-use crate::parts::{Body, Parts};
-use crate::permalink::{self, BadLink};
+use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
 use static_provisioning::{Field, Request, VOLUMES};
 use tsunagu_model::volume::AccessMode;
 
 /// The lesson's name in links.
 pub const LESSON: &str = "rule-book";
 
-const CLAIM: &str = "claim";
-
-/// Links to these led to what happens to a volume later, with a number of moments. The article below the
-/// lesson tells that now, so they open the lesson anew.
-const COURSES: [&str; 10] = [
-    "growth",
-    "growth-failed",
-    "snapshot",
-    "clone",
-    "released",
-    "finalizers",
-    "scale-down",
-    "never-attached",
-    "nobody-checks",
-    "contents",
-];
-
-/// The longest size that is read, in letters.
-pub const LONGEST: usize = 40;
+/// The maximum length of a size in a link, in characters.
+const MAX_SIZE_LEN: usize = 40;
 
 /// What the reader presses.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Press {
     /// A volume, by its place in [`VOLUMES`]: is it the one? That changes nothing.
     Ask(usize),
@@ -42,8 +24,6 @@ pub enum Press {
     Size(String),
     /// The claim asks for this access mode alone, by its place in [`AccessMode::ALL`].
     Mode(usize),
-    /// An access mode comes or goes. Only links do that.
-    Toggle(usize),
     /// An option of what stands around.
     Choose(Field, usize),
 }
@@ -55,7 +35,6 @@ impl Request {
             Press::Ask(_) => {}
             Press::Size(size) => self.size.clone_from(size),
             Press::Mode(at) => self.modes = AccessMode::ALL[*at].into(),
-            Press::Toggle(at) => self.modes = self.modes.toggled(AccessMode::ALL[*at]),
             Press::Choose(field, at) => self.chosen[*field as usize] = *at,
         }
     }
@@ -71,73 +50,31 @@ impl Request {
     }
 }
 
-/// The letters of [`Field::ALL`] in links.
-const LETTERS: &[u8; Field::ALL.len()] = b"ncvlbp";
-
-/// The link that leads to where these led.
-#[must_use]
-pub fn link(presses: &[Press]) -> String {
-    let mut body = Body(String::new());
-    body.text(CLAIM);
-    for press in presses {
-        let (letter, at) = match press {
-            Press::Size(size) => {
-                body.text(&(String::from("s") + size));
-                continue;
-            }
-            Press::Ask(at) => (b'w', *at),
-            Press::Mode(at) => (b'a', *at),
-            Press::Toggle(at) => (b'm', *at),
-            Press::Choose(field, at) => (LETTERS[*field as usize], *at),
-        };
-        let mut part = String::from(char::from(letter));
-        part.push(char::from(b'0' + at as u8));
-        body.text(&part);
+impl Press {
+    /// Returns whether the action's index or text is within its limits.
+    fn is_valid(&self) -> bool {
+        match self {
+            Press::Ask(index) => *index < VOLUMES.len(),
+            Press::Size(size) => size.chars().count() <= MAX_SIZE_LEN,
+            Press::Mode(index) => *index < AccessMode::ALL.len(),
+            Press::Choose(field, index) => *index < field.options().len(),
+        }
     }
-    // Each part brings its dot with it; the first has that of the lesson's name.
-    permalink::encode(LESSON, body.0.strip_prefix('.').unwrap_or_default())
 }
 
-/// The presses in a link's body.
+/// Returns a link to the state after `actions`.
+#[must_use]
+pub fn link(actions: &[Press]) -> String {
+    permalink::create(LESSON, &actions)
+}
+
+/// Decodes the body of a link.
 ///
 /// # Errors
-/// When a part is not known here.
-pub fn read(body: &str) -> Result<Vec<Press>, BadLink> {
-    let mut parts = Parts::of(body);
-    let presses = presses(&mut parts);
-    presses.ok_or(BadLink::Unknown { part: parts.part })
-}
-
-fn presses(parts: &mut Parts<'_>) -> Option<Vec<Press>> {
-    parts.next()?;
-    if parts.text != CLAIM {
-        COURSES.iter().find(|&&course| course == parts.text)?;
-        parts.number()?;
-        parts.part += 1;
-        return parts.rest.is_none().then(Vec::new);
-    }
-    let mut presses = Vec::new();
-    while parts.rest.is_some() {
-        parts.next()?;
-        presses.push(press(&parts.text)?);
-    }
-    Some(presses)
-}
-
-fn press(part: &str) -> Option<Press> {
-    if let Some(size) = part.strip_prefix('s') {
-        return (size.chars().count() <= LONGEST).then(|| Press::Size(size.into()));
-    }
-    let &[letter, digit] = part.as_bytes() else { return None };
-    let at = usize::from(digit.checked_sub(b'0')?);
-    let field = || Some(Field::ALL[LETTERS.iter().position(|&one| one == letter)?]);
-    let (press, options) = match letter {
-        b'w' => (Press::Ask(at), VOLUMES.len()),
-        b'a' => (Press::Mode(at), AccessMode::ALL.len()),
-        b'm' => (Press::Toggle(at), AccessMode::ALL.len()),
-        _ => (Press::Choose(field()?, at), field()?.options().len()),
-    };
-    (at < options).then_some(press)
+/// [`LinkError::InvalidState`] if the body is malformed or an action is out of range.
+pub fn read(body: &str) -> Result<Vec<Press>, LinkError> {
+    let actions: Vec<Press> = permalink::read(body)?;
+    actions.iter().all(Press::is_valid).then_some(actions).ok_or(LinkError::InvalidState)
 }
 
 #[cfg(test)]
@@ -146,11 +83,10 @@ mod tests {
     use alloc::vec;
 
     #[test]
-    fn every_press_comes_back() {
+    fn every_action_round_trips() {
         let mut presses = vec![Press::Size("1.5 Gi+繋".into()), Press::Size(String::new())];
         presses.extend((0..VOLUMES.len()).map(Press::Ask));
         presses.extend((0..4).map(Press::Mode));
-        presses.extend((0..4).map(Press::Toggle));
         for field in Field::ALL {
             presses.extend((0..field.options().len()).map(|at| Press::Choose(field, at)));
         }
@@ -161,36 +97,12 @@ mod tests {
         }
     }
 
-    /// Made before the lesson was redrawn.
     #[test]
-    fn links_that_were_given_away_still_open() {
-        let toggled = vec![Press::Size("20G".into()), Press::Choose(Field::Class, 1), Press::Toggle(2)];
-        assert_eq!(read("claim.s20G.c1.m2"), Ok(toggled));
-        for course in COURSES {
-            let body = course.replace('-', "--") + ".3";
-            assert_eq!(read(&body), Ok(Vec::new()), "{body}");
-        }
-    }
-
-    #[test]
-    fn each_part_that_is_not_known_is_told() {
-        let long = alloc::format!("claim.s{}", "1".repeat(LONGEST + 1));
-        for (body, part) in [
-            ("", 1),
-            ("claims", 1),
-            ("growth", 2),
-            ("growth.x", 2),
-            ("growth.1.1", 3),
-            ("claim.", 2),
-            ("claim.m4", 2),
-            ("claim.w5", 2),
-            ("claim.c1.c4", 3),
-            ("claim.x0", 2),
-            ("claim.n", 2),
-            ("claim.n00", 2),
-            (&long, 2),
-        ] {
-            assert_eq!(read(body), Err(BadLink::Unknown { part }), "{body}");
+    fn actions_out_of_range_are_rejected() {
+        let too_long = Press::Size("1".repeat(MAX_SIZE_LEN + 1));
+        for action in [Press::Mode(4), Press::Ask(5), Press::Choose(Field::Class, 4), too_long] {
+            let link = link(&[Press::Ask(0), action.clone()]);
+            assert_eq!(read(permalink::body(&link)), Err(LinkError::InvalidState), "{action:?}");
         }
     }
 }

@@ -35,5 +35,5 @@ fn a_link_made_here_is_the_link_made_anywhere() {
     assert_eq!(permalink::decode(&link).map(|(lesson, _)| lesson), Ok("volumes"));
 }
 
-/// As the tests on the host pin it too: tests/links.rs.
-const LINK: &str = "v1.volumes.ReadWriteOnce.Immediate.off.Delete.a0m0.202839";
+/// The same link is pinned for the host in `permalinks.rs`.
+const LINK: &str = "v1.volumes.AAAAAAACAAABAA.280c0b";

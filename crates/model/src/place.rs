@@ -5,12 +5,14 @@ use alloc::string::{String, ToString};
 use alloc::sync::Arc;
 use core::cmp::Ordering;
 use core::fmt;
+use serde::{Deserialize, Deserializer, Serialize, de};
 
 /// The name of an object: a DNS-1123 subdomain, as Kubernetes asks of claims, volumes, nodes
 /// and pods.
 ///
 /// Names sort as people count: `pv-2` before `pv-10`.
-#[derive(Debug, PartialEq, Eq, Hash)]
+#[derive(Debug, PartialEq, Eq, Hash, Serialize)]
+#[serde(transparent)]
 pub struct Name(Arc<str>);
 
 /// In one place: counting up is code wherever it stands, and names are copied everywhere.
@@ -22,7 +24,8 @@ impl Clone for Name {
 }
 
 /// The value of `topology.kubernetes.io/zone`: a label value.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[serde(transparent)]
 pub struct Zone(Name);
 
 ids! {
@@ -153,6 +156,20 @@ fn counted(text: &str) -> impl Iterator<Item = (u8, u64)> {
         rest = after;
         Some(sign)
     })
+}
+
+impl<'de> Deserialize<'de> for Name {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Name, D::Error> {
+        let text = String::deserialize(deserializer)?;
+        Name::new(&text).map_err(|_| de::Error::custom("not a valid DNS-1123 subdomain"))
+    }
+}
+
+impl<'de> Deserialize<'de> for Zone {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Zone, D::Error> {
+        let text = String::deserialize(deserializer)?;
+        Zone::new(&text).map_err(|_| de::Error::custom("not a valid label value"))
+    }
 }
 
 impl fmt::Display for Name {

@@ -32,7 +32,7 @@ type Asked<'a> = crate::model::Asked<'a, Volume>;
 /// let story = Story::read("one.yaml", text.as_bytes()).expect("a story");
 /// let script = volume::script(&story).expect("one of `volume`").expect("it can be run");
 /// assert_eq!(script.title.en, "一");
-/// assert!(script.link().starts_with("v1.volumes.s1."));
+/// assert!(script.link().starts_with("v1.volumes."));
 /// ```
 ///
 /// # Errors

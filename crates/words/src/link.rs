@@ -3,7 +3,7 @@
 use crate::Lang;
 use crate::fill::fill;
 use crate::texts::texts;
-use tsunagu_lessons::permalink::{BadLink, MAX};
+use tsunagu_lessons::permalink::{LinkError, MAX_LEN};
 
 texts! {
     pub(crate) enum Broken {
@@ -20,8 +20,8 @@ texts! {
             "リンクが途中で切れたか書き換わっている。最初の状態から始める。",
             "The link was cut off or changed on its way, so the lesson starts afresh.";
         Unknown:
-            "リンクの {number} 番目の部分が分からない。最初の状態から始める。",
-            "Part {number} of the link is not known here, so the lesson starts afresh.";
+            "リンクに保存された状態が無効なため、最初の状態から始める。",
+            "The link contains an invalid state, so the lesson starts from the beginning.";
         NoLesson:
             "「{name}」という課はない。最初の課を開いた。",
             "There is no lesson “{name}”, so the first one is open.";
@@ -30,19 +30,18 @@ texts! {
 
 /// Why a link cannot be followed, and what is shown in its place.
 #[must_use]
-pub fn bad_link(bad: &BadLink, lang: Lang) -> String {
+pub fn bad_link(bad: &LinkError, lang: Lang) -> String {
     let broken = match bad {
-        BadLink::NotALink => Broken::NotALink,
-        BadLink::Newer { .. } => Broken::Newer,
-        BadLink::TooLong => Broken::TooLong,
-        BadLink::Damaged => Broken::Damaged,
-        BadLink::Unknown { .. } => Broken::Unknown,
+        LinkError::NotALink => Broken::NotALink,
+        LinkError::UnsupportedVersion { .. } => Broken::Newer,
+        LinkError::TooLong => Broken::TooLong,
+        LinkError::ChecksumMismatch => Broken::Damaged,
+        LinkError::InvalidState => Broken::Unknown,
     };
     let number = match bad {
-        BadLink::Newer { version } => *version as usize,
-        BadLink::Unknown { part } => *part,
-        BadLink::TooLong => MAX,
-        BadLink::NotALink | BadLink::Damaged => 0,
+        LinkError::UnsupportedVersion { version } => usize::from(*version),
+        LinkError::TooLong => MAX_LEN,
+        LinkError::NotALink | LinkError::ChecksumMismatch | LinkError::InvalidState => 0,
     };
     fill(broken.text(lang), &[("number", &number.to_string())])
 }

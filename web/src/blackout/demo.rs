@@ -122,6 +122,7 @@ pub(crate) fn world(Asked { example, lost, lasts }: Asked) -> World {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use tsunagu_lessons::blackout::state::Lasts;
 
     fn press(demo: Rc<Demo>, presses: &[Action]) -> Rc<Demo> {
         presses.iter().fold(demo, |demo, action| demo.reduce(*action))
@@ -143,7 +144,9 @@ mod tests {
 
     #[test]
     fn a_link_leads_back() {
-        let demo = Demo::open("two-sites.site-a.three-sites.good");
+        let presses =
+            vec![Press::Lose("site-a"), Press::Example(Example::ThreeSites), Press::Lasts(Lasts::Good)];
+        let demo = Demo::at(Saved { example: Example::TwoSites, presses }, 3);
         let link = demo.link();
         let body = tsunagu_lessons::permalink::decode(&link).map(|(_, body)| body.to_owned());
         assert_eq!(body.map(|body| Demo::open(&body)), Ok(demo));

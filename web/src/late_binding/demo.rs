@@ -80,6 +80,7 @@ impl Demo {
 mod tests {
     use super::*;
     use tsunagu_lessons::late_binding::Outcome;
+    use tsunagu_lessons::permalink;
 
     fn after(actions: impl IntoIterator<Item = Action>) -> Demo {
         let demo = actions.into_iter().fold(Rc::new(Demo::open("")), |demo, action| demo.reduce(action));
@@ -113,11 +114,9 @@ mod tests {
     #[test]
     fn a_link_opens_at_its_run() {
         for change in Change::all() {
-            assert_eq!(Demo::open(change.as_str()).run().change, change);
+            let link = change.link();
+            let (_, body) = permalink::decode(&link).expect("a valid link");
+            assert_eq!(Demo::open(body).run().change, change);
         }
-        assert_eq!(
-            Demo::open("HostToContainer.2.Immediate.nfs.cvspbrwd-f").run().outcome(),
-            Outcome::FilesWiped
-        );
     }
 }

@@ -169,10 +169,20 @@ mod tests {
     use super::*;
     use crate::terminal;
     use tsunagu_diagnose::Cause;
+    use tsunagu_model::cluster::small::Failure::{Network, Power};
+    use tsunagu_model::cluster::small::Remedy::{ForceDelete, Wait};
+    use tsunagu_model::cluster::small::Workload::{self, Deployment, Pod, StatefulSet};
+
+    fn state(workload: Workload, failure: Failure, remedy: Remedy, guess: usize) -> Saved {
+        Saved { outage: Outage::new(workload, failure, remedy), guess: Some(guess) }
+    }
+
+    fn shared(state: Saved) -> Saved {
+        Saved { outage: Outage { shared: true, ..state.outage }, ..state }
+    }
 
     /// Follows the press that stands out, and tells what came of each.
-    fn follow(body: &str) -> Vec<&'static str> {
-        let mut saved = Saved::read(body).expect("a link's body");
+    fn follow(mut saved: Saved) -> Vec<&'static str> {
         let mut slugs = vec![Answer::of(&saved).slug(&saved)];
         while let Some(next) = Answer::of(&saved).next(&saved) {
             saved = next;
@@ -185,24 +195,29 @@ mod tests {
 
     #[test]
     fn the_press_that_stands_out_leads_from_never_over_two_writers_to_a_repair() {
-        assert_eq!(follow("StatefulSet.power.g2"), ["unconfirmed-end", "ok", "ok", "two-writers", "ok"]);
-        assert_eq!(follow("Deployment.network.g2"), ["unconfirmed-end", "two-writers", "ok"]);
-        assert_eq!(follow("Pod.network.g2w1")[0], "cut");
+        assert_eq!(
+            follow(state(StatefulSet, Power, Wait, 2)),
+            ["unconfirmed-end", "ok", "ok", "two-writers", "ok"]
+        );
+        assert_eq!(follow(state(Deployment, Network, Wait, 2)), ["unconfirmed-end", "two-writers", "ok"]);
+        assert_eq!(follow(state(Pod, Network, ForceDelete, 2))[0], "cut");
     }
 
     #[test]
     fn each_guess_is_right_somewhere_but_the_first_and_the_sum() {
-        let right = |body: &str| Answer::of(&Saved::read(body).expect("a body")).right;
-        assert!(
-            right("StatefulSet.power.g3") && right("Deployment.power.g3") && right("Deployment.power.g1s1")
-        );
-        assert!(!right("StatefulSet.power.g2") && !right("Deployment.power.g3s1") && !right("Pod.power.g0"));
+        let right = |state: Saved| Answer::of(&state).right;
+        assert!(right(state(StatefulSet, Power, Wait, 3)));
+        assert!(right(state(Deployment, Power, Wait, 3)));
+        assert!(right(shared(state(Deployment, Power, Wait, 1))));
+        assert!(!right(state(StatefulSet, Power, Wait, 2)));
+        assert!(!right(shared(state(Deployment, Power, Wait, 3))));
+        assert!(!right(state(Pod, Power, Wait, 0)));
     }
 
     #[test]
     fn moving_the_mark_is_one_step() {
         let at = |minute| {
-            let saved = Saved::read("StatefulSet.power.g3w1").expect("a body");
+            let saved = state(StatefulSet, Power, ForceDelete, 3);
             Saved { outage: Outage { acts: Millis::minutes(minute), ..saved.outage }, ..saved }
         };
         let mut demo = Rc::new(Demo::default());

@@ -73,7 +73,14 @@ mod tests {
     use crate::terminal;
     use std::rc::Rc;
     use tsunagu_diagnose::Cause;
+    use tsunagu_lessons::permalink;
     use yew::Reducible;
+
+    /// Returns the body of a link to the demo with two zones.
+    fn with_zones(binding: Binding, actions: &[Press]) -> String {
+        let link = Settings { binding, zones: true, ..Settings::default() }.link(actions.iter().copied());
+        permalink::decode(&link).expect("a valid link").1.to_owned()
+    }
 
     /// Follows the press that stands out, from a link's body, and tells what came of each.
     fn follow(body: &str, steps: usize) -> Vec<&'static str> {
@@ -108,13 +115,14 @@ mod tests {
 
     #[test]
     fn a_disk_in_the_wrong_zone_leads_to_waiting_for_the_first_consumer() {
-        let outcomes = follow("ReadWriteOnce.Immediate.on.Delete.", 2);
+        let outcomes = follow(&with_zones(Binding::Immediate, &[]), 2);
         assert_eq!(outcomes, ["zone-mismatch", "ok"]);
     }
 
     #[test]
     fn a_disk_that_followed_its_first_pod_can_only_begin_anew() {
-        let demo = Demo::open("ReadWriteOnce.WaitForFirstConsumer.on.Delete.a0m0a1");
+        let actions = [Press::Attach(NODE_A), Press::Mount(NODE_A), Press::Attach(NODE_B)];
+        let demo = Demo::open(&with_zones(Binding::WaitForFirstConsumer, &actions));
         assert_eq!((demo.outcome(), demo.next()), ("zone-mismatch", Some(Next::Reset)));
     }
 }

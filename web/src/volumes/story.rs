@@ -6,7 +6,7 @@ use super::picture::Picture;
 use crate::lesson::{LessonEvent, LessonProps, use_change};
 use crate::parts::{Choice, ChoiceOption, Icon, Log, Shape, Tools, Verdict};
 use std::rc::Rc;
-use tsunagu_lessons::volumes::script::{self, Expectation, Script, Title};
+use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_lessons::volumes::{Press, newest};
 use tsunagu_model::volume::{ClaimId, Event, Given, World};
 use tsunagu_model::{Step, Timeline};
@@ -49,8 +49,13 @@ impl Playback {
     }
 
     fn link(&self) -> String {
-        let past = self.timeline.past().iter().map(|step| &step.command);
-        script::link(&self.title, self.timeline.start(), past, &self.expectations, self.own_steps)
+        let script = Script {
+            title: self.title.clone(),
+            given: self.timeline.start().clone(),
+            steps: self.timeline.past().iter().map(|step| step.command.clone()).collect(),
+            expectations: self.expectations.clone(),
+        };
+        script.diverged_after(self.own_steps).link()
     }
 }
 

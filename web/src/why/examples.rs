@@ -1,6 +1,7 @@
 //! What a real cluster printed, for readers who have nothing to paste.
 
-use tsunagu_lessons::{blackout, permalink};
+use tsunagu_lessons::blackout::Example;
+use tsunagu_lessons::blackout::state::{Press, Saved};
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use yew::prelude::*;
@@ -40,6 +41,6 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
 
 /// No real cluster lost a site for us: this is the one of the lesson `blackout`.
 fn tonight() -> String {
-    let code = permalink::encode(blackout::state::LESSON, "three-sites.site-a");
+    let code = Saved { example: Example::ThreeSites, presses: vec![Press::Lose("site-a")] }.link(1);
     crate::terminal::shown(&code).ok().flatten().unwrap_or_default()
 }

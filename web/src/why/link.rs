@@ -20,23 +20,18 @@ const NAME: &str = "why";
 /// The name of the check. Without one, half a link would be read as another situation.
 const CHECK: &str = "check";
 
-/// What a permalink with this text would end in.
-fn check(text: &str) -> String {
-    permalink::encode(NAME, text).rsplit('.').next().unwrap_or_default().to_owned()
-}
-
 /// The address of a page where this text stands in the field.
 fn to(text: &str) -> Option<String> {
     let pairs = UrlSearchParams::new().ok()?;
     pairs.append(NAME, text);
-    pairs.append(CHECK, &check(text));
+    pairs.append(CHECK, &permalink::checksum(text));
     Some(clipboard::link_to(&String::from(pairs.to_string())))
 }
 
 /// The text in what stands behind `#`; `None`: the link was cut off or changed.
 pub(crate) fn linked(fragment: &str) -> Option<String> {
     let pairs = UrlSearchParams::new_with_str(fragment).ok()?;
-    pairs.get(NAME).filter(|text| pairs.get(CHECK) == Some(check(text)))
+    pairs.get(NAME).filter(|text| pairs.get(CHECK) == Some(permalink::checksum(text)))
 }
 
 /// What [`Share`] is given.

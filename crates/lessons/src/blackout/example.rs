@@ -2,12 +2,13 @@
 
 use super::layout::{Layout, Machine, Part, Work};
 use super::world::World;
+use serde::{Deserialize, Serialize};
 use tsunagu_model::place::Name;
 use tsunagu_model::quorum::{Domain, DomainId, Domains, Ends, Kind, Link, Needs, Numbered};
 use tsunagu_model::time::Millis;
 
 /// A cluster that is there to be asked.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Example {
     /// Two sites. In A two voters on one hypervisor and the only balancer, in B one voter.
     TwoSites,

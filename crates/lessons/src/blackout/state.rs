@@ -1,17 +1,17 @@
-//! The lesson `blackout` as a link, which can be read aloud: `two-sites.site-a.good.three-sites`.
-//! It begins with a cluster; then come the presses.
+//! The reader's choices in the `blackout` lesson, and their permalink.
 
 use super::example::Example;
-use crate::permalink::{self, BadLink, dot};
+use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
+use serde::{Deserialize, Deserializer, Serialize, de};
 use tsunagu_model::time::Millis;
 
 /// The lesson's name in links.
 pub const LESSON: &str = "blackout";
 
 /// For how long something disappears.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Lasts {
     /// Longer than the grace period of a silent node.
     Minute,
@@ -46,13 +46,23 @@ impl Lasts {
     }
 }
 
+/// The name of a failure domain in one of the examples.
+pub type DomainName = &'static str;
+
+/// Deserializes a domain name, rejecting names that no example has.
+fn known_domain<'de, D: Deserializer<'de>>(deserializer: D) -> Result<DomainName, D::Error> {
+    let name = String::deserialize(deserializer)?;
+    let mut known = Example::ALL.into_iter().flat_map(Example::domains);
+    known.find(|known| *known == name).ok_or_else(|| de::Error::custom("unknown failure domain"))
+}
+
 /// What the reader does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Press {
     /// Asks the same of the other cluster.
     Example(Example),
     /// Loses a domain, by its name; the one that is lost already comes back.
-    Lose(&'static str),
+    Lose(#[serde(deserialize_with = "known_domain")] DomainName),
     /// For how long.
     Lasts(Lasts),
 }
@@ -69,16 +79,13 @@ pub struct Asked {
 }
 
 /// Where the reader is.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Saved {
     /// The cluster that it began with.
     pub example: Example,
     /// What the reader did.
     pub presses: Vec<Press>,
 }
-
-/// A press of older links, which put an answer beside the next one. It asks nothing.
-const KEEP: &str = "keep";
 
 impl Saved {
     /// What is asked after so many of the presses.
@@ -98,45 +105,20 @@ impl Saved {
         now
     }
 
-    /// The link that leads here, after so many of the presses.
+    /// Returns a link to the state after the first `count` actions.
     #[must_use]
-    pub fn link(&self, done: usize) -> String {
-        let mut body = String::from(self.example.as_str());
-        for press in self.presses.iter().take(done) {
-            body.push('.');
-            body += match press {
-                Press::Example(example) => example.as_str(),
-                Press::Lose(name) => name,
-                Press::Lasts(lasts) => lasts.as_str(),
-            };
-        }
-        permalink::encode(LESSON, &body)
+    pub fn link(&self, count: usize) -> String {
+        let presses = self.presses.iter().copied().take(count).collect();
+        permalink::create(LESSON, &Saved { example: self.example, presses })
     }
 
-    /// What a link's body says.
+    /// Decodes the body of a link.
     ///
     /// # Errors
-    /// When a part is not known here.
-    pub fn read(body: &str) -> Result<Saved, BadLink> {
-        let mut parts = body.split(dot).enumerate();
-        let first = parts.next().and_then(|(_, part)| example(part)).ok_or(BadLink::Unknown { part: 1 })?;
-        let mut presses = Vec::new();
-        for (at, part) in parts.filter(|(_, part)| *part != KEEP) {
-            presses.push(press(part).ok_or(BadLink::Unknown { part: at + 1 })?);
-        }
-        Ok(Saved { example: first, presses })
+    /// [`LinkError::InvalidState`] if the body is malformed or names an unknown domain.
+    pub fn read(body: &str) -> Result<Saved, LinkError> {
+        permalink::read(body)
     }
-}
-
-fn example(part: &str) -> Option<Example> {
-    Example::ALL.into_iter().find(|example| example.as_str() == part)
-}
-
-fn press(part: &str) -> Option<Press> {
-    let lasts = || Lasts::ALL.into_iter().find(|lasts| lasts.as_str() == part).map(Press::Lasts);
-    let lost =
-        || Example::ALL.into_iter().flat_map(Example::domains).find(|name| *name == part).map(Press::Lose);
-    example(part).map(Press::Example).or_else(lasts).or_else(lost)
 }
 
 #[cfg(test)]
@@ -144,7 +126,7 @@ mod tests {
     use super::*;
     use alloc::vec;
 
-    fn read(link: &str) -> Result<Saved, BadLink> {
+    fn read(link: &str) -> Result<Saved, LinkError> {
         permalink::decode(link).and_then(|(lesson, body)| {
             assert_eq!(lesson, LESSON);
             Saved::read(body)
@@ -156,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn every_press_comes_back() {
+    fn every_action_round_trips() {
         let named = Example::ALL.into_iter().flat_map(Example::domains).map(Press::Lose);
         let presses = named.chain(Example::ALL.map(Press::Example)).chain(Lasts::ALL.map(Press::Lasts));
         let saved = Saved { example: Example::ThreeSites, presses: presses.collect() };
@@ -192,16 +174,8 @@ mod tests {
     }
 
     #[test]
-    fn links_that_kept_an_answer_still_ask_the_same() {
-        let saved = Saved::read("two-sites.site-a.15m.keep.three-sites").map(|saved| saved.asked(usize::MAX));
-        let asked = Asked { example: Example::ThreeSites, lost: Some(0), lasts: Lasts::Quarter };
-        assert_eq!(saved, Ok(asked));
-    }
-
-    #[test]
-    fn each_part_that_is_not_known_is_told() {
-        for (body, part) in [("", 1), ("hv-a", 1), ("two-sites.", 2), ("two-sites.hv-a.2m", 3)] {
-            assert_eq!(Saved::read(body), Err(BadLink::Unknown { part }), "{body}");
-        }
+    fn an_unknown_domain_is_rejected() {
+        let state = Saved { example: Example::TwoSites, presses: vec![Press::Lose("nowhere")] };
+        assert_eq!(read(&state.link(1)), Err(LinkError::InvalidState));
     }
 }

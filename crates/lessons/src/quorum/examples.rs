@@ -21,13 +21,14 @@
 //! assert_eq!(world.pause(), Pause::Kept);
 //! ```
 
+use serde::{Deserialize, Serialize};
 use tsunagu_model::quorum::{
     Domain, DomainId, Ends, Kind, Link, Member, Needs, Numbered, Placement, Settings, World,
 };
 use tsunagu_model::time::Millis;
 
 /// A placement that the article draws, or argues from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Text {
     /// Two voters in site A behind one switch and one UPS, one in site B, a VPN between.
     TwoSites,

@@ -3,6 +3,7 @@
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
 use tsunagu_model::Source;
 use tsunagu_model::cluster::{
     BadQuantity, ClaimId, ClaimName, ClaimSpec, Class, Driver, Given, HOSTNAME, Label, Modes, NodeSpec,
@@ -55,7 +56,7 @@ pub const VOLUMES: [StaticVolume; 5] = [
 ];
 
 /// What is written around size and access modes, each with its options.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Field {
     /// `metadata.name`
     Name,

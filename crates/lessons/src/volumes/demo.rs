@@ -1,12 +1,7 @@
 //! The chapter's own world: one claim `data` of 20 GiB, `node-a` and `node-b`, and what its
 //! page lets a reader choose and press. It can be written as a link.
 
-pub mod script;
-pub mod to_cluster;
-
-use crate::permalink::{self, BadLink};
-use alloc::string::String;
-use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
     AccessMode, Binding, ClaimId, ClaimSpec, Class, Command, Given, Node, Reclaim, Volume, VolumeId, World,
@@ -17,11 +12,9 @@ use tsunagu_model::{Start, Timeline};
 pub const NODE_A: NodeId = NodeId::nth(0);
 /// The second node.
 pub const NODE_B: NodeId = NodeId::nth(1);
-/// The lesson's name in links.
-pub const LESSON: &str = "volumes";
 
 /// What the reader chooses before the first move.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
     /// The claim's access mode.
     pub mode: AccessMode,
@@ -34,7 +27,7 @@ pub struct Settings {
 }
 
 /// One press.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Press {
     /// Attach the volume to this node.
     Attach(NodeId),
@@ -53,20 +46,6 @@ pub enum Press {
     /// Give the oldest volume free that was kept after its claim.
     ClearClaimRef,
 }
-
-/// The presses in a link: one letter, and the node's number where there is one. They are for ever.
-const CODES: [(&str, Press); 10] = [
-    ("a0", Press::Attach(NODE_A)),
-    ("a1", Press::Attach(NODE_B)),
-    ("m0", Press::Mount(NODE_A)),
-    ("m1", Press::Mount(NODE_B)),
-    ("u", Press::UnmountAll),
-    ("d", Press::Detach),
-    ("f", Press::ForceDetach),
-    ("x", Press::DeleteClaim),
-    ("q", Press::Request),
-    ("c", Press::ClearClaimRef),
-];
 
 impl Default for Settings {
     fn default() -> Settings {
@@ -104,7 +83,7 @@ impl Settings {
             .unwrap_or_else(|_| unreachable!("the node names differ"))
     }
 
-    /// What can be chosen, in the order of a link: mode, binding, zones, reclaim policy.
+    /// The options of each setting: access mode, binding mode, zones and reclaim policy.
     pub const CHOICES: [&[&str]; 4] = [
         &[
             AccessMode::ALL[0].as_str(),
@@ -133,50 +112,6 @@ impl Settings {
             reclaim: *Reclaim::ALL.get(reclaim)?,
         })
     }
-
-    /// The settings and what was pressed, as a link.
-    #[must_use]
-    pub fn link(self, presses: impl IntoIterator<Item = Press>) -> String {
-        let mut body = String::new();
-        for (choices, at) in Settings::CHOICES.iter().zip(self.chosen()) {
-            body += choices[at];
-            body += ".";
-        }
-        for press in presses {
-            for (code, known) in CODES {
-                if known == press {
-                    body += code;
-                }
-            }
-        }
-        permalink::encode(LESSON, &body)
-    }
-
-    /// Reads a link's body: settings, then presses.
-    ///
-    /// # Errors
-    /// [`BadLink::Unknown`] with the number of the part that is not known.
-    pub fn read(body: &str) -> Result<(Settings, Vec<Press>), BadLink> {
-        let mut parts = body.split(permalink::dot);
-        let mut chosen = [usize::MAX; 4];
-        for (at, choices) in Settings::CHOICES.iter().enumerate() {
-            let part = parts.next().unwrap_or_default();
-            for (choice, name) in choices.iter().enumerate() {
-                if *name == part {
-                    chosen[at] = choice;
-                }
-            }
-            if chosen[at] == usize::MAX {
-                return Err(BadLink::Unknown { part: at + 1 });
-            }
-        }
-        let settings = Settings::choose(chosen).unwrap_or_default();
-        let presses = Press::read(parts.next().unwrap_or_default()).ok_or(BadLink::Unknown { part: 5 })?;
-        match parts.next() {
-            None => Ok((settings, presses)),
-            Some(_) => Err(BadLink::Unknown { part: 6 }),
-        }
-    }
 }
 
 /// The claim that the page is about: one that was written again takes the place of the one that
@@ -197,15 +132,18 @@ fn holder(world: &World) -> ClaimId {
 
 impl Press {
     /// Every press there is.
-    pub const ALL: [Press; 10] = {
-        let mut all = [Press::Detach; 10];
-        let mut at = 0;
-        while at < all.len() {
-            all[at] = CODES[at].1;
-            at += 1;
-        }
-        all
-    };
+    pub const ALL: [Press; 10] = [
+        Press::Attach(NODE_A),
+        Press::Attach(NODE_B),
+        Press::Mount(NODE_A),
+        Press::Mount(NODE_B),
+        Press::UnmountAll,
+        Press::Detach,
+        Press::ForceDetach,
+        Press::DeleteClaim,
+        Press::Request,
+        Press::ClearClaimRef,
+    ];
 
     /// The command that this press means now.
     #[must_use]
@@ -264,17 +202,5 @@ impl Press {
             timeline.apply(press.command(timeline.now()));
         }
         timeline
-    }
-
-    fn read(mut text: &str) -> Option<Vec<Press>> {
-        let mut presses = Vec::new();
-        while !text.is_empty() {
-            // Not `text[..]`: what it says of a cut inside a letter is 3 kB in the browser.
-            let (rest, press) =
-                CODES.iter().find_map(|&(code, press)| Some((text.strip_prefix(code)?, press)))?;
-            presses.push(press);
-            text = rest;
-        }
-        Some(presses)
     }
 }

@@ -20,12 +20,6 @@ impl Modes {
         self.0 & 1 << mode as u8 != 0
     }
 
-    /// With a mode more, or less where it was there.
-    #[must_use]
-    pub const fn toggled(self, mode: AccessMode) -> Modes {
-        Modes(self.0 ^ 1 << mode as u8)
-    }
-
     /// Whether nothing was written.
     #[must_use]
     pub const fn is_empty(self) -> bool {

@@ -14,9 +14,10 @@ use crate::place::Name;
 use crate::time::{Millis, Pace};
 use crate::volume::{AccessMode, Binding, Reclaim};
 use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
 
 /// What the pod belongs to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Workload {
     /// A Deployment, with the default strategy.
     Deployment,
@@ -27,7 +28,7 @@ pub enum Workload {
 }
 
 /// What happens to the node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Failure {
     /// It loses power.
     Power,
@@ -36,7 +37,7 @@ pub enum Failure {
 }
 
 /// What somebody does about it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Remedy {
     /// Nothing.
     Wait,
@@ -111,7 +112,7 @@ pub const HORIZON: Millis = Millis::hours(24);
 /// let wait = Outage::new(Workload::StatefulSet, Failure::Power, Remedy::Wait);
 /// assert_eq!(wait.outcome().back, None, "a StatefulSet's pod does not come back by itself");
 /// ```
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Outage {
     /// What the pod belongs to.
     pub workload: Workload,

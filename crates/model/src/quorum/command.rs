@@ -4,9 +4,10 @@ use super::placement::{Domains, MemberId, Members, Needs};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
 
 /// One move.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Command {
     /// Domains are lost, at once.
     Fail(Domains),

@@ -5,9 +5,10 @@ use super::reach::Reach;
 use super::tally::quorum;
 use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
+use serde::{Deserialize, Serialize};
 
 /// etcd's two intervals, the same on every member.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Timers {
     /// `--heartbeat-interval`: how often a leader is heard of.
     pub heartbeat: Millis,

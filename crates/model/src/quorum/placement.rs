@@ -4,14 +4,15 @@ use super::set::{Numbered, Set};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use serde::{Deserialize, Deserializer, Serialize, de};
 
 /// A domain of one placement: numbers start at 0 in the order in which domains were given.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct DomainId(pub(super) u8);
 
 /// A member of one placement. A member that is removed keeps its number; one that is added again
 /// gets a new one, as in etcd.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct MemberId(pub(super) u8);
 
 /// Domains.
@@ -28,6 +29,17 @@ macro_rules! numbered {
             }
             fn numbered(number: u8) -> $id {
                 $id(number)
+            }
+        }
+
+        /// Rejects numbers that a [`Set`] cannot hold.
+        impl<'de> Deserialize<'de> for $id {
+            fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<$id, D::Error> {
+                let number = u8::deserialize(deserializer)?;
+                if usize::from(number) >= Set::<$id>::MOST {
+                    return Err(de::Error::custom("ID out of range"));
+                }
+                Ok($id(number))
             }
         })*
     };
@@ -51,7 +63,7 @@ impl MemberId {
 }
 
 /// What a domain is. The model treats all alike; answers are given by kind.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Kind {
     /// A building, a region, a zone.
     Site,
@@ -101,7 +113,7 @@ impl Kind {
 }
 
 /// What can be lost as one.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Domain {
     /// Its name.
     pub name: Arc<str>,
@@ -111,7 +123,7 @@ pub struct Domain {
 
 /// Groups of domains, of which each must have one that lives: a host with two cords needs its
 /// site, and PDU A or PDU B. No group: it never fails.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Needs(pub Vec<Domains>);
 
 impl Needs {
@@ -141,7 +153,7 @@ impl Needs {
 }
 
 /// What a member is to the others.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Role {
     /// It has a vote and counts, living or not.
     Voter,
@@ -152,7 +164,7 @@ pub enum Role {
 }
 
 /// Where a member's process stands, apart from what it needs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Process {
     /// Added, and never started: it counts all the same.
     Unstarted,
@@ -163,7 +175,7 @@ pub enum Process {
 }
 
 /// A member of the cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Member {
     /// Its name.
     pub name: Arc<str>,
@@ -190,7 +202,7 @@ impl Member {
 }
 
 /// Which pairs of members a link joins.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Ends {
     /// Two members.
     Members(MemberId, MemberId),
@@ -200,7 +212,7 @@ pub enum Ends {
 
 /// The way between members. A pair that no link joins reaches each other always, at no cost; of
 /// several links that join a pair, each must live.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Link {
     /// Whom it joins.
     pub ends: Ends,

@@ -2,6 +2,7 @@
 
 use core::fmt;
 use core::marker::PhantomData;
+use serde::{Deserialize, Serialize};
 
 /// Something that a world numbers from 0 and never numbers again.
 pub trait Numbered: Copy {
@@ -12,7 +13,8 @@ pub trait Numbered: Copy {
 }
 
 /// A set of numbered things, in the order of their numbers.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(transparent)]
 pub struct Set<T> {
     bits: u64,
     of: PhantomData<T>,

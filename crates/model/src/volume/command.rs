@@ -3,10 +3,11 @@
 use super::persistent::VolumeId;
 use super::terms::{ClaimId, ClaimSpec};
 use crate::place::{Name, NodeId};
+use serde::{Deserialize, Serialize};
 
 /// One move. By hand a person makes them all; [`actor`](Command::actor) says who makes them in
 /// a real cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Command {
     /// Write a claim. An `Immediate` class provisions at once.
     Request(ClaimSpec),

@@ -3,13 +3,14 @@
 use super::persistent::VolumeId;
 use crate::id::ids;
 use crate::place::{Name, Zone};
+use serde::{Deserialize, Serialize};
 
 /// How a volume may be used at one time. The unit is the *node* for all but
 /// [`ReadWriteOncePod`](AccessMode::ReadWriteOncePod).
 ///
 /// Kubernetes looks at modes when it attaches and matches; they are no write protection, so
 /// `ReadOnlyMany` keeps nobody from writing unless the driver does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum AccessMode {
     /// One node, any number of pods on it.
     ReadWriteOnce,
@@ -51,7 +52,7 @@ impl AccessMode {
 }
 
 /// When a volume is provisioned (`volumeBindingMode`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Binding {
     /// As soon as the claim is there.
     Immediate,
@@ -74,7 +75,7 @@ impl Binding {
 }
 
 /// What becomes of a volume whose claim is gone (`persistentVolumeReclaimPolicy`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Reclaim {
     /// It is deleted, once no node has it attached.
     Delete,
@@ -102,7 +103,7 @@ ids! {
 }
 
 /// A StorageClass: how volumes are made. Whoever runs the cluster provides it.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Class {
     /// Its name.
     pub name: Name,
@@ -113,7 +114,7 @@ pub struct Class {
 }
 
 /// A node: where pods run and volumes are attached.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Node {
     /// Its name.
     pub name: Name,
@@ -127,7 +128,7 @@ ids! {
 }
 
 /// A PersistentVolumeClaim as somebody wrote it: what is wanted, never which disk.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ClaimSpec {
     /// Its name.
     pub name: Name,

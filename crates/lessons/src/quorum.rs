@@ -1,0 +1,7 @@
+//! The `quorum` lesson: which failures an etcd cluster survives, depending on where its members run.
+
+mod examples;
+mod plan;
+
+pub use examples::Text;
+pub use plan::{LESSON, Plan};
