@@ -27,93 +27,51 @@
 //!
 //! Kubernetes v1.36. What each controller leaves out stands at the head of its file.
 
+mod analysis;
 mod api;
-pub mod attach;
-mod attacher;
-mod backoff;
-mod bytes;
-mod command;
-mod contents;
-pub mod csi;
-mod data_loss;
-mod drain;
-mod event;
-mod eviction;
-mod forecast;
-mod goal;
-mod growth;
-mod id;
-mod impact;
-mod invariants;
-mod kubelet;
-mod lifecycle;
-mod look;
-mod matching;
-mod modes;
-mod object;
-mod offers;
-mod podgc;
-mod protection;
-mod quantity;
-mod quota;
-mod resources;
-mod resume;
-mod retention;
-mod rule;
-mod run;
-mod scheduler;
-mod scheduling;
-pub mod seen;
-mod selector;
-mod set;
+mod controllers;
+mod simulation;
 pub mod small;
-mod snapshot;
-mod source;
-mod stall;
-mod storage;
-mod terms;
-mod timings;
-mod unwritable;
-mod volumes;
-mod why;
-mod workloads;
-mod world;
-mod zones;
+mod sorted_set;
+mod state;
 
-pub use command::{Actor, Command, Move};
-pub use contents::Damage;
-pub use data_loss::{DataLoss, LossKind};
-pub use drain::{DisruptionBudget, DrainBlocker};
-pub use event::{About, Event, What};
-pub use forecast::{Forecast, HORIZON, WayOut, When};
-pub use goal::Goal;
-pub use growth::Condition;
-pub use id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
-pub use impact::{Disruption, Impact, PodImpact};
-pub use matching::Seeker;
-pub use modes::Modes;
-pub use object::{
-    Attachment, Claim, Effect, Node, Owner, Pod, PodPhase, ReplicaSet, Session, Volume, VolumePhase, Work,
-    Workload,
+pub use analysis::chain::{Ends, Link};
+pub use analysis::data_loss::{DataLoss, LossKind};
+pub use analysis::forecast::{Forecast, HORIZON, WayOut, When};
+pub use analysis::goal::Goal;
+pub use analysis::impact::{Disruption, Impact, PodImpact};
+pub use api::access_modes::Modes;
+pub use api::command::{Actor, Command, Move};
+pub use api::event::{About, Event, What};
+pub use api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
+pub use api::object::{
+    Attachment, Claim, Condition, Effect, Node, Owner, Pod, PodPhase, ReplicaSet, Session, Volume,
+    VolumePhase, Work, Workload,
 };
-pub use quantity::{BadQuantity, Format, Quantity};
-pub use quota::{QuotaUsage, ResourceQuota};
-pub use resources::ResourceList;
-pub use rule::{Refusal, Rule};
-pub use scheduler::{SinglePods, VolumeZones};
-pub use scheduling::{
+pub use api::operation::Operation;
+pub use api::quantity::{BadQuantity, Format, Quantity};
+pub use api::quota::{QuotaUsage, ResourceQuota};
+pub use api::resources::ResourceList;
+pub use api::rule::{Refusal, Rule};
+pub use api::scheduling::{
     Background, BackgroundPod, HostPort, NAMESPACE_NAME_LABEL, NODE_NAME_FIELD, POD_INDEX_LABEL,
     POD_NAME_LABEL, PodAffinityTerm, PodSelector, Scheduling, SpreadConstraint, Taint, Toleration,
 };
-pub use selector::{Operator, Requirement, Term, one_of};
-pub use snapshot::{Snapshot, SnapshotClass, SnapshotSpec, Taken};
-pub use source::Source;
-pub use stall::Operation;
-pub use terms::{
+pub use api::seen;
+pub use api::selector::{Operator, Requirement, Term, one_of};
+pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotSpec, Taken};
+pub use api::spec::{
     ClaimName, ClaimSpec, Class, Driver, Expand, HOSTNAME, Label, Limit, ManyNodes, NodeSpec, PodSpec,
-    StatefulSetPolicy, Tolerates, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
+    Source, StatefulSetPolicy, Tolerates, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
 };
-pub use timings::{EVENT_TTL, Timings};
-pub use why::{Ends, Link};
-pub use world::{BadGiven, Fault, Flight, Given, World};
-pub use zones::{Rate, Shift, ZoneOutlook, ZoneState, Zones};
+pub use api::timings::{EVENT_TTL, Timings};
+pub use controllers::csi;
+pub use controllers::kubelet::writers::Damage;
+pub use controllers::scheduler::volume_restrictions::SinglePods;
+pub use controllers::scheduler::volume_zone::VolumeZones;
+pub use controllers::volume::matching::Seeker;
+pub use simulation::drain::{DisruptionBudget, DrainBlocker};
+pub use simulation::initial_state::{BadGiven, Given};
+pub use state::attach;
+pub use state::world::{Fault, Flight, World};
+pub use state::zones::{Rate, Shift, ZoneOutlook, ZoneState, Zones};

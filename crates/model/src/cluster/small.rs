@@ -1,15 +1,15 @@
 //! A small cluster whose node dies: two nodes, one disk, one workload; and what comes of it.
 
-use super::command::Command;
-use super::contents::Damage;
-use super::id::PodId;
-use super::modes::Modes;
-use super::object::Effect;
-use super::quantity::Quantity;
-use super::terms::{ClaimSpec, Class, Driver, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
-use super::world::Given;
-pub use super::world::World;
 use crate::Model;
+use crate::cluster::api::access_modes::Modes;
+use crate::cluster::api::command::Command;
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::{Effect, Pod};
+use crate::cluster::api::quantity::Quantity;
+use crate::cluster::api::spec::{ClaimSpec, Class, Driver, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
+use crate::cluster::controllers::kubelet::writers::Damage;
+use crate::cluster::simulation::initial_state::Given;
+use crate::cluster::state::world::World;
 use crate::place::Name;
 use crate::time::{Millis, Pace};
 use crate::volume::{AccessMode, Binding, Reclaim};
@@ -101,6 +101,7 @@ impl Remedy {
 /// When somebody does something about it, unless another moment is asked for: late enough that the
 /// pod is being deleted by then.
 pub const ACTS_AFTER: Millis = Millis::minutes(10);
+
 /// Nothing moves after so long.
 pub const HORIZON: Millis = Millis::hours(24);
 
@@ -294,7 +295,7 @@ impl Outage {
         }
         let _ = world.apply(&Command::Advance(HORIZON));
         // A pod that never stopped is back when its node answers again.
-        let runs = |(_, pod): (PodId, &super::object::Pod)| {
+        let runs = |(_, pod): (PodId, &Pod)| {
             let since = pod.running_since.filter(|_| pod.active() && pod.ready)?;
             Some(if since > failed { since - failed } else { self.acts })
         };

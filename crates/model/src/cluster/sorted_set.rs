@@ -4,7 +4,7 @@
 use alloc::vec::Vec;
 
 /// Puts one in its place; whether it was not there.
-pub(super) fn add<T: Ord>(set: &mut Vec<T>, one: T) -> bool {
+pub(crate) fn add<T: Ord>(set: &mut Vec<T>, one: T) -> bool {
     let at = set.binary_search(&one);
     if let Err(at) = at {
         set.insert(at, one);
@@ -13,7 +13,7 @@ pub(super) fn add<T: Ord>(set: &mut Vec<T>, one: T) -> bool {
 }
 
 /// Takes one away; whether it was there.
-pub(super) fn take<T: Ord>(set: &mut Vec<T>, one: &T) -> bool {
+pub(crate) fn take<T: Ord>(set: &mut Vec<T>, one: &T) -> bool {
     let at = set.binary_search(one);
     if let Ok(at) = at {
         set.remove(at);

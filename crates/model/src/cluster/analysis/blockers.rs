@@ -1,81 +1,18 @@
 //! Why nothing happens: from what is seen down to the one fact that everything waits for.
 
-use super::attach::{Entry, Kind, LOOP, MAX_WAIT_FOR_UNMOUNT};
-use super::event::About;
-use super::id::{ClaimId, PodId, VolumeId, WorkloadId};
-use super::object::{Node, Pod, PodPhase, Work, Workload};
-use super::rule::Rule;
-use super::stall::Operation;
-use super::terms::{Tolerates, WorkloadKind};
-use super::world::World;
+use super::chain::{Chain, Ends, Link, closed};
+use crate::cluster::api::call::{Call, Kind};
+use crate::cluster::api::event::About;
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
+use crate::cluster::api::object::{Node, Pod, PodPhase, Work, Workload};
+use crate::cluster::api::operation::Operation;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::spec::{Tolerates, WorkloadKind};
+use crate::cluster::state::attach::{Entry, LOOP, MAX_WAIT_FOR_UNMOUNT};
+use crate::cluster::state::world::World;
 use crate::place::NodeId;
 use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
-
-/// One link of the chain: what waits, and for what.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Link {
-    /// What it waits for.
-    pub rule: Rule,
-    /// Of what that speaks.
-    pub about: About,
-    /// When it ends by itself.
-    pub ends: Ends,
-}
-
-/// When a wait ends, if nobody does anything.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Ends {
-    /// When the next link does.
-    WithNext,
-    /// Not before the one moment and not after the other.
-    Between(Millis, Millis),
-    /// Not by itself.
-    Never,
-}
-
-impl Ends {
-    /// Whether nothing will end it but somebody.
-    #[must_use]
-    pub const fn never(self) -> bool {
-        matches!(self, Ends::Never)
-    }
-
-    pub(super) fn after(since: Millis, timing: Timing) -> Ends {
-        Ends::Between(since + timing.earliest, since + timing.latest)
-    }
-}
-
-/// No chain is longer.
-const LONGEST: usize = 8;
-
-/// A chain that is being made.
-#[derive(Default)]
-pub(super) struct Chain {
-    links: Vec<Link>,
-    /// It came back to a link that it has: two things wait for each other.
-    circle: bool,
-}
-
-impl Chain {
-    /// Adds a link that waits for the next one.
-    pub(super) fn link(&mut self, rule: Rule, about: About) {
-        self.end(rule, about, Ends::WithNext);
-    }
-
-    pub(super) fn end(&mut self, rule: Rule, about: About, ends: Ends) {
-        let link = Link { rule, about, ends };
-        self.circle |= self.links.contains(&link);
-        if !self.circle {
-            self.links.push(link);
-        }
-    }
-
-    /// Whether there is nothing more to say.
-    pub(super) fn full(&self) -> bool {
-        self.circle || self.links.len() >= LONGEST
-    }
-}
 
 impl World {
     /// Why a pod does not run, or does not end: empty if nothing waits.
@@ -139,7 +76,7 @@ impl World {
         self.unwritten(chain)
     }
 
-    pub(super) fn why_claim_stays(&self, id: ClaimId, chain: &mut Chain) {
+    pub(crate) fn why_claim_stays(&self, id: ClaimId, chain: &mut Chain) {
         match self.claim(id).filter(|claim| !claim.gone) {
             _ if chain.full() => {}
             Some(claim) if claim.deleted.is_some() => {
@@ -301,7 +238,7 @@ impl World {
         }
     }
 
-    pub(super) fn why_unbound(&self, id: ClaimId, chain: &mut Chain) {
+    pub(crate) fn why_unbound(&self, id: ClaimId, chain: &mut Chain) {
         let claim = &self.claims[id.index()];
         match (self.claim_waits(id), claim.work) {
             _ if chain.full() => {}
@@ -393,7 +330,7 @@ impl World {
     }
 
     /// A volume that is attached to a node that should let go.
-    pub(super) fn why_not_detached(&self, entry: &Entry, chain: &mut Chain) {
+    pub(crate) fn why_not_detached(&self, entry: &Entry, chain: &mut Chain) {
         let (volume, node) = (entry.volume, entry.node);
         if let Some(wish) = self.controller.wishes(node, volume).first() {
             self.why_wanted(wish.pod, Some(volume), chain);
@@ -462,7 +399,7 @@ impl World {
     /// A call about the volume that is under way; whether there is one.
     fn why_call(&self, volume: VolumeId, node: NodeId, chain: &mut Chain) -> bool {
         let many = self.modes_of(volume).many_nodes();
-        let is = |call: &super::attach::Call| call.volume == volume && (!many || call.node == node);
+        let is = |call: &Call| call.volume == volume && (!many || call.node == node);
         let Some(flight) = self.flights.iter().find(|flight| is(&flight.call)) else { return false };
         let operation = match flight.call.kind {
             Kind::Attach => Operation::Attach(volume, flight.call.node),
@@ -481,14 +418,16 @@ impl World {
     fn next_pass(&self) -> Ends {
         self.pass.map_or(Ends::Never, |at| Ends::Between(at, at + LOOP + LOOP))
     }
-}
 
-/// What the last link waits for, nobody knows to end.
-pub(super) fn closed(mut chain: Chain) -> Vec<Link> {
-    if let Some(last) = chain.links.last_mut()
-        && last.ends == Ends::WithNext
-    {
-        last.ends = Ends::Never;
+    /// Ends a chain with an operation, at a node, if it is stalled; whether it is.
+    pub(crate) fn why_stalled(&self, operation: Operation, node: Option<NodeId>, chain: &mut Chain) -> bool {
+        let Some(stall) = self.stalls.iter().find(|stall| stall.operation == operation) else { return false };
+        let ends = match stall.repaired {
+            Some(since) if since + operation.back_off().at(self.pace) <= self.now => return false,
+            Some(since) => Ends::after(since, operation.back_off()),
+            None => Ends::Never,
+        };
+        chain.end(Rule::Stalled, operation.about().on(node), ends);
+        true
     }
-    chain.links
 }

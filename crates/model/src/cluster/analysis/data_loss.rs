@@ -1,9 +1,10 @@
 //! Data loss, found by comparing the volumes of a cluster at two moments.
 
-use super::contents::Damage;
-use super::id::VolumeId;
-use super::object::{Claim, Session, Volume};
-use super::world::World;
+use crate::cluster::api::id::VolumeId;
+use crate::cluster::api::object::{Claim, Session, Volume};
+use crate::cluster::api::spec::WorkloadKind;
+use crate::cluster::controllers::kubelet::writers::Damage;
+use crate::cluster::state::world::World;
 use crate::volume::Reclaim;
 use alloc::vec::Vec;
 
@@ -85,8 +86,7 @@ impl World {
     fn has_duplicate_writer(&self, volume: &Volume) -> bool {
         let identity = |session: &Session| {
             let owner = self.pods[session.pod.index()].owner?;
-            let stateful =
-                self.workloads[owner.workload.index()].spec.kind == super::WorkloadKind::StatefulSet;
+            let stateful = self.workloads[owner.workload.index()].spec.kind == WorkloadKind::StatefulSet;
             stateful.then_some((owner.workload, owner.ordinal))
         };
         volume.writes.iter().filter(|one| identity(one).is_some()).any(|one| {

@@ -4,22 +4,24 @@
 //! Left out of [`Forecast::ways_out`]: deleting objects that cannot be had back (claims, volumes, whole workloads), and all
 //! that needs new text from somebody (another size, another class).
 
-use super::command::Command;
-use super::contents::Damage;
 use super::goal::Goal;
-use super::id::{PodId, WorkloadId};
-use super::object::{Effect, Owner, VolumePhase};
-use super::seen::{BadSeen, Seen};
-use super::set::add;
-use super::terms::WorkloadKind;
-use super::world::{Log, World};
 use crate::Model;
+use crate::cluster::api::command::Command;
+use crate::cluster::api::id::{PodId, WorkloadId};
+use crate::cluster::api::object::{Effect, Owner, VolumePhase};
+use crate::cluster::api::seen;
+use crate::cluster::api::seen::{BadSeen, Seen};
+use crate::cluster::api::spec::WorkloadKind;
+use crate::cluster::controllers::kubelet::writers::Damage;
+use crate::cluster::sorted_set::add;
+use crate::cluster::state::world::{Log, World};
 use crate::place::NodeId;
 use crate::time::{Millis, Pace};
 use alloc::vec::Vec;
 
 /// What has not come true by then never does.
 pub const HORIZON: Millis = Millis::hours(24);
+
 /// In a cluster of more pods, only those are asked to end that the wait has to do with.
 const FEW: usize = 30;
 
@@ -28,7 +30,7 @@ const FEW: usize = 30;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
     /// All with the same things under the same ids.
-    pub(super) worlds: Vec<World>,
+    pub(crate) worlds: Vec<World>,
 }
 
 /// When something comes true, counted from now.
@@ -84,7 +86,7 @@ impl Forecast {
     /// As [`World::resume`].
     pub fn new(seen: &Seen) -> Result<Forecast, BadSeen> {
         let mut forecast = Forecast::from(&World::resume(seen.clone())?);
-        let unknown = |node: &&super::seen::Node| node.silent.is_some() && node.powered.is_none();
+        let unknown = |node: &&seen::Node| node.silent.is_some() && node.powered.is_none();
         let unknown: Vec<_> = seen.nodes.iter().filter(unknown).map(|node| &node.spec.name).collect();
         if !unknown.is_empty() {
             let mut others = forecast.worlds.clone();

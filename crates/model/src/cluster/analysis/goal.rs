@@ -1,12 +1,12 @@
 //! What somebody waits for, whether it has come, and why not.
 
-use super::event::About;
-use super::id::{ClaimId, PodId, VolumeId};
-use super::object::{Attachment, Pod, Workload};
-use super::rule::Rule;
-use super::stall::Operation;
-use super::why::{Chain, Ends, Link, closed};
-use super::world::World;
+use super::chain::{Chain, Ends, Link, closed};
+use crate::cluster::api::event::About;
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::object::{Attachment, Pod, Workload};
+use crate::cluster::api::operation::Operation;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
 /// What somebody waits for. One that is made anew under the same name counts as the same.

@@ -1,17 +1,17 @@
 //! Predicts what an action does to the pods and volumes of a cluster.
 
-use super::command::Command;
+use super::chain::Link;
 use super::data_loss::DataLoss;
-use super::drain::{DisruptionBudget, DrainBlocker};
-use super::event::What;
 use super::forecast::{Forecast, HORIZON, When};
-use super::id::{PodId, VolumeId, WorkloadId};
-use super::object::{Pod, VolumePhase};
-use super::rule::{Refusal, Rule};
-use super::terms::WorkloadKind;
-use super::why::Link;
-use super::world::{Log, World};
 use crate::Model;
+use crate::cluster::api::command::Command;
+use crate::cluster::api::event::What;
+use crate::cluster::api::id::{PodId, VolumeId, WorkloadId};
+use crate::cluster::api::object::{Pod, VolumePhase};
+use crate::cluster::api::rule::{Refusal, Rule};
+use crate::cluster::api::spec::WorkloadKind;
+use crate::cluster::simulation::drain::{DisruptionBudget, DrainBlocker};
+use crate::cluster::state::world::{Log, World};
 use crate::time::Millis;
 use crate::volume::Reclaim;
 use alloc::collections::{BTreeMap, BTreeSet};

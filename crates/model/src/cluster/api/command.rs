@@ -1,12 +1,12 @@
 //! What can be asked of the world, and who asks it.
 
-use super::attach::Call;
+use super::call::Call;
 use super::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
 use super::object::Effect;
+use super::operation::Operation;
 use super::quantity::Quantity;
 use super::snapshot::SnapshotSpec;
-use super::stall::Operation;
-use super::terms::{ClaimSpec, Class, NodeSpec, PodSpec, VolumeSpec, WorkloadKind, WorkloadSpec};
+use super::spec::{ClaimSpec, Class, NodeSpec, PodSpec, VolumeSpec, WorkloadKind, WorkloadSpec};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use crate::volume::Reclaim;
@@ -259,7 +259,7 @@ impl Command {
 
 impl Move {
     /// Whether it is made through the API server, by one that has to lead.
-    pub(super) const fn controls(self) -> bool {
+    pub(crate) const fn controls(self) -> bool {
         !matches!(self.actor(), Actor::Kubelet | Actor::Nature)
     }
 

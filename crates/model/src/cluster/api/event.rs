@@ -2,8 +2,8 @@
 
 use super::command::Actor;
 use super::id::{ClaimId, PodId, SnapshotId, VolumeId, WorkloadId};
+use super::operation::Operation;
 use super::rule::Rule;
-use super::stall::Operation;
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 

@@ -3,9 +3,8 @@
 
 use super::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
 use super::quantity::Quantity;
-use super::retention::MissedDeletion;
 use super::rule::Rule;
-use super::terms::{ClaimSpec, Label, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec};
+use super::spec::{ClaimSpec, HOSTNAME, Label, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec, ZONE};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use alloc::sync::Arc;
@@ -176,7 +175,7 @@ impl Pod {
     }
 
     /// Whether the scheduler no longer counts it.
-    pub(super) const fn ended(&self) -> bool {
+    pub(crate) const fn ended(&self) -> bool {
         self.gone || self.finished()
     }
 
@@ -351,13 +350,13 @@ impl Workload {
     }
 
     /// The revision at which a StatefulSet creates the pod with this ordinal.
-    pub(super) fn revision_for(&self, ordinal: u32) -> u32 {
+    pub(crate) fn revision_for(&self, ordinal: u32) -> u32 {
         let old = self.old_templates.first().filter(|_| ordinal < self.spec.stateful.partition);
         old.map_or(self.revision, |(revision, _)| *revision)
     }
 
     /// Makes `revision` the current one, and keeps the previous template for its remaining pods.
-    pub(super) fn switch_to(&mut self, revision: u32, template: Arc<PodSpec>) {
+    pub(crate) fn switch_to(&mut self, revision: u32, template: Arc<PodSpec>) {
         self.old_templates.retain(|(old, _)| *old != revision);
         self.spec.template = (*template).clone();
         let previous = core::mem::replace(&mut self.template, template);
@@ -374,7 +373,124 @@ impl Workload {
 
 impl Pod {
     /// Whether neither object nor process is left.
-    pub(super) fn over(&self) -> bool {
+    pub(crate) fn over(&self) -> bool {
         self.gone && !self.alive && self.mounted.is_none()
+    }
+}
+
+/// The deletion of a stale PVC that a StatefulSet was waiting for. The controller does not watch PVCs, so
+/// it creates the pod only after something else has triggered a sync.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct MissedDeletion {
+    pub(crate) claim: ClaimId,
+    pub(crate) watched: Watched,
+}
+
+/// What triggers a sync when it changes. Scaling does too.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Watched {
+    pub(crate) controller_start: Millis,
+    pub(crate) revision: u32,
+    /// Each pod, whether it is Ready, and whether it is active.
+    pub(crate) pods: Vec<(PodId, bool, bool)>,
+}
+
+impl Claim {
+    /// Whether it asks for more than it has (`spec.resources` against `status.capacity`).
+    #[must_use]
+    pub fn wants_more(&self) -> bool {
+        self.bound && !self.gone && self.capacity.as_ref().is_some_and(|capacity| *capacity < self.spec.size)
+    }
+
+    /// How far its growth has come, if it grows.
+    #[must_use]
+    pub fn condition(&self) -> Option<Condition> {
+        if !self.wants_more() {
+            None
+        } else if self.node_resize.is_some() {
+            Some(Condition::FileSystemResizePending)
+        } else if self.refused.is_some() {
+            Some(Condition::ControllerResizeError)
+        } else {
+            self.work.map(|_| Condition::Resizing)
+        }
+    }
+}
+
+/// The condition of a claim that grows, as Kubernetes names it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Condition {
+    /// The driver is asked.
+    Resizing,
+    /// It refused.
+    ControllerResizeError,
+    /// The node's part is left.
+    FileSystemResizePending,
+}
+
+impl Condition {
+    /// The name of its type.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Condition::Resizing => "Resizing",
+            Condition::ControllerResizeError => "ControllerResizeError",
+            Condition::FileSystemResizePending => "FileSystemResizePending",
+        }
+    }
+}
+
+impl Node {
+    pub(crate) fn new(spec: NodeSpec) -> Node {
+        let mut labels = spec.labels.clone();
+        let mut add = |key: &str, value: &str| {
+            if Label::find(&labels, key).is_none() {
+                labels.push(Label::new(key, value));
+            }
+        };
+        add(HOSTNAME, spec.name.as_str());
+        if let Some(zone) = &spec.zone {
+            add(ZONE, zone.as_str());
+        }
+        Node {
+            spec,
+            labels,
+            gone: None,
+            powered: true,
+            connected: true,
+            served: true,
+            machine: 0,
+            silent: None,
+            answers: None,
+            heard: Millis::ZERO,
+            not_ready: None,
+            queued: None,
+            no_execute: None,
+            cordoned: false,
+            out_of_service: None,
+            in_use: Vec::new(),
+            attached: Vec::new(),
+            unreported: None,
+            doubted: None,
+            pods: Vec::new(),
+        }
+    }
+}
+
+impl Volume {
+    /// A volume that was just made, and is free or reserved.
+    #[must_use]
+    pub fn new(spec: VolumeSpec) -> Volume {
+        let phase = VolumePhase::Available;
+        Volume {
+            spec,
+            claim: None,
+            deleted: None,
+            phase,
+            refused: None,
+            writes: Vec::new(),
+            delete_failing_since: None,
+            delete_retry: None,
+        }
     }
 }

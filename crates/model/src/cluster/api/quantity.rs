@@ -45,7 +45,9 @@ pub struct Quantity {
 
 /// The finest part of a quantity; what is finer is rounded away from zero.
 const NANO: i64 = -9;
+
 const DECIMAL: [&str; 10] = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
+
 const BINARY: [&str; 7] = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
 
 impl Quantity {

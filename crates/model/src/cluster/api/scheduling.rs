@@ -5,17 +5,20 @@
 use super::object::Effect;
 use super::resources::ResourceList;
 use super::selector::{Requirement, Term, met};
-use super::terms::Label;
+use super::spec::Label;
 use crate::place::Name;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The label key that stands for `matchFields` in [`Scheduling::node_affinity`].
 pub const NODE_NAME_FIELD: &str = "metadata.name";
+
 /// The label that the API server sets on every namespace to its name.
 pub const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
+
 /// The label that holds the name of a StatefulSet's pod.
 pub const POD_NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
+
 /// The label that holds the ordinal of a StatefulSet's pod.
 pub const POD_INDEX_LABEL: &str = "apps.kubernetes.io/pod-index";
 

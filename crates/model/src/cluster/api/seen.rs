@@ -1,6 +1,6 @@
 //! A cluster as somebody sees it: what `kubectl get -o yaml` would say of each thing, with names
-//! instead of ids. [`World::resume`](super::World::resume) begins a world in it, and
-//! [`World::seen`](super::World::seen) says a world in these words.
+//! instead of ids. [`World::resume`](crate::cluster::World::resume) begins a world in it, and
+//! [`World::seen`](crate::cluster::World::seen) says a world in these words.
 //!
 //! ```
 //! use tsunagu_model::cluster::seen::{Attachment, Claim, Node, Pod, Seen, Volume};
@@ -37,13 +37,13 @@
 //! evicts nobody ([`Rule::EvictionStopped`]); add a Ready node unless
 //! all of them were seen.
 
-use super::modes::Modes;
+use super::access_modes::Modes;
 use super::object::{Effect, PodPhase, ReplicaSet, VolumePhase, Work};
 use super::quantity::Quantity;
 use super::quota::ResourceQuota;
 use super::rule::Rule;
 use super::snapshot::{Snapshot, SnapshotClass};
-use super::terms::{ClaimName, ClaimSpec, Class, Driver, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec};
+use super::spec::{ClaimName, ClaimSpec, Class, Driver, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec};
 use super::timings::Timings;
 use crate::place::Name;
 use crate::time::{Millis, Pace};
@@ -69,7 +69,7 @@ pub struct Seen {
     /// Its PersistentVolumeClaims: each that a bound volume names.
     pub claims: Vec<Claim>,
     /// Its Deployments and StatefulSets. A pod of a DaemonSet or a Job is given without one; that
-    /// of a DaemonSet has [`Tolerates::Forever`](super::Tolerates::Forever).
+    /// of a DaemonSet has [`Tolerates::Forever`](crate::cluster::Tolerates::Forever).
     pub workloads: Vec<Workload>,
     /// Its pods.
     pub pods: Vec<Pod>,
@@ -77,7 +77,7 @@ pub struct Seen {
     pub quotas: Vec<ResourceQuota>,
     /// Its VolumeAttachments.
     pub attachments: Vec<Attachment>,
-    /// Its VolumeSnapshots. A [`Taken`](super::Taken) names its volume by the place in `volumes`.
+    /// Its VolumeSnapshots. A [`Taken`](crate::cluster::Taken) names its volume by the place in `volumes`.
     pub snapshots: Vec<Snapshot>,
     /// Which values of its timings the world takes from now on.
     pub pace: Pace,

@@ -3,7 +3,7 @@
 //! Source: kubernetes v1.36 apimachinery `pkg/labels`, component-helpers
 //! `scheduling/corev1/nodeaffinity`, `storage/volume/helpers.go` `CheckNodeAffinity`.
 
-use super::terms::Label;
+use super::spec::Label;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -102,7 +102,7 @@ impl Term {
 }
 
 /// Whether one of the terms is met by these labels. Where there are no terms, all are.
-pub(super) fn met(terms: Option<&[Term]>, labels: &[Label]) -> bool {
+pub(crate) fn met(terms: Option<&[Term]>, labels: &[Label]) -> bool {
     terms.is_none_or(|terms| terms.iter().any(|term| term.holds(labels)))
 }
 

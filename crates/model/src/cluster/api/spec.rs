@@ -1,13 +1,12 @@
 //! What people write: drivers, classes, nodes, volumes, claims, pods and workloads.
 
-use super::modes::Modes;
+use super::access_modes::Modes;
 use super::quantity::Quantity;
 use super::quota::QuotaUsage;
 use super::resources::ResourceList;
 use super::rule::Rule;
 use super::scheduling::{Background, Scheduling, Taint};
 use super::selector::{Requirement, Term};
-use super::source::Source;
 use crate::place::{Name, Zone};
 use crate::time::Millis;
 use crate::volume::{AccessMode, Binding, Reclaim};
@@ -25,6 +24,7 @@ pub struct Label {
 
 /// The zone of a node or a volume.
 pub const ZONE: &str = "topology.kubernetes.io/zone";
+
 /// The host of a node. A node has it from its name, unless it was given another.
 pub const HOSTNAME: &str = "kubernetes.io/hostname";
 
@@ -443,4 +443,13 @@ pub enum WorkloadKind {
     Recreate,
     /// A StatefulSet: one pod for each number, one after the other.
     StatefulSet,
+}
+
+/// `dataSource` of a claim, in its own namespace.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Source {
+    /// A VolumeSnapshot.
+    Snapshot(Name),
+    /// A PersistentVolumeClaim.
+    Claim(Name),
 }

@@ -9,15 +9,17 @@
 //! that keep a machine from writing when its disk is taken (fencing): here a process whose disk
 //! was taken may still write.
 
-use super::attach::{Blocker, Call, Forced, Kind, LOOP, Wish};
-use super::backoff::MAX_INTERVAL;
-use super::command::{Actor, Move};
-use super::event::{About, What};
-use super::id::{PodId, VolumeId};
-use super::object::Attachment;
-use super::rule::Rule;
-use super::run::Plans;
-use super::world::{Fault, Flight, Log, World};
+use super::sidecar_backoff::MAX_INTERVAL;
+use super::work_queue::Plans;
+use crate::cluster::api::call::{Call, Forced, Kind};
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{PodId, VolumeId};
+use crate::cluster::api::object::Attachment;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::state::attach::reconciler::{Blocker, on_the_loop};
+use crate::cluster::state::attach::{LOOP, Wish};
+use crate::cluster::state::world::{Fault, Flight, Log, World};
 use crate::place::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
@@ -26,7 +28,7 @@ use alloc::vec::Vec;
 const READ: Millis = Millis(10);
 
 impl World {
-    pub(super) fn plan_attach(&self, plans: &mut Plans) {
+    pub(crate) fn plan_attach(&self, plans: &mut Plans) {
         for flight in &self.flights {
             plans.add(Some(flight.ends), Move::EndCall(flight.call));
         }
@@ -34,22 +36,22 @@ impl World {
     }
 
     /// On the loop's grid, and one loop after the last turn.
-    pub(super) fn when_pass(&self) -> Option<Millis> {
-        let reason = super::attach::on_the_loop(self.pass?);
+    pub(crate) fn when_pass(&self) -> Option<Millis> {
+        let reason = on_the_loop(self.pass?);
         Some(self.passed.map_or(reason, |passed| reason.max(passed + LOOP)))
     }
 
-    pub(super) fn when_call_ends(&self, call: &Call) -> Option<Millis> {
+    pub(crate) fn when_call_ends(&self, call: &Call) -> Option<Millis> {
         self.flights.iter().find(|flight| flight.call == *call).map(|flight| flight.ends)
     }
 
     /// The controller has a reason to look.
-    pub(super) fn poke(&mut self) {
+    pub(crate) fn poke(&mut self) {
         self.pass = Some(self.pass.map_or(self.now, |at| at.min(self.now)));
     }
 
     /// Tells the controller whether a pod wants its volumes, if that changed.
-    pub(super) fn wish(&mut self, id: PodId) {
+    pub(crate) fn wish(&mut self, id: PodId) {
         let pod = &self.pods[id.index()];
         let wants = pod.wants_volumes() && pod.volumes.is_some();
         let (Some(node), true) = (pod.on(), wants != pod.wished) else { return };
@@ -71,7 +73,7 @@ impl World {
     }
 
     /// A volume that is attached from the start.
-    pub(super) fn given_attached(&mut self, volume: VolumeId, node: NodeId) {
+    pub(crate) fn given_attached(&mut self, volume: VolumeId, node: NodeId) {
         if let Err(at) = self.attachment(volume, node) {
             let there = Attachment {
                 volume,
@@ -88,7 +90,7 @@ impl World {
         }
     }
 
-    pub(super) fn pass(&mut self, log: &mut Log) {
+    pub(crate) fn pass(&mut self, log: &mut Log) {
         let now = self.now;
         let mut order: Vec<NodeId> = (0..self.nodes.len() as u32).map(NodeId).collect();
         if self.last_first {
@@ -170,7 +172,7 @@ impl World {
         call.verify && node.gone.is_none() && node.in_use.contains(&call.volume)
     }
 
-    pub(super) fn end_call(&mut self, call: &Call, log: &mut Log) {
+    pub(crate) fn end_call(&mut self, call: &Call, log: &mut Log) {
         let Some(at) = self.flights.iter().position(|flight| flight.call == *call) else { return };
         let fault = self.flights.remove(at).fault;
         let refused = match call.kind {

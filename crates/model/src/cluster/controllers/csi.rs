@@ -8,17 +8,17 @@
 //! other parameters: INVALID_ARGUMENT, ALREADY_EXISTS); a second call about a volume while one is
 //! under way (ABORTED); listing, capacity and probes.
 
-mod mode;
+pub(crate) mod access_mode;
 
-use super::command::Actor;
-use super::event::{About, Event, What};
-use super::id::{PodId, VolumeId};
-use super::rule::Rule;
-use super::world::World;
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::event::{About, Event, What};
+use crate::cluster::api::id::{PodId, VolumeId};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::state::world::World;
 use crate::place::NodeId;
 use alloc::vec::Vec;
 
-pub use mode::Mode;
+pub use access_mode::Mode;
 
 /// A call to a driver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -252,7 +252,7 @@ impl World {
     }
 
     /// Whether a pod of a node sees a volume, other than this one.
-    pub(super) fn published(&self, volume: VolumeId, node: NodeId, but: Option<PodId>) -> bool {
+    pub(crate) fn published(&self, volume: VolumeId, node: NodeId, but: Option<PodId>) -> bool {
         self.nodes[node.index()].pods.iter().filter(|&&pod| Some(pod) != but).any(|pod| {
             let pod = &self.pods[pod.index()];
             pod.mounted.is_some() && pod.volumes.iter().flatten().any(|&other| other == volume)
@@ -260,7 +260,7 @@ impl World {
     }
 
     /// Whether a volume is prepared on a node before pods see it.
-    pub(super) fn stages(&self, volume: VolumeId) -> bool {
+    pub(crate) fn stages(&self, volume: VolumeId) -> bool {
         self.driver_of(volume).is_some_and(|driver| driver.stage)
     }
 

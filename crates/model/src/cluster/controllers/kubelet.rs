@@ -6,21 +6,24 @@
 //! a volume that stays prepared for a pod that is still to
 //! come. A pod's volumes are mounted when all of them can be.
 
-use super::command::{Actor, Move};
-use super::event::{About, What};
-use super::id::{PodId, VolumeId};
-use super::object::{Node, Pod, PodPhase};
-use super::rule::Rule;
-use super::run::Plans;
-use super::set::add;
-use super::world::{Log, World};
+pub(crate) mod page_cache;
+pub(crate) mod writers;
+
+use super::work_queue::Plans;
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{PodId, VolumeId};
+use crate::cluster::api::object::{Node, Pod, PodPhase};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::sorted_set::add;
+use crate::cluster::state::world::{Log, World};
 use crate::place::NodeId;
 use crate::time::{Millis, Timing};
 use crate::volume::AccessMode;
 use alloc::vec::Vec;
 
 impl World {
-    pub(super) fn plan_kubelets(&self, plans: &mut Plans) {
+    pub(crate) fn plan_kubelets(&self, plans: &mut Plans) {
         for (id, node) in self.nodes() {
             plans.add(self.when_answer(id), Move::Answer(id));
             plans.add(self.when_report(id), Move::Report(id));
@@ -42,12 +45,12 @@ impl World {
         }
     }
 
-    pub(super) fn when_answer(&self, id: NodeId) -> Option<Millis> {
+    pub(crate) fn when_answer(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
         node.answers.filter(|_| node.powered && node.connected && node.served)
     }
 
-    pub(super) fn when_report(&self, id: NodeId) -> Option<Millis> {
+    pub(crate) fn when_report(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
         let after = |since: Option<Millis>, length| Some(since?.max(node.heard) + length);
         let change = after(node.unreported, self.takes(|timings| timings.report));
@@ -60,7 +63,7 @@ impl World {
         pod.on().map(|node| &self.nodes[node.index()]).filter(|node| node.answering())
     }
 
-    pub(super) fn when_mount(&self, id: PodId) -> Option<Millis> {
+    pub(crate) fn when_mount(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let waits = pod.active() && !pod.finished() && !pod.alive && pod.mounted.is_none();
         self.kubelet(pod)?;
@@ -75,14 +78,14 @@ impl World {
         heard.then(|| deleted.max(node.heard))
     }
 
-    pub(super) fn when_start(&self, id: PodId) -> Option<Millis> {
+    pub(crate) fn when_start(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let waits = !pod.alive && pod.phase == PodPhase::Pending && self.told_to_end(pod).is_none();
         let since = pod.mounted.filter(|_| waits)?;
         Some(since + self.takes(|timings| timings.start))
     }
 
-    pub(super) fn when_stop(&self, id: PodId) -> Option<Millis> {
+    pub(crate) fn when_stop(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let asked = self.told_to_end(pod).filter(|_| pod.alive)?;
         let latest = self.timings.stop.latest.max(pod.spec.termination_grace);
@@ -90,7 +93,7 @@ impl World {
     }
 
     /// A pod that never ran has nothing to end, and one whose node was off has nothing mounted.
-    pub(super) fn when_unmount(&self, id: PodId) -> Option<Millis> {
+    pub(crate) fn when_unmount(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         if pod.finished() && pod.deleted.is_none() {
             return pod.mounted.map(|since| since + self.takes(|timings| timings.unmount));
@@ -103,7 +106,7 @@ impl World {
     }
 
     /// Why the volumes of a pod that has its node cannot be mounted now.
-    pub(super) fn mount_blocked(&self, pod: &Pod) -> Option<(Rule, Option<VolumeId>)> {
+    pub(crate) fn mount_blocked(&self, pod: &Pod) -> Option<(Rule, Option<VolumeId>)> {
         let node = &self.nodes[pod.on()?.index()];
         if node.gone.is_some() {
             return Some((Rule::NodeGone, None));
@@ -148,7 +151,7 @@ impl World {
         (driver.one_target && mode.one_target()).then_some(Rule::SecondTarget)
     }
 
-    pub(super) fn mount(&mut self, id: PodId, log: &mut Log) {
+    pub(crate) fn mount(&mut self, id: PodId, log: &mut Log) {
         self.tell_staging(id, What::Staged, log);
         self.expand_at_mount(id, log);
         self.pods[id.index()].mounted = Some(self.now);
@@ -168,7 +171,7 @@ impl World {
         }
     }
 
-    pub(super) fn start(&mut self, id: PodId, log: &mut Log) {
+    pub(crate) fn start(&mut self, id: PodId, log: &mut Log) {
         let (now, heard) = (self.now, self.kubelet(&self.pods[id.index()]).is_some());
         let pod = &mut self.pods[id.index()];
         pod.alive = true;
@@ -181,7 +184,7 @@ impl World {
         self.changed();
     }
 
-    pub(super) fn stop(&mut self, id: PodId, log: &mut Log) {
+    pub(crate) fn stop(&mut self, id: PodId, log: &mut Log) {
         let (now, heard) = (self.now, self.kubelet(&self.pods[id.index()]).is_some());
         let pod = &mut self.pods[id.index()];
         (pod.alive, pod.mounted) = (false, Some(now));
@@ -195,7 +198,7 @@ impl World {
 
     /// A pod's process ends by itself. One of a workload is started again, and of a node that is
     /// not heard nobody tells.
-    pub(super) fn finish_pod(&mut self, id: PodId, well: bool, log: &mut Log) {
+    pub(crate) fn finish_pod(&mut self, id: PodId, well: bool, log: &mut Log) {
         let pod = &self.pods[id.index()];
         let about = About::pod(id).on(pod.on());
         if pod.owner.is_some() || !pod.alive || self.kubelet(pod).is_none() {
@@ -211,7 +214,7 @@ impl World {
         self.changed();
     }
 
-    pub(super) fn unmount(&mut self, id: PodId, log: &mut Log) {
+    pub(crate) fn unmount(&mut self, id: PodId, log: &mut Log) {
         self.end_writing(id);
         let heard = self.kubelet(&self.pods[id.index()]).is_some();
         let pod = &mut self.pods[id.index()];
@@ -240,7 +243,7 @@ impl World {
     }
 
     /// The volumes that the kubelet of a node uses: what its pods want or have mounted.
-    pub(super) fn volumes_in_use(&self, node: NodeId) -> Vec<VolumeId> {
+    pub(crate) fn volumes_in_use(&self, node: NodeId) -> Vec<VolumeId> {
         let mut volumes = Vec::new();
         for id in &self.nodes[node.index()].pods {
             let pod = &self.pods[id.index()];
@@ -255,14 +258,14 @@ impl World {
     }
 
     /// The pods of a node changed, and perhaps what it has to report.
-    pub(super) fn touch(&mut self, id: NodeId) {
+    pub(crate) fn touch(&mut self, id: NodeId) {
         let differs = self.volumes_in_use(id) != self.nodes[id.index()].in_use;
         let now = self.now;
         let unreported = &mut self.nodes[id.index()].unreported;
         *unreported = if differs { unreported.or(Some(now)) } else { None };
     }
 
-    pub(super) fn report(&mut self, id: NodeId, log: &mut Log) {
+    pub(crate) fn report(&mut self, id: NodeId, log: &mut Log) {
         let volumes = self.volumes_in_use(id);
         let about = About::node(id).many(volumes.len());
         self.controller.saw_in_use(id, &volumes);

@@ -14,10 +14,10 @@
 //! back-off of static pods that crash meanwhile, up to 5 min; calls to drivers end when their
 //! answer can be written down.
 
-use super::command::{Actor, Move};
-use super::event::{About, What};
-use super::run::Plans;
-use super::world::{Log, World};
+use super::work_queue::Plans;
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::state::world::{Log, World};
 use crate::time::Millis;
 
 /// How long a controller that leads goes on without renewing its lease.
@@ -31,24 +31,24 @@ impl World {
     }
 
     /// Whether no controller leads that can write, so that only kubelets move.
-    pub(super) fn idle(&self) -> bool {
+    pub(crate) fn idle(&self) -> bool {
         self.unwritable.is_some() || self.lead.is_some()
     }
 
-    pub(super) fn plan_lead(&self, plans: &mut Plans) {
+    pub(crate) fn plan_lead(&self, plans: &mut Plans) {
         plans.add(self.when_lead(), Move::Lead);
     }
 
-    pub(super) fn when_lead(&self) -> Option<Millis> {
+    pub(crate) fn when_lead(&self) -> Option<Millis> {
         self.lead.filter(|_| self.unwritable.is_none())
     }
 
-    pub(super) fn take_lead(&mut self, log: &mut Log) {
+    pub(crate) fn take_lead(&mut self, log: &mut Log) {
         self.lead = None;
         self.begin_anew(log);
     }
 
-    pub(super) fn stop_writing(&mut self, log: &mut Log) {
+    pub(crate) fn stop_writing(&mut self, log: &mut Log) {
         let now = self.now;
         if self.unwritable.is_some() {
             return self.tell(log, Actor::Nature, What::NothingToDo, About::default());
@@ -61,7 +61,7 @@ impl World {
         self.tell(log, Actor::Nature, What::Unwritable, About::default());
     }
 
-    pub(super) fn resume_writing(&mut self, log: &mut Log) {
+    pub(crate) fn resume_writing(&mut self, log: &mut Log) {
         let now = self.now;
         let Some(since) = self.unwritable.take() else {
             return self.tell(log, Actor::Nature, What::NothingToDo, About::default());
@@ -76,5 +76,19 @@ impl World {
             self.lead = Some(now + self.takes(|timings| timings.lead));
         }
         self.tell(log, Actor::Nature, What::Writable, About::default());
+    }
+
+    /// Everything that controllers only remember begins anew.
+    pub(crate) fn begin_anew(&mut self, log: &mut Log) {
+        let now = self.now;
+        self.counted = now;
+        self.controller.restart();
+        for node in &mut self.nodes {
+            node.no_execute = node.no_execute.map(|_| now);
+            node.gone = node.gone.map(|_| now);
+        }
+        self.tell(log, Actor::Nature, What::Restarted, About::default());
+        self.poke();
+        self.changed();
     }
 }

@@ -2,12 +2,12 @@
 //!
 //! Source: kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`.
 
-use super::command::{Actor, Move};
-use super::event::{About, What};
-use super::object::{Node, PodPhase};
-use super::run::Plans;
-use super::world::{Log, World};
-use super::zones::Shift;
+use super::work_queue::Plans;
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::object::{Node, PodPhase};
+use crate::cluster::state::world::{Log, World};
+use crate::cluster::state::zones::Shift;
 use crate::place::{NodeId, Zone};
 use crate::time::Millis;
 use alloc::vec::Vec;
@@ -16,14 +16,14 @@ use alloc::vec::Vec;
 const QUEUE: Millis = Millis(100);
 
 impl World {
-    pub(super) fn plan_lifecycle(&self, plans: &mut Plans) {
+    pub(crate) fn plan_lifecycle(&self, plans: &mut Plans) {
         for (id, _) in self.nodes() {
             plans.add(self.when_lose(id), Move::Lose(id));
             plans.add(self.when_taint(id), Move::Taint(id));
         }
     }
 
-    pub(super) fn when_lose(&self, id: NodeId) -> Option<Millis> {
+    pub(crate) fn when_lose(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
         let unheard = self.unheard(node).filter(|_| node.ready())?;
         Some(unheard + self.takes(|timings| timings.lost))
@@ -31,24 +31,24 @@ impl World {
 
     /// Since when the controller that leads has not heard of a node: one that began later counts
     /// from then.
-    pub(super) fn unheard(&self, node: &Node) -> Option<Millis> {
+    pub(crate) fn unheard(&self, node: &Node) -> Option<Millis> {
         node.silent.map(|since| since.max(self.lead.unwrap_or(self.counted)))
     }
 
-    pub(super) fn when_taint(&self, id: NodeId) -> Option<Millis> {
+    pub(crate) fn when_taint(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
         let queued = node.queued?;
         let outlook = self.zones.all().iter().find(|outlook| outlook.zone == node.spec.zone)?;
         outlook.rate?;
         // First come, first served.
-        let before = |(other, found): (NodeId, &super::object::Node)| {
+        let before = |(other, found): (NodeId, &Node)| {
             let queued = found.queued.is_some_and(|at| (at, other) < (queued, id));
             queued && found.spec.zone == node.spec.zone
         };
         (!self.nodes().any(before)).then_some((queued + QUEUE).max(outlook.next))
     }
 
-    pub(super) fn lose(&mut self, id: NodeId, log: &mut Log) {
+    pub(crate) fn lose(&mut self, id: NodeId, log: &mut Log) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
         (node.not_ready, node.queued) = (Some(now), Some(now));
@@ -62,7 +62,7 @@ impl World {
         self.changed();
     }
 
-    pub(super) fn taint(&mut self, id: NodeId, log: &mut Log) {
+    pub(crate) fn taint(&mut self, id: NodeId, log: &mut Log) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
         (node.queued, node.no_execute) = (None, Some(now));
@@ -74,7 +74,7 @@ impl World {
     }
 
     /// The kubelet of a node answers again: Ready, and no taint.
-    pub(super) fn answer(&mut self, id: NodeId, log: &mut Log) {
+    pub(crate) fn answer(&mut self, id: NodeId, log: &mut Log) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
         (node.answers, node.silent, node.heard) = (None, None, now);
@@ -98,7 +98,7 @@ impl World {
     }
 
     /// What the kubelet of a node tells of its pods when it is heard again.
-    pub(super) fn reread(&mut self, id: NodeId) {
+    pub(crate) fn reread(&mut self, id: NodeId) {
         let now = self.now;
         for id in self.nodes[id.index()].pods.clone() {
             let pod = &mut self.pods[id.index()];
@@ -117,7 +117,7 @@ impl World {
 
     /// How many nodes of each zone are well; when all zones are down, taints are taken back and
     /// nobody is evicted.
-    pub(super) fn look_at_zones(&mut self, log: &mut Log) {
+    pub(crate) fn look_at_zones(&mut self, log: &mut Log) {
         let mut seen: Vec<(Option<Zone>, u32, u32)> = Vec::new();
         for node in self.nodes.iter().filter(|node| node.gone.is_none()) {
             let at = seen.iter().position(|zone| zone.0 == node.spec.zone);

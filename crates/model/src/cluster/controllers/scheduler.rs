@@ -4,33 +4,29 @@
 //! first filter that says no, in the order of the default plugins.
 //!
 //! A pod that waits can miss the event that would let it be placed, by a race between its own try and
-//! the event: seen on a real control plane. Here that is chance ([`Command::MissEvent`](super::Command::MissEvent)).
+//! the event: seen on a real control plane. Here that is chance ([`Command::MissEvent`](crate::cluster::Command::MissEvent)).
 //!
 //! Left out: exact scores (see `rank`); the queue's back-off (a pod is tried again
 //! as soon as something changed); CSIStorageCapacity; the 600 s after which a pod whose volumes
 //! are not made goes back to the queue.
 
-mod limits;
-mod node_fit;
-mod restrictions;
-mod topology;
-pub(super) mod zone;
+pub(crate) mod node_fit;
+pub(crate) mod node_volume_limits;
+pub(crate) mod topology;
+pub(crate) mod volume_restrictions;
+pub(crate) mod volume_zone;
 
-pub use restrictions::SinglePods;
-pub use zone::VolumeZones;
-
-use super::Actor;
-use super::command::Move;
-use super::event::{About, What};
-use super::id::{ClaimId, PodId, VolumeId};
-use super::object::{Pod, Volume};
-use super::quantity::Quantity;
-use super::rule::Rule;
-use super::run::Plans;
-use super::selector::{Requirement, met};
-use super::set::add;
-use super::terms::{Label, VolumeSpec};
-use super::world::{Log, World};
+use super::work_queue::Plans;
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::object::{Pod, Volume};
+use crate::cluster::api::quantity::Quantity;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::selector::{Requirement, met};
+use crate::cluster::api::spec::{Label, VolumeSpec};
+use crate::cluster::sorted_set::add;
+use crate::cluster::state::world::{Log, World};
 use crate::hash::fnv_1a;
 use crate::place::NodeId;
 use crate::time::Millis;
@@ -38,7 +34,8 @@ use alloc::vec::Vec;
 use core::cell::OnceCell;
 use core::cmp::Reverse;
 use topology::Topology;
-use zone::Named;
+use volume_restrictions::SinglePods;
+use volume_zone::{Named, VolumeZones};
 
 /// What a pod asks of every node.
 struct Asked<'w> {
@@ -57,7 +54,7 @@ struct Asked<'w> {
 type Choice = Vec<(ClaimId, Option<VolumeId>)>;
 
 impl World {
-    pub(super) fn plan_scheduler(&self, plans: &mut Plans) {
+    pub(crate) fn plan_scheduler(&self, plans: &mut Plans) {
         let order = |id: PodId| (Reverse(self.pods[id.index()].spec.priority), self.draw(id, u32::MAX), id);
         let mut queue = Vec::new();
         for &id in &self.live {
@@ -69,13 +66,13 @@ impl World {
     }
 
     /// A reproducible pseudo-random number for one choice about a pod; `None` without a placement seed.
-    pub(super) fn draw(&self, pod: PodId, choice: u32) -> Option<u32> {
+    pub(crate) fn draw(&self, pod: PodId, choice: u32) -> Option<u32> {
         let input = [choice, pod.0, self.placement_seed?].map(u32::to_le_bytes);
         // FNV mixes nearby inputs poorly in one round.
         Some(fnv_1a(&fnv_1a(input.as_flattened()).to_be_bytes()))
     }
 
-    pub(super) fn when_schedule(&self, id: PodId) -> Option<Millis> {
+    pub(crate) fn when_schedule(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let waits = pod.node.is_none() && pod.active() && pod.spec.node_name.is_none();
         if let Some(since) = pod.missed.filter(|_| waits) {
@@ -89,7 +86,7 @@ impl World {
         due.then_some(self.now)
     }
 
-    pub(super) fn schedule(&mut self, id: PodId, log: &mut Log) {
+    pub(crate) fn schedule(&mut self, id: PodId, log: &mut Log) {
         if let Some(node) = self.pods[id.index()].chosen {
             match self.after_choice(&self.pods[id.index()]) {
                 Some(true) => self.assign(id, node, log),
@@ -142,7 +139,7 @@ impl World {
     }
 
     /// The best feasible node, or how many nodes each reason excludes.
-    pub(super) fn find_node(&self, id: PodId) -> Result<(NodeId, Choice), Vec<(Rule, u32)>> {
+    pub(crate) fn find_node(&self, id: PodId) -> Result<(NodeId, Choice), Vec<(Rule, u32)>> {
         let here = || self.nodes().filter(|(_, node)| node.gone.is_none());
         let asked = self.asked(id).map_err(|rule| Vec::from([(rule, here().count() as u32)]))?;
         let mut best: Option<([u64; 4], NodeId, Choice)> = None;
@@ -273,7 +270,7 @@ impl World {
     }
 
     /// A pod has its node from now on.
-    pub(super) fn assign(&mut self, id: PodId, node: NodeId, log: &mut Log) {
+    pub(crate) fn assign(&mut self, id: PodId, node: NodeId, log: &mut Log) {
         let pod = &mut self.pods[id.index()];
         pod.node = Some((node, self.now));
         pod.chosen = None;

@@ -6,28 +6,29 @@
 //! Nothing in a cluster shows how much of the current interval has passed. So once the cause of a failure
 //! is removed, the next retry comes at any time within one interval, depending on the pace.
 
-use super::object::Work;
-use super::world::World;
+use crate::cluster::api::object::Work;
+use crate::cluster::state::world::World;
 use crate::time::{Millis, Timing};
 
-pub(super) const MAX_INTERVAL: Millis = Millis::minutes(5);
+pub(crate) const MAX_INTERVAL: Millis = Millis::minutes(5);
+
 /// Enough to take any initial interval to [`MAX_INTERVAL`].
 const MAX_DOUBLINGS: u32 = 20;
 
 impl World {
     /// The interval that follows this many consecutive failures.
-    pub(super) fn retry_interval(&self, failures: u32) -> Millis {
+    pub(crate) fn retry_interval(&self, failures: u32) -> Millis {
         let factor = 1 << failures.saturating_sub(1).min(MAX_DOUBLINGS);
         Millis(self.takes(|timings| timings.retry).0.saturating_mul(factor)).min(MAX_INTERVAL)
     }
 
     /// Schedules the retry of a call that has just failed, after `failures` earlier failures.
-    pub(super) fn again(&self, failures: u32) -> Work {
+    pub(crate) fn again(&self, failures: u32) -> Work {
         Work::Again(self.now + self.retry_interval(failures + 1), failures + 1)
     }
 
     /// When a sidecar that retries at this interval notices that the cause of its failures has just gone.
-    pub(super) fn next_retry(&self, interval: Millis) -> Millis {
+    pub(crate) fn next_retry(&self, interval: Millis) -> Millis {
         let latest = interval.min(MAX_INTERVAL);
         self.now + Timing { earliest: Millis::ZERO, usual: Millis(latest.0 / 2), latest }.at(self.pace)
     }

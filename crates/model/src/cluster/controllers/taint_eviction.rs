@@ -3,16 +3,16 @@
 //! Source: kubernetes v1.36 `pkg/controller/tainteviction/taint_eviction.go`. It sets a deletion
 //! timestamp and removes nothing. Its timers are memory: a restart begins them anew.
 
-use super::command::Move;
-use super::id::PodId;
-use super::object::Effect;
-use super::run::Plans;
-use super::terms::Tolerates;
-use super::world::World;
+use super::work_queue::Plans;
+use crate::cluster::api::command::Move;
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::Effect;
+use crate::cluster::api::spec::Tolerates;
+use crate::cluster::state::world::World;
 use crate::time::Millis;
 
 impl World {
-    pub(super) fn plan_eviction(&self, plans: &mut Plans) {
+    pub(crate) fn plan_eviction(&self, plans: &mut Plans) {
         for (_, node) in self.nodes() {
             let executes = matches!(node.out_of_service, Some((Effect::NoExecute, _)));
             if executes || node.no_execute.is_some() {
@@ -21,7 +21,7 @@ impl World {
         }
     }
 
-    pub(super) fn when_evict(&self, id: PodId) -> Option<Millis> {
+    pub(crate) fn when_evict(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         let (node, bound) = pod.node.filter(|_| pod.active())?;
         let node = &self.nodes[node.index()];

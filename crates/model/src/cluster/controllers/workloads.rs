@@ -6,18 +6,21 @@
 //! Left out: progress deadlines, which change nothing but a condition;
 //! proportional scaling of a Deployment in the middle of a rollout.
 
-use super::command::{Actor, Move};
-use super::event::{About, What};
-use super::id::{PodId, WorkloadId};
-use super::object::{Owner, Pod, PodPhase, ReplicaSet, Workload};
-use super::rule::Rule;
-use super::run::Plans;
-use super::scheduling::{POD_INDEX_LABEL, POD_NAME_LABEL};
-use super::terms::{ClaimSpec, Label, PodSpec, WorkloadKind};
-use super::world::{Log, World};
+pub(crate) mod pvc_retention;
+
+use super::work_queue::Plans;
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{PodId, WorkloadId};
+use crate::cluster::api::object::{Owner, Pod, PodPhase, ReplicaSet, Workload};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::scheduling::{POD_INDEX_LABEL, POD_NAME_LABEL};
+use crate::cluster::api::spec::{ClaimSpec, Label, PodSpec, WorkloadKind};
+use crate::cluster::state::world::{Log, World};
 use crate::place::Name;
 use crate::time::Millis;
-use alloc::string::{String, ToString};
+use alloc::string::String;
+use alloc::string::ToString;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
@@ -38,20 +41,20 @@ enum Step {
 }
 
 impl World {
-    pub(super) fn plan_workloads(&self, plans: &mut Plans) {
+    pub(crate) fn plan_workloads(&self, plans: &mut Plans) {
         for (id, _) in self.workloads() {
             plans.add(self.when_sync(id), Move::Sync(id));
         }
     }
 
-    pub(super) fn when_sync(&self, id: WorkloadId) -> Option<Millis> {
+    pub(crate) fn when_sync(&self, id: WorkloadId) -> Option<Millis> {
         if self.workloads[id.index()].missed_deletion.is_some() {
             return self.is_woken(id).then_some(self.now);
         }
         self.next_step(&self.workloads[id.index()]).map(|_| self.now)
     }
 
-    pub(super) fn sync(&mut self, id: WorkloadId, log: &mut Log) {
+    pub(crate) fn sync(&mut self, id: WorkloadId, log: &mut Log) {
         self.workloads[id.index()].missed_deletion = None;
         while let Some(step) = self.next_step(&self.workloads[id.index()]) {
             match step {
@@ -172,26 +175,26 @@ impl World {
     }
 
     /// The versions of which a workload has pods or a ReplicaSet.
-    pub(super) fn revisions<'w>(&'w self, workload: &'w Workload) -> impl Iterator<Item = u32> + 'w {
+    pub(crate) fn revisions<'w>(&'w self, workload: &'w Workload) -> impl Iterator<Item = u32> + 'w {
         let pods = self.owned(workload).filter_map(|(_, pod)| Some(pod.owner?.revision));
         workload.sets.iter().map(|set| set.revision).chain(pods)
     }
 
     /// The newest version that a workload has had, as far as anything is left of it.
-    pub(super) fn newest(&self, id: WorkloadId) -> u32 {
+    pub(crate) fn newest(&self, id: WorkloadId) -> u32 {
         let workload = &self.workloads[id.index()];
         self.revisions(workload).max().unwrap_or_default().max(workload.revision)
     }
 
     /// The quota that keeps a ReplicaSet of this workload below its replica count.
-    pub(super) fn replica_set_quota(&self, workload: &Workload) -> Option<&Name> {
+    pub(crate) fn replica_set_quota(&self, workload: &Workload) -> Option<&Name> {
         let short = |set: &&ReplicaSet| (self.of_set(workload, set.revision).count() as u32) < set.replicas;
         let mut templates = workload.sets.iter().filter(short).map(|set| workload.template_of(set.revision));
         templates.find_map(|template| Some(&self.rejecting_quota(template, &[])?.name))
     }
 
     /// The StatefulSet pod with this ordinal.
-    pub(super) fn replica(&self, workload: &Workload, ordinal: u32) -> Option<(PodId, &Pod)> {
+    pub(crate) fn replica(&self, workload: &Workload, ordinal: u32) -> Option<(PodId, &Pod)> {
         let ordinal_of = |id: &PodId| self.pods[id.index()].owner.map(|owner| owner.ordinal);
         let id = workload.pods[workload.pods.binary_search_by_key(&Some(ordinal), ordinal_of).ok()?];
         Some((id, &self.pods[id.index()]))
@@ -245,7 +248,7 @@ impl World {
     }
 
     /// What keeps a StatefulSet from creating a pod: an old pod or PVC of the same name, or a quota.
-    pub(super) fn kept_back(&self, workload: &Workload, ordinal: u32) -> Option<(Rule, About)> {
+    pub(crate) fn kept_back(&self, workload: &Workload, ordinal: u32) -> Option<(Rule, About)> {
         let name = Name::numbered(&(String::from(workload.name().as_str()) + "-"), ordinal as usize);
         let about = About::default();
         if let Some(pod) = self.pod_named(&workload.spec.template.namespace, &name) {
@@ -295,7 +298,7 @@ impl World {
     }
 
     /// A pod is one of its workload's from now on, in the order of their numbers.
-    pub(super) fn count_in(&mut self, id: WorkloadId, pod: PodId, ordinal: u32) {
+    pub(crate) fn count_in(&mut self, id: WorkloadId, pod: PodId, ordinal: u32) {
         let before = |other: &PodId| {
             let owner = self.pods[other.index()].owner;
             owner.is_some_and(|owner| owner.ordinal <= ordinal)
@@ -327,7 +330,7 @@ impl World {
         }
     }
 
-    pub(super) fn add_pod(
+    pub(crate) fn add_pod(
         &mut self,
         name: Name,
         spec: Arc<PodSpec>,
@@ -369,7 +372,7 @@ impl World {
     }
 
     /// A pod is asked to end. One without a node is gone at once.
-    pub(super) fn terminate(&mut self, id: PodId, actor: Actor, log: &mut Log) {
+    pub(crate) fn terminate(&mut self, id: PodId, actor: Actor, log: &mut Log) {
         let now = self.now;
         let pod = &mut self.pods[id.index()];
         pod.deleted.get_or_insert(now);
@@ -385,7 +388,7 @@ impl World {
     }
 
     /// A pod's object goes; its process may be left.
-    pub(super) fn remove_pod(&mut self, id: PodId, actor: Actor, log: &mut Log) {
+    pub(crate) fn remove_pod(&mut self, id: PodId, actor: Actor, log: &mut Log) {
         let pod = &mut self.pods[id.index()];
         let node = pod.on().or(pod.chosen.take());
         if !pod.gone {
@@ -414,6 +417,6 @@ impl World {
 }
 
 /// `data-web-0`
-pub(super) fn own_claim(template: &ClaimSpec, pod: &Name) -> Name {
+pub(crate) fn own_claim(template: &ClaimSpec, pod: &Name) -> Name {
     Name::made(&(String::from(template.name.as_str()) + "-" + pod.as_str()))
 }

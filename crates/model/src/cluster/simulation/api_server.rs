@@ -1,14 +1,15 @@
 //! What people, machines and chance do. Checks stand before changes, in the order of
-//! [`Rule::ALL`](super::Rule::ALL).
+//! [`Rule::ALL`](crate::cluster::Rule::ALL).
 
-use super::command::{Actor, Command};
-use super::event::{About, What};
-use super::id::{ClaimId, PodId, VolumeId, WorkloadId};
-use super::object::{Effect, Node, Workload};
-use super::quantity::Quantity;
-use super::rule::{Refusal, Rule};
-use super::terms::{ClaimSpec, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
-use super::world::{Fault, Log, World, refuse};
+use crate::cluster::api::call::Call;
+use crate::cluster::api::command::{Actor, Command};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
+use crate::cluster::api::object::{Effect, Node, Workload};
+use crate::cluster::api::quantity::Quantity;
+use crate::cluster::api::rule::{Refusal, Rule};
+use crate::cluster::api::spec::{ClaimSpec, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
+use crate::cluster::state::world::{Fault, Log, World, refuse};
 use crate::place::NodeId;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -16,7 +17,7 @@ use alloc::vec::Vec;
 type Answer = Result<(), Refusal>;
 
 impl World {
-    pub(super) fn ask_api(&mut self, command: &Command, log: &mut Log) -> Answer {
+    pub(crate) fn ask_api(&mut self, command: &Command, log: &mut Log) -> Answer {
         if self.unwritable.is_some() && command.actor() == Actor::Person {
             return refuse(Rule::NoWrites, About::default());
         }
@@ -103,7 +104,7 @@ impl World {
         self.node(id).map_or_else(|| refuse(Rule::UnknownNode, About::node(id)), |_| Ok(()))
     }
 
-    pub(super) fn living_pod(&self, id: PodId) -> Answer {
+    pub(crate) fn living_pod(&self, id: PodId) -> Answer {
         match self.pod(id) {
             Some(pod) if !pod.gone => Ok(()),
             _ => refuse(Rule::UnknownPod, About::pod(id)),
@@ -134,18 +135,6 @@ impl World {
         World::check_claim(spec)?;
         self.add_claim(spec.clone(), Actor::Person, log);
         Ok(())
-    }
-
-    pub(super) fn add_claim(&mut self, spec: ClaimSpec, actor: Actor, log: &mut Log) {
-        let id = ClaimId(self.claims.len() as u32);
-        let class = self.late_default(&spec);
-        let claim = self.new_claim(spec);
-        self.claims.push(claim);
-        self.tell(log, actor, What::ClaimCreated, About::claim(id));
-        if let Some(class) = class {
-            self.give_default(id, class, actor, log);
-        }
-        self.changed();
     }
 
     fn delete_claim(&mut self, id: ClaimId, log: &mut Log) -> Answer {
@@ -443,20 +432,6 @@ impl World {
         Ok(())
     }
 
-    /// Everything that controllers only remember begins anew.
-    pub(super) fn begin_anew(&mut self, log: &mut Log) {
-        let now = self.now;
-        self.counted = now;
-        self.controller.restart();
-        for node in &mut self.nodes {
-            node.no_execute = node.no_execute.map(|_| now);
-            node.gone = node.gone.map(|_| now);
-        }
-        self.tell(log, Actor::Nature, What::Restarted, About::default());
-        self.poke();
-        self.changed();
-    }
-
     fn remove_attachment(&mut self, volume: VolumeId, node: NodeId, log: &mut Log) -> Answer {
         let about = About::volume(volume).on(Some(node));
         let Ok(at) = self.attachment(volume, node) else { return refuse(Rule::UnknownAttachment, about) };
@@ -484,7 +459,7 @@ impl World {
 
     fn fault_call(&mut self, volume: VolumeId, node: NodeId, fault: Fault, log: &mut Log) -> Answer {
         let about = About::volume(volume).on(Some(node));
-        let is = |call: &super::attach::Call| call.volume == volume && call.node == node;
+        let is = |call: &Call| call.volume == volume && call.node == node;
         let Some(flight) = self.flights.iter_mut().find(|flight| is(&flight.call)) else {
             return refuse(Rule::UnknownAttachment, about);
         };

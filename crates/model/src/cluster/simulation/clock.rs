@@ -1,37 +1,13 @@
 //! Time and turns: what is due, when the next thing is, and how a command is carried out.
 
-use super::command::{Actor, Command, Move};
-use super::event::{About, Event, What};
-use super::rule::Refusal;
-use super::world::{Log, World};
 use crate::Model;
+use crate::cluster::api::command::{Actor, Command, Move};
+use crate::cluster::api::event::{About, Event, What};
+use crate::cluster::api::rule::Refusal;
+use crate::cluster::controllers::work_queue::Plans;
+use crate::cluster::state::world::{Log, World};
 use crate::time::Millis;
 use alloc::vec::Vec;
-
-/// What controllers are about to do, each with its moment.
-pub(super) struct Plans<'w> {
-    world: &'w World,
-    /// Those that are due, in the fixed order of controllers and things.
-    due: Vec<Move>,
-    /// The first moment at which another will be.
-    wake: Option<Millis>,
-
-    /// No controller leads: only kubelets move.
-    idle: bool,
-}
-
-impl Plans<'_> {
-    pub(super) fn add(&mut self, when: Option<Millis>, made: Move) {
-        if self.idle && made.controls() {
-            return;
-        }
-        let when = when.and_then(|at| self.world.delayed(made, at));
-        match when {
-            Some(at) if at <= self.world.now => self.due.push(made),
-            _ => self.wake = self.wake.into_iter().chain(when).min(),
-        }
-    }
-}
 
 /// One controller's plans.
 type Planner = fn(&World, &mut Plans);
@@ -84,7 +60,7 @@ impl World {
     }
 
     /// Lets controllers move and time pass until `end`, or until nothing moves any more.
-    pub(super) fn run(&mut self, end: Millis, log: &mut Log) {
+    pub(crate) fn run(&mut self, end: Millis, log: &mut Log) {
         loop {
             let mut wake = None;
             for _ in 0..TURNS {

@@ -2,11 +2,11 @@
 //!
 //! Source: Kubernetes v1.36, `pkg/registry/core/pod/storage/eviction.go` and `kubectl/pkg/drain`.
 
-use super::command::Actor;
-use super::id::PodId;
-use super::object::{Pod, PodPhase};
-use super::scheduling::PodSelector;
-use super::world::{Log, World};
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::{Pod, PodPhase};
+use crate::cluster::api::scheduling::PodSelector;
+use crate::cluster::state::world::{Log, World};
 use crate::place::Name;
 use crate::time::Millis;
 use alloc::vec::Vec;
@@ -48,7 +48,7 @@ impl DisruptionBudget {
 
 impl World {
     /// Evicts `pods` as the budgets allow, until all are evicted, nothing changes any more, or `deadline`.
-    pub(super) fn evict_all(
+    pub(crate) fn evict_all(
         &mut self,
         pods: &[PodId],
         budgets: &[DisruptionBudget],
@@ -76,7 +76,7 @@ impl World {
     }
 
     /// What keeps a drain waiting for a pod; `None` once the pod is gone.
-    pub(super) fn drain_blocker(&self, id: PodId, budgets: &[DisruptionBudget]) -> Option<DrainBlocker> {
+    pub(crate) fn drain_blocker(&self, id: PodId, budgets: &[DisruptionBudget]) -> Option<DrainBlocker> {
         let rejection = || self.check_eviction(id, budgets).err().unwrap_or(DrainBlocker::StuckTerminating);
         (!self.pods[id.index()].gone).then(rejection)
     }

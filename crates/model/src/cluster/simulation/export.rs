@@ -1,15 +1,15 @@
-//! What somebody would see of a world: see [`seen`](super::seen). What is gone is not seen, except a
+//! What somebody would see of a world: see [`seen`](crate::cluster::seen). What is gone is not seen, except a
 //! pod whose process was never seen to end, and a node that something still names.
 
-use super::attach::Kind;
-use super::id::{ClaimId, VolumeId};
-use super::object;
-use super::seen::{
+use crate::cluster::api::call::Kind;
+use crate::cluster::api::id::{ClaimId, VolumeId};
+use crate::cluster::api::object;
+use crate::cluster::api::seen::{
     Attachment, CallError, Claim, ClaimOwner, ClaimPhase, Node, Owner, Pod, Seen, Volume, Workload,
 };
-use super::snapshot::{Snapshot, Taken};
-use super::terms::{ClaimName, ClaimSpec, PodSpec, VolumeSpec, WorkloadSpec};
-use super::world::World;
+use crate::cluster::api::snapshot::{Snapshot, Taken};
+use crate::cluster::api::spec::{ClaimName, ClaimSpec, PodSpec, VolumeSpec, WorkloadSpec};
+use crate::cluster::state::world::World;
 use crate::place::{Name, NodeId};
 use alloc::vec::Vec;
 

@@ -3,15 +3,16 @@
 //! What the controllers would have told or concluded at once they are taken to have: a resumed
 //! world that rests stays at rest.
 
-use super::attach::Kind;
-use super::id::{ClaimId, PodId, VolumeId};
-use super::object::{self, Owner, PodPhase, ReplicaSet, Session, VolumePhase};
-use super::seen::{
+use crate::cluster::api::call::Kind;
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::object;
+use crate::cluster::api::object::{Owner, PodPhase, ReplicaSet, Session, VolumePhase};
+use crate::cluster::api::seen::{
     Attachment, BadSeen, Claim, ClaimOwner, ClaimPhase, Node, Pod, Seen, Volume, Workload, Wrong,
 };
-use super::set::add;
-use super::terms::{ClaimName, VolumeSpec, WorkloadKind};
-use super::world::{Flight, Log, World};
+use crate::cluster::api::spec::{ClaimName, VolumeSpec, WorkloadKind};
+use crate::cluster::sorted_set::add;
+use crate::cluster::state::world::{Flight, Log, World};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use alloc::sync::Arc;

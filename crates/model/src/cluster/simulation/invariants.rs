@@ -1,8 +1,8 @@
 //! What holds in every reachable world.
 
-use super::object::VolumePhase;
-use super::set::add;
-use super::world::World;
+use crate::cluster::api::object::VolumePhase;
+use crate::cluster::sorted_set::add;
+use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
 impl World {
@@ -10,7 +10,7 @@ impl World {
     ///
     /// Not among them, because they do not hold: one writer at any time; what is attached is
     /// wanted; a pod that is deleted has stopped. `tests/explore_cluster.rs` finds how.
-    pub(super) fn fault(&self) -> Option<&'static str> {
+    pub(crate) fn fault(&self) -> Option<&'static str> {
         let mut wishes = Vec::new();
         for (id, pod) in self.pods() {
             if pod.wants_volumes() && pod.volumes.is_some() {

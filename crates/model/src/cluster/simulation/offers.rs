@@ -1,15 +1,15 @@
 //! Every move of people and nature worth a button now, allowed or not.
 
-use super::command::Command;
-use super::object::{Effect, VolumePhase};
-use super::world::World;
+use crate::cluster::api::command::Command;
+use crate::cluster::api::object::{Effect, VolumePhase};
+use crate::cluster::state::world::World;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
 impl World {
     /// For each node its power, network, taint and end; for each pod its two ends; for
     /// each volume whose claim is gone, giving it free; then time.
-    pub(super) fn moves(&self) -> Vec<Command> {
+    pub(crate) fn moves(&self) -> Vec<Command> {
         let mut moves = Vec::new();
         for (id, node) in self.nodes() {
             moves.push(if node.powered { Command::PowerOff(id) } else { Command::PowerOn(id) });

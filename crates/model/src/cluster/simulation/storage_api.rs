@@ -1,18 +1,15 @@
-//! What people do with classes and volumes, and the class that a claim is given which writes none.
+//! Handles the API requests that create StorageClasses and create, change or delete PVs.
 //!
-//! Source: kubernetes v1.36 `plugin/pkg/admission/storage/storageclass/setdefault`,
-//! `pkg/volume/util/storageclass.go` `GetDefaultClass`, `pkg/controller/volume/persistentvolume`
-//! `assignDefaultStorageClass`.
-//!
-//! Left out: changing or deleting a class; a driver that nobody knows, which real clusters take.
+//! Not modelled: changing or deleting a StorageClass, and an unknown driver, which real clusters
+//! accept.
 
-use super::command::Actor;
-use super::event::{About, What};
-use super::id::{ClaimId, ClassId, VolumeId};
-use super::object::{Volume, VolumePhase};
-use super::rule::{Refusal, Rule};
-use super::terms::{ClaimName, ClaimSpec, Class, VolumeSpec};
-use super::world::{Log, World, refuse};
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{ClassId, VolumeId};
+use crate::cluster::api::object::{Volume, VolumePhase};
+use crate::cluster::api::rule::{Refusal, Rule};
+use crate::cluster::api::spec::{ClaimName, Class, VolumeSpec};
+use crate::cluster::state::world::{Log, World, refuse};
 use crate::place::Name;
 use crate::volume::Reclaim;
 
@@ -31,7 +28,7 @@ impl World {
         self.driver_named(name).map_or_else(|| refuse(Rule::UnknownDriver, about()), |_| Ok(()))
     }
 
-    pub(super) fn create_class(&mut self, class: &Class, log: &mut Log) -> Answer {
+    pub(crate) fn create_class(&mut self, class: &Class, log: &mut Log) -> Answer {
         let about = || About { name: Some(class.name.clone()), ..About::default() };
         self.known_driver(&class.driver)?;
         if self.class_named(Some(&class.name)).is_some() {
@@ -46,7 +43,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn create_volume(&mut self, spec: &VolumeSpec, log: &mut Log) -> Answer {
+    pub(crate) fn create_volume(&mut self, spec: &VolumeSpec, log: &mut Log) -> Answer {
         self.known_driver(&spec.driver)?;
         let name = || Some(spec.name.clone());
         if let Some(old) = self.volume_named(&spec.name) {
@@ -69,7 +66,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn delete_volume(&mut self, id: VolumeId, log: &mut Log) -> Answer {
+    pub(crate) fn delete_volume(&mut self, id: VolumeId, log: &mut Log) -> Answer {
         self.known_volume(id)?;
         let now = self.now;
         self.volumes[id.index()].deleted.get_or_insert(now);
@@ -80,7 +77,7 @@ impl World {
 
     /// Takes the whole `claimRef` away, or only its uid: then the volume is reserved for the next
     /// claim of that name.
-    pub(super) fn clear_claim_ref(&mut self, id: VolumeId, uid_only: bool, log: &mut Log) -> Answer {
+    pub(crate) fn clear_claim_ref(&mut self, id: VolumeId, uid_only: bool, log: &mut Log) -> Answer {
         self.known_volume(id)?;
         let volume = &self.volumes[id.index()];
         let claim = volume.claim.map(|claim| &self.claims[claim.index()].spec);
@@ -105,31 +102,12 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn set_reclaim(&mut self, id: VolumeId, reclaim: Reclaim, log: &mut Log) -> Answer {
+    pub(crate) fn set_reclaim(&mut self, id: VolumeId, reclaim: Reclaim, log: &mut Log) -> Answer {
         self.known_volume(id)?;
         let volume = &mut self.volumes[id.index()];
         let what = if volume.spec.reclaim == reclaim { What::NothingToDo } else { What::ReclaimChanged };
         volume.spec.reclaim = reclaim;
         self.tell(log, Actor::Person, what, About::volume(id));
         Ok(())
-    }
-
-    /// The class of claims that write none: of several the newest, which is the last.
-    pub(super) fn default_class(&self) -> Option<ClassId> {
-        let at = self.classes.iter().rposition(|class| class.default)?;
-        Some(ClassId(at as u32))
-    }
-
-    /// The default class of a claim that has none yet and may have one.
-    pub(super) fn late_default(&self, spec: &ClaimSpec) -> Option<ClassId> {
-        self.default_class().filter(|_| spec.class.is_none() && !spec.classless)
-    }
-
-    pub(super) fn give_default(&mut self, id: ClaimId, class: ClassId, actor: Actor, log: &mut Log) {
-        let name = self.classes[class.index()].name.clone();
-        let claim = &mut self.claims[id.index()];
-        (claim.class, claim.spec.class) = (Some(class), Some(name.clone()));
-        self.tell(log, actor, What::DefaultClass, About { name: Some(name), ..About::claim(id) });
-        self.changed();
     }
 }

@@ -12,22 +12,22 @@
 //! Left out: inline volumes; the periodic look at VolumeAttachments (60 s), which finds nothing
 //! as long as nobody deletes one by hand; the populator's re-list of pods.
 
-mod operations;
-mod pass;
+pub(crate) mod operations;
+pub(crate) mod reconciler;
 
-use super::id::{PodId, VolumeId};
-use super::set::{add, take};
+use crate::cluster::api::id::{PodId, VolumeId};
+use crate::cluster::sorted_set::{add, take};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use alloc::vec::Vec;
 use operations::Operations;
 
-pub use operations::Kind;
-pub(super) use pass::on_the_loop;
-pub use pass::{Blocker, Call, Forced, MultiAttach, Pass};
+pub use crate::cluster::api::call::{Call, Forced, Kind};
+pub use reconciler::{Blocker, MultiAttach, Pass};
 
 /// The controller's loop.
 pub const LOOP: Millis = Millis(100);
+
 /// How long it waits for a node that is not Ready to unmount
 /// (`maxWaitForUnmountDuration`, counted from the first pass that finds the volume unwanted).
 pub const MAX_WAIT_FOR_UNMOUNT: Millis = Millis::minutes(6);
@@ -270,7 +270,7 @@ impl AttachDetach {
 
     /// An attachment as a controller knows it that has run for a while. `leaving`: the Node was
     /// told already that the volume goes.
-    pub(super) fn knows(&mut self, entry: (VolumeId, NodeId, bool), confirmed: bool, leaving: bool) {
+    pub(crate) fn knows(&mut self, entry: (VolumeId, NodeId, bool), confirmed: bool, leaving: bool) {
         let (volume, node, many_nodes) = entry;
         if let Err(at) = self.actual_at(volume, node) {
             let entry = Entry { volume, node, confirmed, unwanted_since: None, many_nodes };
@@ -282,7 +282,7 @@ impl AttachDetach {
     }
 
     /// Since when it has found a volume unwanted on a node.
-    pub(super) fn waits_since(&mut self, volume: VolumeId, node: NodeId, since: Option<Millis>) {
+    pub(crate) fn waits_since(&mut self, volume: VolumeId, node: NodeId, since: Option<Millis>) {
         if let Ok(at) = self.actual_at(volume, node) {
             self.actual[at].unwanted_since = since;
         }
@@ -290,7 +290,7 @@ impl AttachDetach {
 
     /// What it began for an attachment: the call that is under way, if one is, and the last
     /// failure before it, with how many there were in a row.
-    pub(super) fn began(
+    pub(crate) fn began(
         &mut self,
         (volume, node, many_nodes): (VolumeId, NodeId, bool),
         kind: Kind,
@@ -302,19 +302,19 @@ impl AttachDetach {
     }
 
     /// How often the calls for an attachment failed in a row, and when the last did.
-    pub(super) fn failures(&self, volume: VolumeId, node: NodeId, many_nodes: bool) -> Option<(Millis, u32)> {
+    pub(crate) fn failures(&self, volume: VolumeId, node: NodeId, many_nodes: bool) -> Option<(Millis, u32)> {
         self.operations.failures(volume, key(many_nodes, node))
     }
 
     /// The pods that want a volume on a node know what keeps it.
-    pub(super) fn has_told(&mut self, volume: VolumeId, node: NodeId) {
+    pub(crate) fn has_told(&mut self, volume: VolumeId, node: NodeId) {
         if let Ok(at) = self.wanted_at(node, volume) {
             self.wanted[at].told = true;
         }
     }
 
     /// What `status.volumesAttached` of a node says.
-    pub(super) fn reported(&self, node: NodeId) -> &[VolumeId] {
+    pub(crate) fn reported(&self, node: NodeId) -> &[VolumeId] {
         self.nodes.get(node.index()).map_or(&[], |seen| &seen.report)
     }
 

@@ -4,90 +4,24 @@
 //!
 //! Left out: the single tries. A call that is stalled stays under way.
 
-use super::attach::Kind;
-use super::command::{Actor, Move};
-use super::event::{About, What};
-use super::id::{ClaimId, PodId, VolumeId};
-use super::rule::{Refusal, Rule};
-use super::why::{Chain, Ends};
 use super::world::{Log, World, refuse};
-use crate::place::NodeId;
-use crate::time::{Millis, Timing};
-
-/// Something that a component has to do, and that can fail again and again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Operation {
-    /// Finding a node for a pod.
-    Schedule(PodId),
-    /// Getting a claim a volume, be it made or found.
-    Provision(ClaimId),
-    /// Making its disk or its file system larger.
-    Expand(ClaimId),
-    /// Attaching a volume to this node.
-    Attach(VolumeId, NodeId),
-    /// Detaching it from any.
-    Detach(VolumeId),
-    /// Mounting the volumes of a pod.
-    Mount(PodId),
-    /// Starting its containers.
-    Start(PodId),
-    /// Unmounting its volumes.
-    Unmount(PodId),
-    /// Taking a finalizer from a pod.
-    FinalizePod(PodId),
-    /// From a claim.
-    FinalizeClaim(ClaimId),
-    /// From a volume.
-    FinalizeVolume(VolumeId),
-}
+use crate::cluster::api::call::Kind;
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::ClaimId;
+use crate::cluster::api::operation::Operation;
+use crate::cluster::api::rule::{Refusal, Rule};
+use crate::time::Millis;
 
 /// An operation that does not succeed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Stall {
-    operation: Operation,
-    repaired: Option<Millis>,
-}
-
-impl Operation {
-    /// From a repair until the next try: anywhere in the longest back-off of whoever tries.
-    const fn back_off(self) -> Timing {
-        match self {
-            // `podMaxBackoffSeconds` of the scheduler
-            Operation::Schedule(_) => Timing::secs(0, 5, 10),
-            // `--retry-interval-max` of the CSI sidecars; the kubelet's for images and containers
-            Operation::Provision(_)
-            | Operation::Expand(_)
-            | Operation::Attach(..)
-            | Operation::Detach(_)
-            | Operation::Start(_) => Timing::secs(0, 150, 300),
-            // `pkg/util/goroutinemap/exponentialbackoff`
-            Operation::Mount(_) | Operation::Unmount(_) => Timing::secs(0, 61, 122),
-            // Assumed.
-            Operation::FinalizePod(_) | Operation::FinalizeClaim(_) | Operation::FinalizeVolume(_) => {
-                Timing::secs(1, 5, 30)
-            }
-        }
-    }
-
-    fn about(self) -> About {
-        let about = match self {
-            Operation::Schedule(pod)
-            | Operation::Mount(pod)
-            | Operation::Start(pod)
-            | Operation::Unmount(pod)
-            | Operation::FinalizePod(pod) => About::pod(pod),
-            Operation::Provision(claim) | Operation::Expand(claim) | Operation::FinalizeClaim(claim) => {
-                About::claim(claim)
-            }
-            Operation::Attach(volume, node) => About::volume(volume).on(Some(node)),
-            Operation::Detach(volume) | Operation::FinalizeVolume(volume) => About::volume(volume),
-        };
-        About { operation: Some(self), ..about }
-    }
+pub(crate) struct Stall {
+    pub(crate) operation: Operation,
+    pub(crate) repaired: Option<Millis>,
 }
 
 impl World {
-    pub(super) fn stall(&mut self, operation: Operation, log: &mut Log) -> Result<(), Refusal> {
+    pub(crate) fn stall(&mut self, operation: Operation, log: &mut Log) -> Result<(), Refusal> {
         let about = operation.about();
         let unknown = [
             (about.node.is_some_and(|id| self.node(id).is_none()), Rule::UnknownNode),
@@ -104,7 +38,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn repair(&mut self, operation: Operation, log: &mut Log) {
+    pub(crate) fn repair(&mut self, operation: Operation, log: &mut Log) {
         match self.stalls.iter_mut().find(|stall| **stall == Stall { operation, repaired: None }) {
             Some(stall) => {
                 stall.repaired = Some(self.now);
@@ -115,7 +49,7 @@ impl World {
     }
 
     /// When a move is really made that is due at a moment; `None`: not before a repair.
-    pub(super) fn delayed(&self, made: Move, due: Millis) -> Option<Millis> {
+    pub(crate) fn delayed(&self, made: Move, due: Millis) -> Option<Millis> {
         let mut stalls = self.stalls.iter().filter(|stall| self.belongs_to(made, stall.operation));
         stalls.try_fold(due, |due, stall| {
             Some(due.max(stall.repaired? + stall.operation.back_off().at(self.pace)))
@@ -146,17 +80,5 @@ impl World {
             }
             _ => false,
         }
-    }
-
-    /// Ends a chain with an operation, at a node, if it is stalled; whether it is.
-    pub(super) fn why_stalled(&self, operation: Operation, node: Option<NodeId>, chain: &mut Chain) -> bool {
-        let Some(stall) = self.stalls.iter().find(|stall| stall.operation == operation) else { return false };
-        let ends = match stall.repaired {
-            Some(since) if since + operation.back_off().at(self.pace) <= self.now => return false,
-            Some(since) => Ends::after(since, operation.back_off()),
-            None => Ends::Never,
-        };
-        chain.end(Rule::Stalled, operation.about().on(node), ends);
-        true
     }
 }

@@ -10,6 +10,7 @@ use alloc::vec::Vec;
 /// The share of nodes that makes an outage a partial one. The real code counts in 32 bits as
 /// well, which decides 11 of 20.
 const UNHEALTHY: f32 = 0.55;
+
 /// A zone of more nodes is large.
 const LARGE: u32 = 50;
 
@@ -53,6 +54,7 @@ pub type Rate = Option<Millis>;
 
 /// `--node-eviction-rate`: 0.1 nodes a second.
 const NORMAL: Rate = Some(Millis::secs(10));
+
 /// `--secondary-node-eviction-rate`: 0.01 nodes a second.
 const SECONDARY: Rate = Some(Millis::secs(100));
 
@@ -93,12 +95,12 @@ impl Zones {
     }
 
     /// The zone of a node.
-    pub(super) fn of(&mut self, zone: &Option<Zone>) -> Option<&mut ZoneOutlook> {
+    pub(crate) fn of(&mut self, zone: &Option<Zone>) -> Option<&mut ZoneOutlook> {
         self.0.iter_mut().find(|outlook| outlook.zone == *zone)
     }
 
     /// No node of any zone is tainted before then.
-    pub(super) fn hold_until(&mut self, moment: Millis) {
+    pub(crate) fn hold_until(&mut self, moment: Millis) {
         self.0.iter_mut().for_each(|outlook| outlook.next = moment);
     }
 

@@ -5,8 +5,8 @@
 //!
 //! Left out: the calls on a node, which say only the first mode that is written.
 
-use crate::cluster::modes::Modes;
-use crate::cluster::rule::Rule;
+use crate::cluster::api::access_modes::Modes;
+use crate::cluster::api::rule::Rule;
 use crate::volume::AccessMode;
 
 /// An access mode as CSI has it. SINGLE_NODE_READER_ONLY and MULTI_NODE_SINGLE_WRITER exist too;

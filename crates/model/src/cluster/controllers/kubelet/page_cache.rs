@@ -8,34 +8,16 @@
 //! Left out: what two writers at once make of a file system, which is told as damage beside; files
 //! and places within a disk; caches of network file systems, which are taken for the same.
 
-use super::command::Actor;
-use super::event::{About, What};
-use super::id::{ClaimId, PodId, VolumeId};
-use super::rule::{Refusal, Rule};
-use super::source::Source;
-use super::world::{Log, World, refuse};
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::rule::{Refusal, Rule};
+use crate::cluster::api::spec::Source;
+use crate::cluster::state::disk::{Cached, Platter};
+use crate::cluster::state::world::{Log, World, refuse};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
-use alloc::sync::Arc;
 use alloc::vec::Vec;
-
-/// What is on a disk. PersistentVolumes come and go; what the driver calls it is the disk.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Platter {
-    driver: Name,
-    handle: Arc<str>,
-    words: Vec<Name>,
-    cached: Vec<Cached>,
-}
-
-/// A word that has not reached its disk.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Cached {
-    node: NodeId,
-    volume: VolumeId,
-    word: Name,
-    since: Millis,
-}
 
 impl World {
     /// The words on the disk of a volume.
@@ -81,13 +63,13 @@ impl World {
     }
 
     /// Whether what a node writes to a volume reaches the disk.
-    pub(super) fn disk_here(&self, volume: VolumeId, node: NodeId) -> bool {
+    pub(crate) fn disk_here(&self, volume: VolumeId, node: NodeId) -> bool {
         let landed = self.attachment(volume, node).is_ok_and(|at| self.attachments[at].landed);
         landed || !self.attachable(volume)
     }
 
     /// A process writes a word; with `sync` it waits until the disk has it.
-    pub(super) fn write(
+    pub(crate) fn write(
         &mut self,
         (pod, claim, word): (PodId, &Name, &Name),
         sync: bool,
@@ -119,13 +101,13 @@ impl World {
     }
 
     /// A machine writes out by itself what is old enough.
-    pub(super) fn when_write_back(&self, id: NodeId) -> Option<Millis> {
+    pub(crate) fn when_write_back(&self, id: NodeId) -> Option<Millis> {
         let cached = self.disks.iter().flat_map(|disk| &disk.cached);
         let here = cached.filter(|one| one.node == id && self.disk_here(one.volume, id));
         Some(here.map(|one| one.since).min()? + self.takes(|timings| timings.write_back))
     }
 
-    pub(super) fn write_back(&mut self, id: NodeId, log: &mut Log) {
+    pub(crate) fn write_back(&mut self, id: NodeId, log: &mut Log) {
         let until = self.now - self.takes(|timings| timings.write_back);
         let due = |one: &Cached| one.node == id && one.since <= until;
         let mut volumes: Vec<VolumeId> = Vec::new();
@@ -139,7 +121,7 @@ impl World {
 
     /// What a machine has in memory for a disk reaches it: after a while, and when the last pod is
     /// done with the volume.
-    pub(super) fn write_out(&mut self, volume: VolumeId, node: NodeId, log: &mut Log) {
+    pub(crate) fn write_out(&mut self, volume: VolumeId, node: NodeId, log: &mut Log) {
         let Some(count) = self.cached(volume, node) else { return };
         let disk = self.platter_mut(volume);
         let (out, kept) = core::mem::take(&mut disk.cached).into_iter().partition(|one| one.node == node);
@@ -157,7 +139,7 @@ impl World {
     }
 
     /// The disk is taken from a machine: what it has only in memory is lost.
-    pub(super) fn lose_writes(&mut self, volume: VolumeId, node: NodeId, log: &mut Log) {
+    pub(crate) fn lose_writes(&mut self, volume: VolumeId, node: NodeId, log: &mut Log) {
         let Some(count) = self.cached(volume, node) else { return };
         self.platter_mut(volume).cached.retain(|one| one.node != node);
         let about = About::volume(volume).on(Some(node)).many(count);
@@ -165,20 +147,20 @@ impl World {
     }
 
     /// A machine loses its memory.
-    pub(super) fn lose_memory(&mut self, node: NodeId, log: &mut Log) {
+    pub(crate) fn lose_memory(&mut self, node: NodeId, log: &mut Log) {
         let cached = self.disks.iter().flat_map(|disk| &disk.cached).filter(|one| one.node == node);
         let volumes: Vec<VolumeId> = cached.map(|one| one.volume).collect();
         volumes.into_iter().for_each(|volume| self.lose_writes(volume, node, log));
     }
 
     /// The driver deletes a disk.
-    pub(super) fn erase(&mut self, volume: VolumeId) {
+    pub(crate) fn erase(&mut self, volume: VolumeId) {
         let spec = &self.volumes[volume.index()].spec;
         self.disks.retain(|disk| disk.handle != spec.handle || disk.driver != spec.driver);
     }
 
     /// A new disk holds what its claim's source does.
-    pub(super) fn copy_source(&mut self, id: ClaimId, to: VolumeId) {
+    pub(crate) fn copy_source(&mut self, id: ClaimId, to: VolumeId) {
         let spec = &self.claims[id.index()].spec;
         let words = match &spec.source {
             None => return,

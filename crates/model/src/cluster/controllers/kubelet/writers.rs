@@ -1,11 +1,11 @@
 //! What is in a volume: who could write to it, and when. Two writers that the mode keeps apart,
 //! and a disk taken from under a writer, are damage.
 
-use super::command::Actor;
-use super::event::{About, What};
-use super::id::{PodId, VolumeId};
-use super::object::{Session, Volume};
-use super::world::{Log, World};
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{PodId, VolumeId};
+use crate::cluster::api::object::{Session, Volume};
+use crate::cluster::state::world::{Log, World};
 use crate::place::{Name, NodeId};
 use crate::volume::AccessMode;
 
@@ -30,7 +30,7 @@ impl Damage {
 }
 
 impl Session {
-    pub(super) fn meets(&self, other: &Session) -> bool {
+    pub(crate) fn meets(&self, other: &Session) -> bool {
         self.to.is_none_or(|to| other.from < to) && other.to.is_none_or(|to| self.from < to)
     }
 }
@@ -70,7 +70,7 @@ impl Volume {
 
 impl World {
     /// A pod's process writes to its volumes from now on.
-    pub(super) fn begin_writing(&mut self, id: PodId, log: &mut Log) {
+    pub(crate) fn begin_writing(&mut self, id: PodId, log: &mut Log) {
         let Some(node) = self.pods[id.index()].on() else { return };
         let session = Session { pod: id, node, from: self.now, to: None, cut: false };
         for at in self.pods[id.index()].volumes.clone().unwrap_or_default() {
@@ -91,7 +91,7 @@ impl World {
 
     /// Whether a pod sees a volume and cannot write to it. The access mode alone keeps nobody from
     /// writing.
-    pub(super) fn reads_only(&self, pod: PodId, volume: VolumeId) -> bool {
+    pub(crate) fn reads_only(&self, pod: PodId, volume: VolumeId) -> bool {
         let spec = &self.pods[pod.index()].spec;
         let of = |name: &Name| self.claim_named(&spec.namespace, name);
         let mut mounted = spec.read_only.iter().filter_map(of).map(|claim| &self.claims[claim.index()]);
@@ -104,7 +104,7 @@ impl World {
     }
 
     /// It no longer does: it ended and what it wrote is written out, or its machine is off.
-    pub(super) fn end_writing(&mut self, id: PodId) {
+    pub(crate) fn end_writing(&mut self, id: PodId) {
         let now = self.now;
         for volume in self.pods[id.index()].volumes.clone().unwrap_or_default() {
             let writes = &mut self.volumes[volume.index()].writes;
@@ -115,7 +115,7 @@ impl World {
 
     /// The disk is taken from a node. Whoever has it mounted there is cut off, or is not: a
     /// session goes on until the process is seen to end.
-    pub(super) fn cut(&mut self, at: VolumeId, node: NodeId, log: &mut Log) {
+    pub(crate) fn cut(&mut self, at: VolumeId, node: NodeId, log: &mut Log) {
         self.lose_writes(at, node, log);
         let writes = &mut self.volumes[at.index()].writes;
         let open =

@@ -2,18 +2,23 @@
 //!
 //! Source: Kubernetes v1.36, `pkg/scheduler/framework/plugins`.
 
-use crate::cluster::{Effect, Label, Node, Pod, PodId, PodSpec, Rule, Taint, World};
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::{Effect, Node, Pod};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::scheduling::Taint;
+use crate::cluster::api::spec::{Label, PodSpec};
+use crate::cluster::state::world::World;
 use crate::place::NodeId;
 
 impl PodSpec {
     /// Whether a node matches the `nodeSelector` and the required node affinity.
-    pub(super) fn selects(&self, node: &Node) -> bool {
+    pub(crate) fn selects(&self, node: &Node) -> bool {
         self.selector.iter().all(|label| Label::find(&node.labels, &label.key) == Some(&*label.value))
             && self.scheduling.matches_node(node.spec.name.as_str(), &node.labels)
     }
 
     /// Whether the pod tolerates a node's own taints and those that follow from its state.
-    pub(super) fn tolerates_taints(&self, node: &Node) -> bool {
+    pub(crate) fn tolerates_taints(&self, node: &Node) -> bool {
         let state = [
             node.cordoned.then_some((Taint::UNSCHEDULABLE, "", Effect::NoSchedule)),
             node.not_ready.map(|_| (Taint::UNREACHABLE, "", Effect::NoSchedule)),
@@ -27,12 +32,12 @@ impl PodSpec {
 
 impl World {
     /// The simulated pods that hold resources on a node, except for the preemption victims in `without`.
-    pub(super) fn pods_on<'w>(&'w self, node: &'w Node, without: &[PodId]) -> impl Iterator<Item = &'w Pod> {
+    pub(crate) fn pods_on<'w>(&'w self, node: &'w Node, without: &[PodId]) -> impl Iterator<Item = &'w Pod> {
         let ids = node.pods.iter().filter(|id| !without.contains(id));
         ids.map(|id| &self.pods[id.index()]).filter(|pod| !pod.ended())
     }
 
-    pub(super) fn fit_node(&self, pod: &PodSpec, node: &Node, without: &[PodId]) -> Result<(), Rule> {
+    pub(crate) fn fit_node(&self, pod: &PodSpec, node: &Node, without: &[PodId]) -> Result<(), Rule> {
         let own = &pod.scheduling;
         if !pod.tolerates_taints(node) {
             return Err(Rule::NodeUnavailable);
@@ -65,7 +70,7 @@ impl World {
 
     /// Ranks a feasible node; the lowest rank wins. This approximates the default scores with, in order:
     /// preferred node affinity, fewest pods of the same workload, and least allocated.
-    pub(super) fn rank(&self, id: PodId, on: NodeId) -> [u64; 4] {
+    pub(crate) fn rank(&self, id: PodId, on: NodeId) -> [u64; 4] {
         if let Some(draw) = self.draw(id, on.0) {
             return [draw.into(), 0, 0, 0];
         }

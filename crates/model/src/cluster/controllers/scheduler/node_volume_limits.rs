@@ -2,12 +2,12 @@
 //!
 //! Source: kubernetes v1.36 `pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`.
 
-use super::zone::Named;
-use crate::cluster::id::{ClaimId, PodId};
-use crate::cluster::object::{Claim, Pod};
-use crate::cluster::rule::Rule;
-use crate::cluster::set::add;
-use crate::cluster::world::World;
+use super::volume_zone::Named;
+use crate::cluster::api::id::{ClaimId, PodId};
+use crate::cluster::api::object::{Claim, Pod};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::sorted_set::add;
+use crate::cluster::state::world::World;
 use crate::place::{Name, NodeId};
 use alloc::vec::Vec;
 

@@ -2,24 +2,27 @@
 //!
 //! Source: Kubernetes v1.36, `filtering.go` of both plugins in `pkg/scheduler/framework/plugins`.
 
-use crate::cluster::set::add;
-use crate::cluster::{
-    Label, Node, PodAffinityTerm, PodId, PodSpec, Rule, Scheduling, SpreadConstraint, World,
-};
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::Node;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::scheduling::{PodAffinityTerm, Scheduling, SpreadConstraint};
+use crate::cluster::api::spec::{Label, PodSpec};
+use crate::cluster::sorted_set::add;
+use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
 /// A topology key and one of its values.
 type Domain<'w> = (&'w str, &'w str);
 
 /// A pod on a node, whether simulated or not.
-pub(super) struct Resident<'w> {
+pub(crate) struct Resident<'w> {
     namespace: &'w str,
     terminating: bool,
-    pub(super) scheduling: &'w Scheduling,
+    pub(crate) scheduling: &'w Scheduling,
 }
 
 /// The PreFilter state of both plugins for one pod.
-pub(super) struct Topology<'w> {
+pub(crate) struct Topology<'w> {
     pod: &'w PodSpec,
     /// Sorted domains that hold a pod matching all affinity terms.
     attracting: Vec<Domain<'w>>,
@@ -35,7 +38,7 @@ fn domain<'w>(node: &'w Node, key: &'w str) -> Option<Domain<'w>> {
 
 impl World {
     /// The pods that the scheduler counts on a node, except for the preemption victims in `without`.
-    pub(super) fn residents<'w>(
+    pub(crate) fn residents<'w>(
         &'w self,
         node: &'w Node,
         without: &[PodId],
@@ -52,7 +55,7 @@ impl World {
         }))
     }
 
-    pub(super) fn topology<'w>(&'w self, pod: &'w PodSpec, without: &[PodId]) -> Topology<'w> {
+    pub(crate) fn topology<'w>(&'w self, pod: &'w PodSpec, without: &[PodId]) -> Topology<'w> {
         let own = &pod.scheduling;
         let mut state = Topology { pod, attracting: Vec::new(), repelling: Vec::new(), skewed: Vec::new() };
         for node in self.nodes.iter().filter(|node| node.gone.is_none()) {
@@ -124,7 +127,7 @@ impl<'w> Topology<'w> {
     }
 
     /// Runs both filters on a node.
-    pub(super) fn filter(&self, node: &Node) -> Result<(), Rule> {
+    pub(crate) fn filter(&self, node: &Node) -> Result<(), Rule> {
         let own = &self.pod.scheduling;
         let mut spread = own.spread.iter().map(|constraint| domain(node, &constraint.topology_key));
         if spread.any(|domain| domain.is_none_or(|domain| self.skewed.binary_search(&domain).is_ok())) {

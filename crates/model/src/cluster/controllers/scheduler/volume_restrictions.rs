@@ -2,10 +2,10 @@
 //!
 //! Source: kubernetes v1.36 `pkg/scheduler/framework/plugins/volumerestrictions`.
 
-use crate::cluster::id::PodId;
-use crate::cluster::object::Pod;
-use crate::cluster::rule::Rule;
-use crate::cluster::world::World;
+use crate::cluster::api::id::PodId;
+use crate::cluster::api::object::Pod;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::state::world::World;
 use crate::place::Name;
 use crate::volume::AccessMode;
 use alloc::vec::Vec;
@@ -36,12 +36,12 @@ impl World {
     }
 
     /// Whether a pod with a node mounts the claim.
-    pub(in crate::cluster) fn claim_used(&self, namespace: &Name, name: &Name) -> bool {
+    pub(crate) fn claim_used(&self, namespace: &Name, name: &Name) -> bool {
         self.users_of(namespace, name).next().is_some()
     }
 
     /// The pods with a node that mount a claim, and have not ended.
-    pub(in crate::cluster) fn users_of<'w>(
+    pub(crate) fn users_of<'w>(
         &'w self,
         namespace: &'w Name,
         name: &'w Name,

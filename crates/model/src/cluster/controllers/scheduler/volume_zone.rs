@@ -2,10 +2,10 @@
 //!
 //! Source: kubernetes v1.36 `pkg/scheduler/framework/plugins/volumezone`.
 
-use crate::cluster::object::{Claim, Pod};
-use crate::cluster::rule::Rule;
-use crate::cluster::terms::{Label, ZONE};
-use crate::cluster::world::World;
+use crate::cluster::api::object::{Claim, Pod};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::spec::{Label, ZONE};
+use crate::cluster::state::world::World;
 use crate::volume::Binding;
 use alloc::vec::Vec;
 
@@ -48,12 +48,12 @@ impl World {
         Ok(asked)
     }
 
-    pub(in crate::cluster) fn waits_for_consumer(&self, claim: &Claim) -> bool {
+    pub(crate) fn waits_for_consumer(&self, claim: &Claim) -> bool {
         self.class_of(claim).is_some_and(|class| class.binding == Binding::WaitForFirstConsumer)
     }
 
     /// What `spec.volumeName` of a claim leads to.
-    pub(in crate::cluster) fn named_volume(&self, claim: &Claim) -> Named {
+    pub(crate) fn named_volume(&self, claim: &Claim) -> Named {
         match (claim.volume, &claim.spec.volume) {
             (Some(volume), _) if self.volumes[volume.index()].exists() => Named::Volume(volume),
             (Some(_), _) => Named::Gone,
@@ -64,7 +64,7 @@ impl World {
 }
 
 /// What the name of a volume leads to.
-pub(in crate::cluster) enum Named {
+pub(crate) enum Named {
     Volume(crate::cluster::VolumeId),
     Gone,
     None,

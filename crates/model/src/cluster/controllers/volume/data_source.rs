@@ -6,38 +6,29 @@
 //! Left out: sources in other namespaces (alpha) and of other kinds (populators); the annotation
 //! that lets a snapshot change its volume mode.
 
-use super::id::ClaimId;
-use super::object::Claim;
-use super::quantity::Quantity;
-use super::rule::Rule;
-use super::selector::{Term, met};
-use super::snapshot::Snapshot;
-use super::terms::Driver;
-use super::world::World;
+use crate::cluster::api::id::ClaimId;
+use crate::cluster::api::object::Claim;
+use crate::cluster::api::quantity::Quantity;
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::selector::{Term, met};
+use crate::cluster::api::snapshot::Snapshot;
+use crate::cluster::api::spec::{Driver, Source};
+use crate::cluster::state::world::World;
 use crate::place::Name;
 
-/// `dataSource` of a claim, in its own namespace.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Source {
-    /// A VolumeSnapshot.
-    Snapshot(Name),
-    /// A PersistentVolumeClaim.
-    Claim(Name),
-}
-
 /// What is copied.
-pub(super) struct Origin<'w> {
+pub(crate) struct Origin<'w> {
     /// What the copy has to hold at least.
     size: &'w Quantity,
     block: bool,
     driver: &'w Name,
     /// Where the copy can be made.
-    pub(super) places: Option<&'w [Term]>,
+    pub(crate) places: Option<&'w [Term]>,
 }
 
 impl World {
     /// What a claim is made from, if anything, or why that cannot be used.
-    pub(super) fn origin(&self, claim: &Claim) -> Result<Option<Origin<'_>>, Rule> {
+    pub(crate) fn origin(&self, claim: &Claim) -> Result<Option<Origin<'_>>, Rule> {
         let namespace = &claim.spec.namespace;
         match &claim.spec.source {
             None => Ok(None),
@@ -70,7 +61,7 @@ impl World {
     }
 
     /// Why a volume is not made from the claim's source.
-    pub(super) fn source_refused(&self, claim: &Claim, driver: &Driver) -> Option<Rule> {
+    pub(crate) fn source_refused(&self, claim: &Claim, driver: &Driver) -> Option<Rule> {
         let able = match claim.spec.source.as_ref()? {
             Source::Snapshot(_) => driver.snapshots,
             Source::Claim(_) => driver.clones,
@@ -96,7 +87,7 @@ impl World {
     }
 
     /// Whether a claim is being copied, so that it does not go.
-    pub(super) fn is_source(&self, id: ClaimId) -> bool {
+    pub(crate) fn is_source(&self, id: ClaimId) -> bool {
         let of = &self.claims[id.index()].spec;
         let snapped = |one: &Snapshot| {
             let under_way = one.work.is_some() && !one.ready && !one.gone;

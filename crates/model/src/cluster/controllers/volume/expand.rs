@@ -9,67 +9,20 @@
 //! grown; resource quotas; `allocatedResourceStatuses` beside the conditions. What fails is asked
 //! again after the delays of provisioning.
 
-use super::command::{Actor, Move};
-use super::event::{About, What};
-use super::id::{ClaimId, ClassId, PodId, VolumeId};
-use super::object::{Claim, Volume, Work};
-use super::quantity::Quantity;
-use super::rule::{Refusal, Rule};
-use super::run::Plans;
-use super::stall::Operation;
-use super::terms::{Driver, Expand};
-use super::why::{Chain, Ends};
-use super::world::{Log, World, refuse};
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{ClaimId, ClassId, PodId, VolumeId};
+use crate::cluster::api::object::{Claim, Volume, Work};
+use crate::cluster::api::quantity::Quantity;
+use crate::cluster::api::rule::{Refusal, Rule};
+use crate::cluster::api::spec::{Driver, Expand};
+use crate::cluster::controllers::work_queue::Plans;
+use crate::cluster::state::world::{Log, World, refuse};
 use crate::time::Millis;
-
-impl Claim {
-    /// Whether it asks for more than it has (`spec.resources` against `status.capacity`).
-    #[must_use]
-    pub fn wants_more(&self) -> bool {
-        self.bound && !self.gone && self.capacity.as_ref().is_some_and(|capacity| *capacity < self.spec.size)
-    }
-
-    /// How far its growth has come, if it grows.
-    #[must_use]
-    pub fn condition(&self) -> Option<Condition> {
-        if !self.wants_more() {
-            None
-        } else if self.node_resize.is_some() {
-            Some(Condition::FileSystemResizePending)
-        } else if self.refused.is_some() {
-            Some(Condition::ControllerResizeError)
-        } else {
-            self.work.map(|_| Condition::Resizing)
-        }
-    }
-}
-
-/// The condition of a claim that grows, as Kubernetes names it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Condition {
-    /// The driver is asked.
-    Resizing,
-    /// It refused.
-    ControllerResizeError,
-    /// The node's part is left.
-    FileSystemResizePending,
-}
-
-impl Condition {
-    /// The name of its type.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Condition::Resizing => "Resizing",
-            Condition::ControllerResizeError => "ControllerResizeError",
-            Condition::FileSystemResizePending => "FileSystemResizePending",
-        }
-    }
-}
 
 impl World {
     /// Lets a class's volumes grow, or no longer. It holds at once, for all of them.
-    pub(super) fn allow_expansion(&mut self, id: ClassId, allow: bool, log: &mut Log) -> Result<(), Refusal> {
+    pub(crate) fn allow_expansion(&mut self, id: ClassId, allow: bool, log: &mut Log) -> Result<(), Refusal> {
         let Some(class) = self.classes.get_mut(id.index()) else {
             return refuse(Rule::UnknownClass, About::default());
         };
@@ -85,7 +38,7 @@ impl World {
     }
 
     /// Another size in a claim's request.
-    pub(super) fn resize_claim(
+    pub(crate) fn resize_claim(
         &mut self,
         id: ClaimId,
         size: &Quantity,
@@ -115,7 +68,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn plan_growth(&self, id: ClaimId, claim: &Claim, plans: &mut Plans) {
+    pub(crate) fn plan_growth(&self, id: ClaimId, claim: &Claim, plans: &mut Plans) {
         if claim.wants_more() {
             plans.add(self.when_grow(id), Move::Grow(id));
         }
@@ -125,13 +78,13 @@ impl World {
     }
 
     /// The volume of a claim that asks for more, and its driver.
-    fn growing(&self, claim: &Claim) -> Option<(VolumeId, &Volume, &Driver)> {
+    pub(crate) fn growing(&self, claim: &Claim) -> Option<(VolumeId, &Volume, &Driver)> {
         let id = claim.volume.filter(|_| claim.wants_more())?;
         Some((id, self.volume(id)?, self.driver_of(id)?))
     }
 
     /// The external-resizer has something to do while the volume is smaller than asked for.
-    pub(super) fn when_grow(&self, id: ClaimId) -> Option<Millis> {
+    pub(crate) fn when_grow(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let (_, volume, driver) = self.growing(claim)?;
         let due = driver.expand != Expand::Never && volume.spec.size < claim.spec.size;
@@ -145,7 +98,7 @@ impl World {
         }
     }
 
-    pub(super) fn grow(&mut self, id: ClaimId, log: &mut Log) {
+    pub(crate) fn grow(&mut self, id: ClaimId, log: &mut Log) {
         let claim = &self.claims[id.index()];
         let (size, work) = (claim.spec.size.clone(), claim.work);
         let Some((at, _, driver)) = self.growing(claim) else { return };
@@ -201,7 +154,7 @@ impl World {
 
     /// The pods in which a kubelet could enlarge the file system while it is mounted: since when
     /// it is, for each.
-    fn mounted_by<'w>(&'w self, claim: &'w Claim) -> impl Iterator<Item = (PodId, Millis)> + 'w {
+    pub(crate) fn mounted_by<'w>(&'w self, claim: &'w Claim) -> impl Iterator<Item = (PodId, Millis)> + 'w {
         let users = self.users_of(&claim.spec.namespace, &claim.spec.name);
         users.filter_map(move |id| {
             let pod = &self.pods[id.index()];
@@ -212,7 +165,7 @@ impl World {
     }
 
     /// The file system of a mounted volume grows by itself; else with the next mount.
-    pub(super) fn when_expand(&self, id: ClaimId) -> Option<Millis> {
+    pub(crate) fn when_expand(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let (pending, volume) = (claim.node_resize?, claim.volume?);
         let online = self.driver_of(volume).is_some_and(|driver| driver.expand == Expand::Online);
@@ -220,7 +173,7 @@ impl World {
         since.filter(|_| online).map(|since| since + self.takes(|timings| timings.node_expand))
     }
 
-    pub(super) fn expand(&mut self, id: ClaimId, log: &mut Log) {
+    pub(crate) fn expand(&mut self, id: ClaimId, log: &mut Log) {
         let user = self.mounted_by(&self.claims[id.index()]).next().map(|(pod, _)| pod);
         self.expanded(id, user, log);
     }
@@ -236,43 +189,12 @@ impl World {
     }
 
     /// The file systems that grow with the mount of a pod's volumes, before it sees them.
-    pub(super) fn expand_at_mount(&mut self, pod: PodId, log: &mut Log) {
+    pub(crate) fn expand_at_mount(&mut self, pod: PodId, log: &mut Log) {
         for at in self.pods[pod.index()].volumes.clone().unwrap_or_default() {
             let claim = self.volumes[at.index()].claim;
             let pending = |id: &ClaimId| self.claims[id.index()].node_resize.is_some();
             if let Some(id) = claim.filter(pending).filter(|_| !self.reads_only(pod, at)) {
                 self.expanded(id, Some(pod), log);
-            }
-        }
-    }
-
-    /// Why a claim has less than it asks for.
-    pub(super) fn why_not_grown(&self, id: ClaimId, chain: &mut Chain) {
-        let claim = &self.claims[id.index()];
-        let Some((at, volume, driver)) = self.growing(claim) else { return };
-        let about = About::claim(id).of(Some(at));
-        if self.why_stalled(Operation::Expand(id), None, chain) {
-            return;
-        }
-        if driver.expand == Expand::Never {
-            chain.end(Rule::NoResizer, about, Ends::Never);
-        } else if volume.spec.size < claim.spec.size {
-            match (claim.refused, claim.work) {
-                (Some(rule), _) => chain.end(rule, about, Ends::Never),
-                (None, Some(Work::Asked(end))) => chain.end(Rule::Growing, about, Ends::Between(end, end)),
-                (None, _) => {}
-            }
-        } else if let Some(pending) = claim.node_resize {
-            let mounted = self.mounted_by(claim).map(|(_, since)| since.max(pending)).min();
-            match mounted {
-                Some(_) if driver.expand == Expand::Offline => {
-                    chain.end(Rule::OfflineOnly, about, Ends::Never);
-                }
-                Some(since) => {
-                    let ends = Ends::after(since, self.timings.node_expand);
-                    chain.end(Rule::NodeResizePending, about, ends);
-                }
-                None => chain.end(Rule::NodeResizePending, about, Ends::Never),
             }
         }
     }

@@ -8,12 +8,12 @@
 //! Where Kubernetes leaves the choice to the order of a map (volumes of one size, sets of modes of
 //! one length, two that are reserved for one claim), the first volume is taken here.
 
-use super::id::{ClaimId, VolumeId};
-use super::modes::Modes;
-use super::object::{Volume, VolumePhase};
-use super::rule::Rule;
-use super::set::add;
-use super::terms::{ClaimSpec, Label};
+use crate::cluster::api::access_modes::Modes;
+use crate::cluster::api::id::{ClaimId, VolumeId};
+use crate::cluster::api::object::{Volume, VolumePhase};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::spec::{ClaimSpec, Label};
+use crate::cluster::sorted_set::add;
 use alloc::vec::Vec;
 
 /// A claim that looks for a volume.
@@ -83,7 +83,7 @@ impl Seeker<'_> {
     }
 
     /// What no volume is let off, be it reserved or free.
-    pub(super) fn may_take(self, volume: &Volume) -> bool {
+    pub(crate) fn may_take(self, volume: &Volume) -> bool {
         let (spec, wanted) = (&volume.spec, self.spec);
         (volume.free() || volume.reserved_for(self))
             && spec.size >= wanted.size

@@ -6,19 +6,19 @@
 //!
 //! Left out: a volume that is made although the claim has found another meanwhile.
 
-use super::command::{Actor, Move};
-use super::csi::Code;
-use super::event::{About, What};
-use super::id::{ClaimId, VolumeId};
 use super::matching::Seeker;
-use super::object::{Claim, Volume, VolumePhase, Work};
-use super::rule::Rule;
-use super::run::Plans;
-use super::scheduler::zone::Named;
-use super::selector::{met, one_of};
-use super::set::add;
-use super::terms::{Class, Label, VolumeSpec};
-use super::world::{Log, World};
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{ClaimId, VolumeId};
+use crate::cluster::api::object::{Claim, Volume, VolumePhase, Work};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::selector::{met, one_of};
+use crate::cluster::api::spec::{Class, Label, VolumeSpec};
+use crate::cluster::controllers::csi::Code;
+use crate::cluster::controllers::scheduler::volume_zone::Named;
+use crate::cluster::controllers::work_queue::Plans;
+use crate::cluster::sorted_set::add;
+use crate::cluster::state::world::{Log, World};
 use crate::place::Name;
 use crate::time::Millis;
 use alloc::vec::Vec;
@@ -36,7 +36,7 @@ const REFUSALS: [Rule; 8] = [
 ];
 
 impl World {
-    pub(super) fn plan_volumes(&self, plans: &mut Plans) {
+    pub(crate) fn plan_volumes(&self, plans: &mut Plans) {
         for (id, claim) in self.claims() {
             if !claim.gone && (!claim.bound || claim.deleted.is_some() || claim.astray) {
                 plans.add(self.when_claim(id), Move::SyncClaim(id));
@@ -53,7 +53,7 @@ impl World {
 
     /// A claim that is deleted goes with its last user; one that is not bound is bound if a
     /// volume fits, and else told once why not.
-    pub(super) fn when_claim(&self, id: ClaimId) -> Option<Millis> {
+    pub(crate) fn when_claim(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let untold = || claim.refused != self.claim_waits(id);
         let due = if claim.deleted.is_some() {
@@ -68,7 +68,7 @@ impl World {
         (due && !claim.gone).then_some(claim.looks.unwrap_or(self.now))
     }
 
-    pub(super) fn sync_claim(&mut self, id: ClaimId, log: &mut Log) {
+    pub(crate) fn sync_claim(&mut self, id: ClaimId, log: &mut Log) {
         let claim = &self.claims[id.index()];
         if claim.deleted.is_some() {
             self.end_claim(id, log);
@@ -129,7 +129,7 @@ impl World {
         volumes.filter_map(move |volume| Some((volume, seeker?.by_search(volume, None).err()?)))
     }
 
-    pub(super) fn seeker(&self, id: ClaimId) -> Seeker<'_> {
+    pub(crate) fn seeker(&self, id: ClaimId) -> Seeker<'_> {
         Seeker { id, spec: &self.claims[id.index()].spec }
     }
 
@@ -144,7 +144,7 @@ impl World {
     }
 
     /// Why a claim stays Pending; `None` while its driver is asked.
-    pub(super) fn claim_waits(&self, id: ClaimId) -> Option<Rule> {
+    pub(crate) fn claim_waits(&self, id: ClaimId) -> Option<Rule> {
         let claim = &self.claims[id.index()];
         if claim.bound {
             return self.lost(id).then_some(Rule::VolumeLost);
@@ -166,7 +166,7 @@ impl World {
         }
     }
 
-    pub(super) fn when_provision(&self, id: ClaimId) -> Option<Millis> {
+    pub(crate) fn when_provision(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let wants = !claim.bound
             && !claim.gone
@@ -186,7 +186,7 @@ impl World {
     }
 
     /// Asks the driver, or takes its answer.
-    pub(super) fn provision(&mut self, id: ClaimId, log: &mut Log) {
+    pub(crate) fn provision(&mut self, id: ClaimId, log: &mut Log) {
         let gone = |selected: crate::place::NodeId| self.nodes[selected.index()].gone.is_some();
         let claim = &self.claims[id.index()];
         if claim.selected.is_some_and(gone) {
@@ -259,7 +259,7 @@ impl World {
     }
 
     /// Whether somebody makes volumes of a class.
-    pub(super) fn makes(&self, class: &Class) -> bool {
+    pub(crate) fn makes(&self, class: &Class) -> bool {
         self.driver_named(&class.driver).is_some_and(|driver| driver.provisions)
     }
 
@@ -282,7 +282,7 @@ impl World {
 
     /// Where a disk is made: where the chosen node is, or one of all places, picked by the
     /// claim's name. No pod is looked at.
-    pub(super) fn place_for(&self, claim: &Claim) -> Option<Label> {
+    pub(crate) fn place_for(&self, claim: &Claim) -> Option<Label> {
         let class = self.class_of(claim)?;
         let key = self.driver_named(&class.driver)?.topology.clone()?;
         let allowed = |value: &&str| {
@@ -336,7 +336,7 @@ impl World {
         self.bind_claim(id, volume, Actor::Volumes, log);
     }
 
-    pub(super) fn bind_claim(&mut self, id: ClaimId, volume: VolumeId, actor: Actor, log: &mut Log) {
+    pub(crate) fn bind_claim(&mut self, id: ClaimId, volume: VolumeId, actor: Actor, log: &mut Log) {
         let claim = &mut self.claims[id.index()];
         (claim.volume, claim.bound, claim.astray) = (Some(volume), true, false);
         (claim.work, claim.refused) = (None, None);
@@ -354,7 +354,7 @@ impl World {
     }
 
     /// Notes the volumes of a pod with a node, once all its claims are bound.
-    pub(super) fn find_volumes_of(&mut self, id: crate::cluster::PodId) {
+    pub(crate) fn find_volumes_of(&mut self, id: crate::cluster::PodId) {
         let pod = &self.pods[id.index()];
         let mut volumes: Vec<VolumeId> = Vec::new();
         for claim in self.claims_of(pod) {

@@ -7,13 +7,13 @@
 //!
 //! Left out: finalizers as texts, which people can strike out; the policy Recycle.
 
-use super::command::Actor;
-use super::event::{About, What};
-use super::id::{ClaimId, PodId, VolumeId};
-use super::object::{Volume, VolumePhase};
-use super::rule::Rule;
-use super::terms::HOSTNAME;
-use super::world::{Log, World};
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
+use crate::cluster::api::object::{Volume, VolumePhase};
+use crate::cluster::api::rule::Rule;
+use crate::cluster::api::spec::HOSTNAME;
+use crate::cluster::state::world::{Log, World};
 use crate::place::Name;
 use crate::time::Millis;
 use crate::volume::Reclaim;
@@ -21,7 +21,7 @@ use crate::volume::Reclaim;
 impl World {
     /// The pods for which pvc-protection keeps a claim: those with a node, one that has finished
     /// included.
-    pub(super) fn holders_of<'w>(
+    pub(crate) fn holders_of<'w>(
         &'w self,
         namespace: &'w Name,
         name: &'w Name,
@@ -40,7 +40,7 @@ impl World {
         self.claim(id).is_some_and(|claim| claim.astray && !claim.gone) && self.to_rebind(id).is_none()
     }
 
-    pub(super) fn to_rebind(&self, id: ClaimId) -> Option<VolumeId> {
+    pub(crate) fn to_rebind(&self, id: ClaimId) -> Option<VolumeId> {
         let claim = &self.claims[id.index()];
         let volume = claim.volume.filter(|_| claim.astray)?;
         let found = &self.volumes[volume.index()];
@@ -48,7 +48,7 @@ impl World {
     }
 
     /// A claim that nobody uses goes, and its volume is released.
-    pub(super) fn end_claim(&mut self, id: ClaimId, log: &mut Log) {
+    pub(crate) fn end_claim(&mut self, id: ClaimId, log: &mut Log) {
         let claim = &mut self.claims[id.index()];
         claim.gone = true;
         let volume = claim.volume.filter(|_| claim.bound);
@@ -64,7 +64,7 @@ impl World {
     }
 
     /// A volume that is to go does when nothing keeps it; else it is told once what does.
-    pub(super) fn when_reclaim(&self, id: VolumeId) -> Option<Millis> {
+    pub(crate) fn when_reclaim(&self, id: VolumeId) -> Option<Millis> {
         let volume = &self.volumes[id.index()];
         let due = volume.exists() && (volume.deleted.is_some() || volume.disk_goes());
         let stays = self.volume_stays(id);
@@ -73,7 +73,7 @@ impl World {
     }
 
     /// What keeps a volume that is to go.
-    pub(super) fn volume_stays(&self, id: VolumeId) -> Option<Rule> {
+    pub(crate) fn volume_stays(&self, id: VolumeId) -> Option<Rule> {
         let volume = &self.volumes[id.index()];
         if volume.phase == VolumePhase::Bound {
             return Some(Rule::VolumeBound);
@@ -101,7 +101,7 @@ impl World {
         self.driver_of(id).is_some_and(|driver| driver.provisions)
     }
 
-    pub(super) fn reclaim(&mut self, id: VolumeId, log: &mut Log) {
+    pub(crate) fn reclaim(&mut self, id: VolumeId, log: &mut Log) {
         let stays = self.volume_stays(id);
         let disk_goes = self.volumes[id.index()].disk_goes() && self.provisions(id);
         let failing_since = self.volumes[id.index()].delete_failing_since.filter(|_| disk_goes);
@@ -151,7 +151,7 @@ impl Rule {
 
 impl Volume {
     /// Whether its disk is to be deleted: it is Released, and not to be kept.
-    pub(super) fn disk_goes(&self) -> bool {
+    pub(crate) fn disk_goes(&self) -> bool {
         self.phase == VolumePhase::Released && self.spec.reclaim == Reclaim::Delete
     }
 }

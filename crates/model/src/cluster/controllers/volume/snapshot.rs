@@ -5,93 +5,21 @@
 //! Left out: VolumeSnapshotContents as objects of their own, and so a content that is kept
 //! (deletionPolicy Retain) and given to another VolumeSnapshot by hand; groups of snapshots.
 
-use super::command::{Actor, Move};
-use super::event::{About, What};
-use super::id::{SnapshotId, VolumeId};
-use super::object::{Claim, Work};
-use super::quantity::Quantity;
-use super::rule::{Refusal, Rule};
-use super::run::Plans;
-use super::selector::Term;
-use super::source::Source;
-use super::terms::ClaimSpec;
-use super::why::{Chain, Ends, closed};
-use super::world::{Log, World, refuse};
+use crate::cluster::api::command::{Actor, Move};
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{ClaimId, SnapshotId, VolumeId};
+use crate::cluster::api::object::Work;
+use crate::cluster::api::rule::{Refusal, Rule};
+use crate::cluster::api::snapshot::{Snapshot, SnapshotClass, SnapshotSpec, Taken};
+use crate::cluster::api::spec::{ClaimSpec, Source};
+use crate::cluster::controllers::work_queue::Plans;
+use crate::cluster::state::world::{Log, World, refuse};
 use crate::place::Name;
 use crate::time::Millis;
 use crate::volume::Reclaim;
-use alloc::vec::Vec;
-
-/// A VolumeSnapshotClass.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct SnapshotClass {
-    /// Its name.
-    pub name: Name,
-    /// Its driver.
-    pub driver: Name,
-    /// `deletionPolicy`
-    pub deletion: Reclaim,
-    /// Whether snapshots that name none take it, if their volume is its driver's.
-    pub default: bool,
-}
-
-/// A VolumeSnapshot as it is written.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct SnapshotSpec {
-    /// Its namespace, and that of its claim.
-    pub namespace: Name,
-    /// Its name.
-    pub name: Name,
-    /// The claim of which it is to be taken.
-    pub claim: Name,
-    /// Its class; `None`: the driver's default.
-    pub class: Option<Name>,
-}
-
-/// A VolumeSnapshot with its content.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Snapshot {
-    /// What was asked for.
-    pub spec: SnapshotSpec,
-    /// What the driver keeps, once it has.
-    pub taken: Option<Taken>,
-    /// `status.readyToUse`
-    pub ready: bool,
-    /// When the driver will have answered, or the copy is complete.
-    pub work: Option<Work>,
-    /// Why it is not taken.
-    pub refused: Option<Rule>,
-    /// `deletionTimestamp`
-    pub deleted: Option<Millis>,
-    /// Whether the object is gone.
-    pub gone: bool,
-    /// Whether the driver has deleted what it kept.
-    pub erased: bool,
-}
-
-/// A volume as it was at a moment.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Taken {
-    /// The moment.
-    pub at: Millis,
-    /// The volume.
-    pub volume: VolumeId,
-    /// `restoreSize`: what a volume made from it has to hold.
-    pub size: Quantity,
-    /// Whose it is.
-    pub driver: Name,
-    /// `volumeMode: Block`
-    pub block: bool,
-    /// Where the volume was.
-    pub places: Option<Vec<Term>>,
-    /// What becomes of it with the VolumeSnapshot.
-    pub deletion: Reclaim,
-    /// What was on the disk. What a machine had only in memory is not in it.
-    pub words: Vec<Name>,
-}
 
 impl World {
-    pub(super) fn create_snapshot(&mut self, spec: &SnapshotSpec, log: &mut Log) -> Result<(), Refusal> {
+    pub(crate) fn create_snapshot(&mut self, spec: &SnapshotSpec, log: &mut Log) -> Result<(), Refusal> {
         if let Some(old) = self.snapshot_named(&spec.namespace, &spec.name) {
             return refuse(Rule::NameTaken, About { name: Some(spec.name.clone()), ..About::snapshot(old) });
         }
@@ -110,7 +38,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn delete_snapshot(&mut self, id: SnapshotId, log: &mut Log) -> Result<(), Refusal> {
+    pub(crate) fn delete_snapshot(&mut self, id: SnapshotId, log: &mut Log) -> Result<(), Refusal> {
         let now = self.now;
         let Some(snapshot) = self.snapshots.get_mut(id.index()).filter(|snapshot| !snapshot.gone) else {
             return refuse(Rule::UnknownSnapshot, About::snapshot(id));
@@ -120,7 +48,7 @@ impl World {
         Ok(())
     }
 
-    pub(super) fn plan_snapshots(&self, plans: &mut Plans) {
+    pub(crate) fn plan_snapshots(&self, plans: &mut Plans) {
         for (id, snapshot) in self.snapshots().filter(|(_, snapshot)| !snapshot.gone) {
             let quiet = snapshot.ready && snapshot.deleted.is_none();
             if !quiet {
@@ -130,7 +58,7 @@ impl World {
     }
 
     /// A snapshot is taken, then complete; one that is deleted goes when nothing is made from it.
-    pub(super) fn when_snap(&self, id: SnapshotId) -> Option<Millis> {
+    pub(crate) fn when_snap(&self, id: SnapshotId) -> Option<Millis> {
         let snapshot = self.snapshots.get(id.index()).filter(|snapshot| !snapshot.gone)?;
         match snapshot.work {
             Some(Work::Asked(at) | Work::Again(at, _)) => Some(at),
@@ -143,7 +71,7 @@ impl World {
         }
     }
 
-    pub(super) fn snap(&mut self, id: SnapshotId, log: &mut Log) {
+    pub(crate) fn snap(&mut self, id: SnapshotId, log: &mut Log) {
         let snapshot = &self.snapshots[id.index()];
         let (work, taken) = (snapshot.work, snapshot.taken.is_some());
         let about = About::snapshot(id).of(snapshot.taken.as_ref().map(|taken| taken.volume));
@@ -242,7 +170,7 @@ impl World {
     }
 
     /// A claim that is still to be filled from a snapshot.
-    fn restored_from(&self, id: SnapshotId) -> Option<super::ClaimId> {
+    pub(crate) fn restored_from(&self, id: SnapshotId) -> Option<ClaimId> {
         let spec = &self.snapshots[id.index()].spec;
         let takes = |claim: &ClaimSpec| {
             let from = matches!(&claim.source, Some(Source::Snapshot(name)) if *name == spec.name);
@@ -253,51 +181,8 @@ impl World {
     }
 
     /// Whether the driver still keeps a snapshot of a volume.
-    pub(super) fn has_snapshots(&self, volume: VolumeId) -> bool {
+    pub(crate) fn has_snapshots(&self, volume: VolumeId) -> bool {
         let of = |taken: &Taken| taken.volume == volume;
         self.snapshots.iter().any(|snapshot| !snapshot.erased && snapshot.taken.as_ref().is_some_and(of))
-    }
-
-    /// What keeps a claim's source from being copied.
-    pub(super) fn why_source(&self, claim: &Claim, chain: &mut Chain) {
-        let namespace = &claim.spec.namespace;
-        match &claim.spec.source {
-            Some(Source::Snapshot(name)) => {
-                if let Some(id) = self.snapshot_named(namespace, name) {
-                    self.why_snapshot_stays(id, chain);
-                }
-            }
-            Some(Source::Claim(name)) => {
-                if let Some(id) = self.claim_named(namespace, name) {
-                    self.why_claim_stays(id, chain);
-                }
-            }
-            None => {}
-        }
-    }
-
-    /// Why a snapshot is not there, or does not go.
-    #[must_use]
-    pub fn why_snapshot(&self, id: SnapshotId) -> Vec<super::Link> {
-        let mut chain = Chain::default();
-        self.why_snapshot_stays(id, &mut chain);
-        closed(chain)
-    }
-
-    fn why_snapshot_stays(&self, id: SnapshotId, chain: &mut Chain) {
-        let there = self.snapshot(id).filter(|snapshot| !snapshot.gone && !chain.full());
-        let Some(snapshot) = there else { return };
-        let about = About::snapshot(id);
-        if let Some(Work::Asked(at)) = snapshot.work {
-            chain.end(Rule::SnapshotUnderWay, about, Ends::Between(at, at));
-        } else if snapshot.deleted.is_some() {
-            if let Some(claim) = self.restored_from(id) {
-                let about = About { snapshot: Some(id), ..About::claim(claim) };
-                chain.link(Rule::SnapshotInUse, about);
-                self.why_unbound(claim, chain);
-            }
-        } else if let Some(rule) = snapshot.refused {
-            chain.end(rule, about, Ends::Never);
-        }
     }
 }

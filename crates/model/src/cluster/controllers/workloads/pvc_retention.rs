@@ -8,35 +8,17 @@
 //! Left out: changing the policy; foreground deletion; orphans of a Deployment, which are taken by a
 //! ReplicaSet.
 
-use super::command::Actor;
-use super::event::{About, What};
-use super::id::{ClaimId, PodId, WorkloadId};
-use super::object::{Owner, Workload};
-use super::terms::WorkloadKind;
-use super::workloads::own_claim;
-use super::world::{Log, World};
+use super::own_claim;
+use crate::cluster::api::command::Actor;
+use crate::cluster::api::event::{About, What};
+use crate::cluster::api::id::{ClaimId, PodId, WorkloadId};
+use crate::cluster::api::object::{MissedDeletion, Owner, Watched, Workload};
+use crate::cluster::api::spec::WorkloadKind;
+use crate::cluster::state::world::{Log, World};
 use crate::place::Name;
-use crate::time::Millis;
 use crate::volume::Reclaim;
 use alloc::string::String;
 use alloc::vec::Vec;
-
-/// The deletion of a stale PVC that a StatefulSet was waiting for. The controller does not watch PVCs, so
-/// it creates the pod only after something else has triggered a sync.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct MissedDeletion {
-    claim: ClaimId,
-    watched: Watched,
-}
-
-/// What triggers a sync when it changes. Scaling does too.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Watched {
-    controller_start: Millis,
-    revision: u32,
-    /// Each pod, whether it is Ready, and whether it is active.
-    pods: Vec<(PodId, bool, bool)>,
-}
 
 impl World {
     /// The claims that the templates of a workload have for a pod of that name.
@@ -51,7 +33,7 @@ impl World {
     }
 
     /// A pod of a StatefulSet is surplus: by its policy the pod's claims go with it.
-    pub(super) fn condemn(&mut self, id: WorkloadId, pod: PodId) {
+    pub(crate) fn condemn(&mut self, id: WorkloadId, pod: PodId) {
         let workload = &self.workloads[id.index()];
         if workload.spec.when_scaled == Reclaim::Delete {
             let claims: Vec<ClaimId> = self.claims_from(workload, &self.pods[pod.index()].name).collect();
@@ -60,14 +42,14 @@ impl World {
     }
 
     /// A claim of a pod of that name that still has to go before the pod is made anew.
-    pub(super) fn stale_claim(&self, workload: &Workload, pod: &Name) -> Option<ClaimId> {
+    pub(crate) fn stale_claim(&self, workload: &Workload, pod: &Name) -> Option<ClaimId> {
         let stale =
             self.claims_from(workload, pod).find(|claim| self.claims[claim.index()].goes_with.is_some());
         stale.or(workload.missed_deletion.as_ref().map(|missed| missed.claim))
     }
 
     /// Records that a StatefulSet misses the deletion of a PVC that outlived its pod.
-    pub(super) fn miss_deletion(&mut self, id: ClaimId) {
+    pub(crate) fn miss_deletion(&mut self, id: ClaimId) {
         let claim = &self.claims[id.index()];
         let outlived = claim.goes_with.filter(|_| claim.deleted.is_some_and(|at| at < self.now));
         let Some(owner) = outlived.and_then(|pod| self.pods[pod.index()].owner) else { return };
@@ -79,7 +61,7 @@ impl World {
     }
 
     /// Whether anything has triggered a sync since a StatefulSet missed a deletion.
-    pub(super) fn is_woken(&self, id: WorkloadId) -> bool {
+    pub(crate) fn is_woken(&self, id: WorkloadId) -> bool {
         let workload = &self.workloads[id.index()];
         workload.missed_deletion.as_ref().is_some_and(|missed| missed.watched != self.watched(workload))
     }
@@ -94,7 +76,7 @@ impl World {
     }
 
     /// A pod is gone, and with it the claims that go with it.
-    pub(super) fn end_claims_of(&mut self, pod: PodId, log: &mut Log) {
+    pub(crate) fn end_claims_of(&mut self, pod: PodId, log: &mut Log) {
         for at in 0..self.claims.len() {
             if self.claims[at].goes_with == Some(pod) && !self.claims[at].gone {
                 self.end_owned(ClaimId(at as u32), log);
@@ -105,7 +87,7 @@ impl World {
     /// A workload is deleted: its pods are asked to end, and by its policy all claims of its
     /// templates go, those of pods that are long gone included. As orphans they are left to
     /// themselves.
-    pub(super) fn end_workload(&mut self, id: WorkloadId, orphan: bool, log: &mut Log) {
+    pub(crate) fn end_workload(&mut self, id: WorkloadId, orphan: bool, log: &mut Log) {
         let workload = &mut self.workloads[id.index()];
         workload.gone = true;
         let pods = core::mem::take(&mut workload.pods);
@@ -147,7 +129,7 @@ impl World {
     }
 
     /// The pod of a number that a StatefulSet of the same name left behind.
-    pub(super) fn orphan(&self, workload: &Workload, ordinal: u32) -> Option<PodId> {
+    pub(crate) fn orphan(&self, workload: &Workload, ordinal: u32) -> Option<PodId> {
         let name = Name::numbered(&(String::from(workload.name().as_str()) + "-"), ordinal as usize);
         let pod = self.pod_named(&workload.spec.template.namespace, &name)?;
         let found = &self.pods[pod.index()];
@@ -157,7 +139,7 @@ impl World {
 
     /// A StatefulSet takes such a pod, as it is: its version is that of the pods' template, in
     /// which the claims have no part.
-    pub(super) fn adopt(&mut self, id: WorkloadId, pod: PodId, ordinal: u32, log: &mut Log) {
+    pub(crate) fn adopt(&mut self, id: WorkloadId, pod: PodId, ordinal: u32, log: &mut Log) {
         let revision = self.workloads[id.index()].revision;
         let found = &mut self.pods[pod.index()];
         found.owner = Some(Owner { workload: id, revision, ordinal });

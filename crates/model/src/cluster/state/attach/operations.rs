@@ -1,40 +1,23 @@
 //! Operations under way, and the back-off of those that failed.
 
-use super::VolumeId;
-use crate::cluster::timings::Timings;
+use crate::cluster::api::call::Kind;
+use crate::cluster::api::id::VolumeId;
 use crate::place::NodeId;
-use crate::time::{Millis, Timing};
+use crate::time::Millis;
 use alloc::vec::Vec;
 
 /// The first delay after a failure. It doubles with each further one.
 const FIRST: Millis = Millis(500);
+
 /// The longest.
 const LONGEST: Millis = Millis(122_000);
+
 /// After so many failures it is that long.
 const DOUBLINGS: u32 = 9;
 
-/// What is done with a volume and a node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Kind {
-    /// `ControllerPublishVolume`, by way of a VolumeAttachment.
-    Attach,
-    /// `ControllerUnpublishVolume`.
-    Detach,
-}
-
-impl Kind {
-    /// How long the call takes.
-    pub(in crate::cluster) const fn takes(self, timings: &Timings) -> Timing {
-        match self {
-            Kind::Attach => timings.attach,
-            Kind::Detach => timings.detach,
-        }
-    }
-}
-
 /// In order of volume, then node. One that succeeded is forgotten.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Operations(Vec<Operation>);
+pub(crate) struct Operations(Vec<Operation>);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Operation {
@@ -56,12 +39,12 @@ impl Operation {
 }
 
 impl Operations {
-    pub(super) fn pending(&self, volume: VolumeId, node: Option<NodeId>) -> bool {
+    pub(crate) fn pending(&self, volume: VolumeId, node: Option<NodeId>) -> bool {
         self.find(volume, node).is_ok_and(|at| self.0[at].pending)
     }
 
     /// Whether this kind may start now.
-    pub(super) fn free(&self, now: Millis, volume: VolumeId, node: Option<NodeId>, kind: Kind) -> bool {
+    pub(crate) fn free(&self, now: Millis, volume: VolumeId, node: Option<NodeId>, kind: Kind) -> bool {
         self.find(volume, node).map_or(true, |at| {
             let operation = &self.0[at];
             !operation.pending && (operation.kind != kind || now > operation.held_until())
@@ -69,7 +52,7 @@ impl Operations {
     }
 
     /// Starts one; `false` if it may not.
-    pub(super) fn start(&mut self, now: Millis, volume: VolumeId, node: Option<NodeId>, kind: Kind) -> bool {
+    pub(crate) fn start(&mut self, now: Millis, volume: VolumeId, node: Option<NodeId>, kind: Kind) -> bool {
         if !self.free(now, volume, node, kind) {
             return false;
         }
@@ -83,7 +66,7 @@ impl Operations {
         true
     }
 
-    pub(super) fn ended(&mut self, now: Millis, volume: VolumeId, node: Option<NodeId>, ok: bool) {
+    pub(crate) fn ended(&mut self, now: Millis, volume: VolumeId, node: Option<NodeId>, ok: bool) {
         let Ok(at) = self.find(volume, node) else { return };
         if ok {
             self.0.remove(at);
@@ -97,7 +80,7 @@ impl Operations {
     }
 
     /// One that was begun before: under way, or failed so many times in a row, last at a moment.
-    pub(super) fn resume(
+    pub(crate) fn resume(
         &mut self,
         volume: VolumeId,
         node: Option<NodeId>,
@@ -116,14 +99,14 @@ impl Operations {
     }
 
     /// The failures of a volume: when the last was, and how many there were in a row.
-    pub(super) fn failures(&self, volume: VolumeId, node: Option<NodeId>) -> Option<(Millis, u32)> {
+    pub(crate) fn failures(&self, volume: VolumeId, node: Option<NodeId>) -> Option<(Millis, u32)> {
         let operation = self.find(volume, node).ok().map(|at| &self.0[at])?;
         let times = (1..=DOUBLINGS).find(|times| FIRST.0 << (times - 1) >= operation.delay.0)?;
         (operation.delay > Millis::ZERO).then_some((operation.failed_at, times))
     }
 
     /// The moments after which something that was held back no longer is.
-    pub(super) fn releases(&self, now: Millis) -> impl Iterator<Item = Millis> {
+    pub(crate) fn releases(&self, now: Millis) -> impl Iterator<Item = Millis> {
         let held = self.0.iter().filter(|operation| !operation.pending).map(Operation::held_until);
         held.filter(move |&until| until >= now)
     }

@@ -1,8 +1,9 @@
 //! One turn of the controller's loop.
 
-use super::{AttachDetach, Kind, LOOP, MAX_WAIT_FOR_UNMOUNT, VolumeId, key};
-use crate::cluster::id::PodId;
-use crate::cluster::set::{add, take};
+use super::{AttachDetach, LOOP, MAX_WAIT_FOR_UNMOUNT, key};
+use crate::cluster::api::call::{Call, Forced, Kind};
+use crate::cluster::api::id::{PodId, VolumeId};
+use crate::cluster::sorted_set::{add, take};
 use crate::place::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
@@ -18,32 +19,6 @@ pub struct Pass {
     pub status: Vec<(NodeId, Vec<VolumeId>)>,
     /// When a pass will find something else to do, if nothing happens before.
     pub wake: Option<Millis>,
-}
-
-/// A call that is under way.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Call {
-    /// Attach or detach.
-    pub kind: Kind,
-    /// The volume.
-    pub volume: VolumeId,
-    /// The node.
-    pub node: NodeId,
-    /// Only of a detach: whether the Node is read once more first, and the call refused if its
-    /// `status.volumesInUse` still has the volume. A Node that is gone refuses nothing.
-    pub verify: bool,
-    /// Only of a detach: why one that the node may still use is detached all the same.
-    pub forced: Option<Forced>,
-    pub(super) many_nodes: bool,
-}
-
-/// Why a volume is taken from a node that did not say that it let go.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Forced {
-    /// Six minutes are over and the node is not Ready.
-    Timeout,
-    /// The node is said to be out of service.
-    OutOfService,
 }
 
 /// `FailedAttachVolume`, "Multi-Attach error": told once to each pod that waits at that moment.
