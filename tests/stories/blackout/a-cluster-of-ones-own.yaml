@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# Kubelets that reach the API servers without a balancer; one site, one switch.
-title: {ja: 自分のクラスターで問う, en: 'A cluster of one''s own'}
+# The kubelets reach the API servers without a load balancer. There is one site and one switch.
+title:
+  ja: 独自のクラスター構成
+  en: A custom cluster
 model: blackout
 given:
   domains:

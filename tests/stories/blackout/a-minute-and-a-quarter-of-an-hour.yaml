@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# kubernetes.md 3: 50 s until Ready is Unknown, 300 s of toleration. quorum.md 7: neither without writes.
-title: {ja: 一分では追い出されず、15分なら追い出され、過半数がなければ15分でも追い出されない, en: 'Nobody is evicted after a minute, web is after a quarter of an hour, and nobody without a quorum'}
+# The Ready condition becomes Unknown after 50 s, and pods tolerate that for 300 s. Neither happens
+# while etcd rejects writes.
+title:
+  ja: 1 分の障害では退避されず、15 分なら退避されるが、クォーラムがなければ退避されない
+  en: Pods are evicted in a 15-minute outage, but not in a 1-minute outage or without quorum
 model: blackout
 given: {town: two-sites}
 steps:

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# kubernetes.md 3 a, b, c: neither a StatefulSet nor a Deployment with a disk for one node comes back by itself.
-title: {ja: ノード一台が戻らない。ディスクを持つ Pod は人を待つ, en: 'One node never returns: pods with disks wait for a person'}
+# Neither a StatefulSet nor a Deployment with a single-node volume recovers without action.
+title:
+  ja: ノードが復旧しないと、ボリュームを持つ Pod には手動の対応が必要になる
+  en: When a node is lost permanently, pods with volumes need manual recovery
 model: blackout
 given: {town: two-sites}
 steps:

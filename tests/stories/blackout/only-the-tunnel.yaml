@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# quorum.md T4, kubernetes.md 3: three voters live, two on one side. B runs on, unseen.
-title: {ja: トンネルだけが切れ、向こうは見えないまま動く, en: 'Only the tunnel: the other side runs on unseen'}
+# Quorum case T4: all three voting members are up, two of them at site A. Site B keeps running but
+# is unreachable.
+title:
+  ja: トンネルだけが切れると、もう一方の拠点は到達不能のまま動き続ける
+  en: When only the tunnel fails, the other site keeps running but is unreachable
 model: blackout
 given: {town: two-sites}
 steps:
@@ -10,7 +13,7 @@ steps:
       apiServers: {cp-2: {dark: true}, cp-3: {dark: false, end: true}}
       doors: {lb-a: {web: {first: some, dark: all, end: all}, shop: {first: none, dark: none, end: all, why: no-way}}}
       workloads:
-        # Three in A by then, and the fourth process still in B.
+        # Site A has three pods by then, and a fourth process still runs at site B.
         web: {least: 3, runsOn: {dark: [node-a1, node-a2, node-b1, node-a2], end: [node-a1, node-a2, node-a2]}}
         shop: {runsOn: {dark: [node-b1], end: [node-b1]}, waitsFor: {dark: volume-affinity}}
       volumes: {pv-3: {attached: {dark: [node-b1]}, risk: {dark: held, end: none}}}

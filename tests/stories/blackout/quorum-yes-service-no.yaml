@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# quorum.md section 7: the balancer is a domain of its own. kubernetes.md 3: all zones down, no eviction.
-title: {ja: 過半数はあるのに、誰も使えない, en: 'Quorum yes, service no'}
+# The load balancer is a separate failure domain. When all zones are down, no pods are evicted.
+title:
+  ja: クォーラムはあるがサービスは停止する
+  en: etcd has quorum but the service is down
 model: blackout
 given: {town: two-sites}
 steps:

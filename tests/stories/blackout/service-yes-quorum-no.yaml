@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# quorum.md sections 5 and 7: pods that run go on; nothing is scheduled, evicted or taken out of a list.
-title: {ja: サービスは続き、書き込みは止まる, en: 'Service yes, quorum no'}
+# Running pods keep running. Nothing is scheduled, evicted or removed from an endpoint list.
+title:
+  ja: クォーラムを失ってもサービスは続く
+  en: The service stays up without quorum
 model: blackout
 given: {town: two-sites}
 steps:

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# quorum.md T2 and section 6: what is lost returns with its data; nothing is to do but wait.
-title: {ja: 二票の拠点が15分消える, en: 'The site with two votes is gone for a quarter of an hour'}
+# Quorum case T2: the site returns with its data, so waiting is enough.
+title:
+  ja: 投票メンバーが 2 台ある拠点が 15 分間停止する
+  en: The site with two voting members is down for 15 minutes
 model: blackout
 given: {town: two-sites}
 steps:
@@ -9,7 +11,8 @@ steps:
       writes: {dark: false, from: 15m10s}
       doors: {lb-a: {web: {dark: none, end: all, why: balancer-down}}}
       workloads:
-        # Nothing was written, so nobody was evicted, and all start again where they were.
+        # No writes were possible, so no pods were evicted and all of them restart on their old
+        # nodes.
         web: {least: 1, runsOn: {dark: [node-b1], end: [node-a1, node-a2, node-b1]}, waitsFor: {dark: no-writes, end: absent}}
         db: {least: 0, runsOn: {dark: [], end: [node-a1, node-a2]}}
         shop: {least: 1, allTo: 0s}

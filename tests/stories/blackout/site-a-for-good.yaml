@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# quorum.md section 6: in 2+1, after A is destroyed, what only A's two had is lost.
-title: {ja: 二票の拠点が戻らない, en: 'The site with two votes never returns'}
+# In a 2+1 layout, destroying site A loses the writes that only its two members had.
+title:
+  ja: 投票メンバーが 2 台ある拠点が復旧しない
+  en: The site with two voting members is lost permanently
 model: blackout
 given: {town: two-sites}
 steps:

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# kubernetes.md 3 and 4: web moves after the toleration; a disk of a zone does not leave it.
-title: {ja: 一票の拠点が消えると、ディスクを持つ Pod だけが戻らない, en: 'The site with one vote: only the pod with a disk stays away'}
+# web is rescheduled when its toleration expires. A zonal volume cannot leave its zone.
+title:
+  ja: 投票メンバーが 1 台の拠点が停止すると、ボリュームを持つ Pod だけが復旧しない
+  en: When the site with one voting member fails, only the pod with a volume stays down
 model: blackout
 given: {town: two-sites}
 steps:

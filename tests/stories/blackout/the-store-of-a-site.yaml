@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# late-binding.md S09 of the file server, Linux: what waits for its server goes on when it answers.
-title: {ja: ディスクの置き場が消えると、Pod は Running のまま止まる, en: 'Without their store pods hang, and stay Running'}
+# On Linux, I/O that is blocked on a file server resumes when the server responds again.
+title:
+  ja: ストレージが停止すると、Pod は Running のままハングする
+  en: When storage fails, pods hang but stay Running
 model: blackout
 given: {town: two-sites}
 steps:

@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# quorum.md section 8: one voter on each of three sites survives any one site; files stay where they are.
-title: {ja: 三拠点なら書き込みは続く。ファイルの場所は変わらない, en: 'With three sites writes go on; the files are where they are'}
+# With one voting member at each of three sites, etcd survives the loss of any site. The files are
+# not replicated.
+title:
+  ja: 3 拠点なら書き込みは続くが、ファイルの場所は変わらない
+  en: With three sites, writes continue but the files do not move
 model: blackout
 given: {town: three-sites}
 steps:

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# quorum.md T7, T8: the cabling decides.
-title: {ja: 系統Bだけなら何も起きない。両方なら拠点Aが消えたのと同じ, en: 'Feed B alone takes nothing; both feeds take site A'}
+# Quorum cases T7 and T8: the outcome depends on the power cabling.
+title:
+  ja: 電源系統 B だけの停止は影響がなく、両系統が止まると拠点 A が停止する
+  en: Losing feed B has no effect; losing both feeds takes site A down
 model: blackout
 given: {town: two-sites}
 steps:

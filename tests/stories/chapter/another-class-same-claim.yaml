@@ -1,8 +1,8 @@
-# Place: ① 要求と実体, code of Class, and paragraph 2. 設計の観点, item 1.
-# 対照と実例, table of claims, row 2.
+# Chapter: ① 要求と実体, code for Class, and paragraph 2. 設計の観点, item 1. 対照と実例, table of
+# claims, row 2.
 title:
-  ja: class を変えるだけで、作り方が変わる
-  en: Another class, and the same claim is served another way
+  ja: StorageClass を変えると、同じ PVC でもプロビジョニング方法が変わる
+  en: The StorageClass decides how the same PVC is provisioned
 model: volume
 given:
   classes:

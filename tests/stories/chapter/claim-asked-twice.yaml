@@ -1,9 +1,8 @@
-# Place: ③ 配置が先か、確保が先か, code of Request.
-# The chapter's code makes a second volume for the same claim; one name is one claim (DESIGN.md, row "asking for a claim
-# twice"). The fact wins.
+# Chapter: ③ 配置が先か、確保が先か, code for Request. The chapter's code provisions a second volume
+# for the same claim. The model follows Kubernetes, where a name identifies one PVC (see DESIGN.md).
 title:
-  ja: 同じ名前の要求を二度書いても、実体は一つ
-  en: Asking twice under one name does not make a second volume
+  ja: 同じ名前の PVC を 2 回作成しても、PV は 1 つだけ
+  en: Creating a PVC twice does not provision a second volume
 model: volume
 given:
   classes:

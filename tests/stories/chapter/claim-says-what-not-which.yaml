@@ -1,8 +1,8 @@
-# Place: この章で作るもの, paragraph 3. ① 要求と実体, code of Claim and Volume. 設計の観点, item 1.
-# 対照と実例, table of claims, row 1.
+# Chapter: この章で作るもの, paragraph 3. ① 要求と実体, code for Claim and Volume. 設計の観点, item
+# 1. 対照と実例, table of claims, row 1.
 title:
-  ja: 要求に書くのは大きさと使い方。どのディスクかは書かない
-  en: A claim says how much and how, never which disk
+  ja: PVC が指定するのは容量とアクセスモードで、特定のディスクではない
+  en: A PVC requests a size and an access mode, not a specific disk
 model: volume
 given:
   classes:
@@ -14,12 +14,12 @@ steps:
     expect:
       outcome: ok
       claims: {data: {phase: Bound, volume: pv-1}}
-  # The same words, but for the name.
+  # The same spec under another name.
   - request: {name: logs, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect:
       outcome: ok
       claims: {data: {volume: pv-1}, logs: {phase: Bound, volume: pv-2}}
-  # Whoever uses it goes on naming the claim.
+  # Consumers keep referring to the PVC.
   - attach: {claim: logs, node: node-a}
     expect:
       outcome: ok

@@ -1,7 +1,7 @@
-# Place: ① 要求と実体, code of Reclaim, Delete. 対照と実例, table of claims, row 4, and note 6.
+# Chapter: ① 要求と実体, code for Reclaim, Delete. 対照と実例, table of claims, row 4, and note 6.
 title:
-  ja: Delete なら、要求と一緒に実体も消える
-  en: With Delete the volume goes with its claim
+  ja: Delete では、PVC と一緒に PV も削除される
+  en: With Delete, the PV is deleted with its PVC
 model: volume
 given:
   classes:
@@ -24,7 +24,7 @@ steps:
       outcome: ok
       claims: {data: absent}
       volumes: {}
-  # A claim of the same name is another claim, with a volume of its own.
+  # A new PVC with the same name gets a new volume.
   - request: {name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}
     expect: {outcome: ok}
 expect:

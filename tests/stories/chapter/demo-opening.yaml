@@ -1,7 +1,7 @@
-# Place: 動かす, the demo as it opens: pv-1, attached nowhere, seen by nobody.
+# Chapter: 動かす, the initial state. pv-1 is neither attached nor mounted.
 title:
-  ja: デモの始まり。実体はあるが、どこにも繋がっていない
-  en: How the demo opens, with a volume that is attached nowhere
+  ja: 'デモの初期状態: PV はあるが、どこにもアタッチされていない'
+  en: 'The demo''s initial state: a volume that is not attached'
 model: volume
 given:
   classes:

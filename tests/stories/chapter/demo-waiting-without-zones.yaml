@@ -1,7 +1,8 @@
-# Place: 動かす, WaitForFirstConsumer without zones: nothing is made at first, and the volume is bound to no zone.
+# Chapter: 動かす, WaitForFirstConsumer without zones. Provisioning is delayed, and the volume has
+# no zone.
 title:
-  ja: 区画がなければ、待って作った実体も別のノードに移れる
-  en: Without zones a volume that waited can still change its node
+  ja: ゾーンがなければ、WaitForFirstConsumer のボリュームも別のノードに移せる
+  en: Without zones, a WaitForFirstConsumer volume can move to another node
 model: volume
 given:
   classes:

@@ -1,9 +1,9 @@
-# Place: 簡略化したこと, items 2 and 3.
-# The chapter checks no sizes and knows no volume that was there before its claim. Here a volume that a person gave free
-# is one, and a claim takes it only when it is large enough; of those the smallest (facts 4.2).
+# Chapter: 簡略化したこと, items 2 and 3. The chapter checks no sizes and has no pre-existing
+# volumes. In the model, a PV whose claimRef was cleared is Available, and a PVC binds to the
+# smallest one that is large enough.
 title:
-  ja: 空いた実体は、要求より小さければ使われない
-  en: A free volume serves a claim that it is large enough for
+  ja: Available な PV は、PVC の要求より小さければバインドされない
+  en: An Available PV binds only to a PVC that it is large enough for
 model: volume
 given:
   classes:

@@ -1,7 +1,7 @@
-# Place: ② 3段は単位が違う, code of Attach, Mount, Unmount and Detach: what is so already, or is not there, is no error.
+# Chapter: ② 3段は単位が違う, code for Attach, Mount, Unmount and Detach, which are idempotent.
 title:
   ja: 同じ操作を繰り返しても、失敗にはならない
-  en: A move that was made already is no error
+  en: Repeating an operation is not an error
 model: volume
 given:
   classes:

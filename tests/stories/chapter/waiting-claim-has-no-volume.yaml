@@ -1,7 +1,8 @@
-# Place: ② 3段は単位が違う, code of Mount and Detach. ③ 配置が先か、確保が先か, paragraph 5: the start waits for the volume.
+# Chapter: ② 3段は単位が違う, code for Mount and Detach. ③ 配置が先か、確保が先か, paragraph 5 (the
+# pod waits for its volume).
 title:
-  ja: 待っている要求には、見せる実体も外す実体もない
-  en: A claim that waits has nothing to mount and nothing to detach
+  ja: Pending の PVC には、マウントやデタッチの対象がない
+  en: A Pending PVC has nothing to mount or detach
 model: volume
 given:
   classes:

@@ -1,8 +1,9 @@
-# Place: 対照と実例, notes 1 and 3: CSI's controller side attaches, its node side mounts, and in Kubernetes these are the
-# attach/detach controller and the kubelet. 簡略化したこと, item 6: the chapter leaves out who.
+# Chapter: 対照と実例, notes 1 and 3. The CSI controller service attaches and the node service
+# mounts; Kubernetes calls them from the attach/detach controller and the kubelet. 簡略化したこと,
+# item 6 (the chapter omits these components).
 title:
-  ja: 繋ぐのは中央のコントローラー、見せるのはノードの kubelet
-  en: The controller attaches, the node's kubelet mounts
+  ja: アタッチはコントローラーが、マウントは kubelet が行う
+  en: The controller attaches and the kubelet mounts
 model: volume
 given:
   classes:
@@ -16,7 +17,7 @@ steps:
     expect: {outcome: ok, actor: attach-detach}
   - mount: {claim: data, node: node-a, pod: web-1}
     expect: {outcome: ok, actor: kubelet}
-  # A refused move is tried by the same one.
+  # A rejected operation is attributed to the same component.
   - detach: {claim: data, node: node-a}
     expect: {outcome: still-mounted, actor: attach-detach}
   - unmount: {claim: data, node: node-a, pod: web-1}

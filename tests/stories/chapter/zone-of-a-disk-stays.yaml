@@ -1,8 +1,8 @@
-# Place: ① 要求と実体, paragraph 3 and the comment of Volume. ③ 配置が先か、確保が先か, code of provision.
-# 設計の観点, item 4.
+# Chapter: ① 要求と実体, paragraph 3 and the comment on Volume. ③ 配置が先か、確保が先か, code for
+# provision. 設計の観点, item 4.
 title:
-  ja: ディスクは作った区画から動かせない
-  en: A disk stays in the zone in which it was made
+  ja: ボリュームはプロビジョニングされたゾーンから移動できない
+  en: A volume stays in the zone where it was provisioned
 model: volume
 given:
   classes:
@@ -19,7 +19,7 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {zone: zone-a, attached: []}}
-  # Free of every node, and still in its zone.
+  # The volume is detached, but still tied to its zone.
   - attach: {claim: data, node: node-b}
     expect:
       outcome: zone-mismatch

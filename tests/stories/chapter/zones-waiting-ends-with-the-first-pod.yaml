@@ -1,9 +1,9 @@
-# Place: ③ 配置が先か、確保が先か, paragraph 5.
-# The chapter says that with this order no pair is left that cannot be joined. That is so for the first pod; from then
-# on the volume pins every later one to its zone (facts 9, item 15). The fact wins.
+# Chapter: ③ 配置が先か、確保が先か, paragraph 5. The chapter says that this order rules out a zone
+# mismatch. That holds only for the first pod: the volume then pins every later pod to its zone. The
+# model follows Kubernetes.
 title:
-  ja: 待つのは最初の Pod まで。そのあとは区画が決まっている
-  en: Waiting is for the first pod; every later one is bound to its zone
+  ja: 最初の Pod が、以降のすべての Pod のゾーンを決める
+  en: The first pod decides the zone for all later pods
 model: volume
 given:
   classes:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: Multi-Attach の知らせは一度だけで、一時間で消える, en: The Multi-Attach event comes once and is gone after an hour}
+title:
+  ja: Multi-Attach イベントは 1 回だけ記録され、1 時間で消える
+  en: The Multi-Attach event is emitted once and expires after an hour
 model: cluster
 because: attached-elsewhere
 given:
@@ -14,5 +16,5 @@ steps:
   - advance: {by: 50m}
     expect: {pods: {app-2: {status: ContainerCreating, multiAttach: 1, multiAttachShown: 1}}}
   - advance: {by: 20m}
-# Nothing is to be read any more, and the pod waits as before.
+# The event has expired, but the pod is still stuck.
 expect: {pods: {app-2: {status: ContainerCreating, multiAttach: 1, multiAttachShown: 0, waitEnds: never}}}

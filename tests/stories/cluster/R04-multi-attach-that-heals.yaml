@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# The report says well under a minute. So it is when the container ends at once; at the latest pace it takes
-# its whole grace period of 30 s, and each call its whole timeout.
-title: {ja: すぐ消える Multi-Attach, en: 'A Multi-Attach that heals by itself'}
+# The report says well under a minute, which holds if the container exits immediately. With late
+# timing, the container uses its whole 30 s grace period and each call takes its full timeout.
+title:
+  ja: 一時的な Multi-Attach エラー
+  en: A transient Multi-Attach error
 model: cluster
 because: attached-elsewhere
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: ディスクの class に ReadWriteMany を求める, en: 'ReadWriteMany asked of a class of disks'}
+title:
+  ja: ブロックストレージに ReadWriteMany を要求する
+  en: Requesting ReadWriteMany from block storage
 model: cluster
 because: many-nodes-unsupported
 given:
@@ -14,7 +16,7 @@ steps:
     expect:
       claims:
         now: {phase: Pending, waitsFor: many-nodes-unsupported}
-        # Nobody asked the driver yet, so nobody knows.
+        # The driver has not been called yet, so there is no error yet.
         later: {phase: Pending, waitsFor: waits-for-first-consumer}
   - create-pod: {name: web, claims: [later]}
   - advance: {by: 10m}

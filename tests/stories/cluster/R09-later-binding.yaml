@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: WaitForFirstConsumer なら実体がついて来る, en: 'With WaitForFirstConsumer the volume follows'}
+title:
+  ja: WaitForFirstConsumer なら、ボリュームが Pod に合わせて作られる
+  en: With WaitForFirstConsumer, the volume follows the pod
 model: cluster
 because: the fix that the report names
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: tolerationSeconds を縮めても、縮むのは最初の待ちだけ, en: 'A shorter toleration shortens only the first wait'}
+title:
+  ja: tolerationSeconds を縮めても、短くなるのは退避までの時間だけ
+  en: A shorter toleration shortens only the wait for eviction
 model: cluster
 because: unconfirmed-end
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: NoSchedule で付けると、許された 300 秒は縮まない, en: 'With NoSchedule the 300 s are not shortened'}
+title:
+  ja: NoSchedule の taint では、300 秒の toleration は短縮されない
+  en: With NoSchedule, the taint does not shorten the 300 s toleration
 model: cluster
 because: tolerated
 given:

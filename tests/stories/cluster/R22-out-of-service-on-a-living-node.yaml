@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 生きているノードに付けると、二つが書く, en: 'The same taint on a node that lives: two write'}
+title:
+  ja: 稼働中のノードに out-of-service taint を付けると、2 つの Pod が書き込む
+  en: The out-of-service taint on a running node causes two writers
 model: cluster
 because: the person who taints says that the node is off
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: ないものから外すのを成功とするドライバーなら片づく, en: 'A driver that forgives clears it up by itself'}
+title:
+  ja: 存在しないマシンからのデタッチを成功とするドライバーなら自動的に回復する
+  en: A driver that treats a missing machine as detached recovers automatically
 model: cluster
 because: the fix that the report names
 given:

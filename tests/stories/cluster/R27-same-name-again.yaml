@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 同じ名前の別の機械, en: 'Another machine by the same name'}
+title:
+  ja: 新しいマシンが同じノード名を使う
+  en: A new machine reuses a node name
 model: cluster
 because: other-machine
 given:
@@ -18,11 +20,11 @@ steps:
   - join: {name: node-a}
   - advance: {by: 1h}
     expect:
-      # The pod is still assigned to the name, and its disk is at the machine that was.
+      # The pod is still bound to the node name, but its volume is attached to the old machine.
       pods: {web-1: {status: ContainerCreating, waitsFor: other-machine, waitEnds: never}}
     because: other-machine
-  # Nothing lets go of it as long as some pod of the name wants it. Without one it is detached
-  # from the old machine first, and then attached to the new one.
+  # The volume is not detached while any pod on that node needs it. Once none does, it is detached
+  # from the old machine and can be attached to the new one.
   - force-delete-pod: {pod: web-1}
   - advance: {by: 1m}
     expect: {volumes: {pv-1: {attached: [], attachments: []}}}

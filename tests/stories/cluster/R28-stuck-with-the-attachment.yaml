@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 接続が残れば実体も残る, en: 'Stuck with its attachment'}
+title:
+  ja: VolumeAttachment が残ると PV も削除されない
+  en: A stuck VolumeAttachment blocks deletion of the PV
 model: cluster
 because: machine-gone
 given:

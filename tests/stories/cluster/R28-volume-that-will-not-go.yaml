@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 繋がっているあいだ、実体は消えない, en: 'A volume does not go while it is attached'}
+title:
+  ja: アタッチされている間、PV は削除されない
+  en: A PV is not deleted while it is attached
 model: cluster
 because: still-attached
 given:

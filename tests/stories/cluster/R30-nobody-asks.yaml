@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 使う Pod がいないだけの Pending, en: 'A Pending claim that nobody uses'}
+title:
+  ja: 使用する Pod がない PVC は Pending のまま
+  en: A PVC without a consumer stays Pending
 model: cluster
 because: waits-for-first-consumer
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 選ばれたノードが、実体ができる前に消える, en: 'The chosen node goes before the disk is made'}
+title:
+  ja: プロビジョニングの前に、選択されたノードが削除される
+  en: The selected node is deleted before the volume is provisioned
 model: cluster
 because: heals on re-schedule
 given:
@@ -18,6 +20,6 @@ steps:
   - delete-node: {node: node-a}
   - advance: {by: 5m}
 expect:
-  # The mark is taken back, and the pod is scheduled anew.
+  # The selected-node annotation is removed and the pod is rescheduled.
   claims: {data: {phase: Bound}}
   pods: {web: {status: Running, node: node-b}}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: ない class は、書かれれば進む, en: A missing class heals when it is written}
+title:
+  ja: StorageClass が作成されれば PVC はバインドされる
+  en: A PVC binds once its missing StorageClass is created
 model: cluster
 because: unknown-class
 given:
@@ -27,6 +29,6 @@ steps:
   - create-class: {name: fast, provisioner: nobody}
     expect: {outcome: unknown-driver}
 expect:
-  # A file system is asked for, and the volume is a raw block device.
+  # The PVC requests a file system, but the PV is a raw block device.
   claims: {files: {phase: Pending, waitsFor: unknown-class}}
   volumes: {pv-raw: {phase: Available}}

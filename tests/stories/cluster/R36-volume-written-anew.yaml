@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 実体を消してもディスクを残し、書き直して取り戻す, en: 'The volume is deleted, its disk is kept and written anew'}
+title:
+  ja: ディスクを残して PV を削除し、再作成する
+  en: A PV is deleted and recreated for the same disk
 model: cluster
 because: persistentVolumeReclaimPolicy
 given:
@@ -16,7 +18,7 @@ steps:
   - delete-pod: {pod: web}
   - advance: {by: 5m}
   - delete-volume: {volume: pv-1}
-  # With Delete the disk would go with the volume.
+  # With Delete, the disk would be deleted with the PV.
   - set-reclaim-policy: {volume: pv-1, reclaimPolicy: Retain}
     expect: {outcome: ok, volumes: {pv-1: {phase: Bound, terminating: true}}}
   - delete-claim: {claim: data}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: nodeName で飛ばしても、kubelet が数える, en: 'Past the scheduler, the kubelet counts'}
+title:
+  ja: スケジューラーを経由しなくても、kubelet が ReadWriteOncePod を検査する
+  en: The kubelet enforces ReadWriteOncePod when the scheduler is bypassed
 model: cluster
 because: single-pod-here
 given:

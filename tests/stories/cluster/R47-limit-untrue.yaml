@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 告げた数より入らない機械, en: 'A machine that takes fewer than was told'}
+title:
+  ja: ドライバーが報告した数までアタッチできないマシン
+  en: The machine supports fewer volumes than the driver reports
 model: cluster
 because: limit-reached
 given:
@@ -28,7 +30,7 @@ given:
 steps:
   - advance: {by: 1h}
 expect:
-  # The scheduler counts what was told; it shows only when attaching.
+  # The scheduler trusts the reported limit, so the failure only appears at attach time.
   pods:
     web-7: {status: Running}
     web-8: {status: ContainerCreating, why: [not-attached, limit-reached], waitEnds: never}

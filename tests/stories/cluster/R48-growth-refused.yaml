@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R48.
-title: {ja: 大きさの書き換えが断られるとき, en: 'When a larger size is refused'}
+title:
+  ja: 拡張の要求が拒否される場合
+  en: Rejected expansion requests
 model: cluster
 because: no-expansion
 given:
@@ -30,7 +32,7 @@ steps:
     because: shrinks
   - allow-expansion: {class: nothing}
     expect: {outcome: unknown-class}
-  # The class is read as it is now.
+  # The current state of the StorageClass applies.
   - allow-expansion: {class: disk}
     expect: {outcome: ok}
   - resize-claim: {claim: claim-1, storage: 4Gi}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 大きすぎる拡大から戻る, en: 'Back from a growth that is too much'}
+title:
+  ja: 失敗した拡張から回復する
+  en: Recovering from a failed expansion
 model: cluster
 because: size-out-of-range
 given:

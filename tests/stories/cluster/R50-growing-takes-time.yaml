@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 大きくなるまで, en: 'While it grows'}
+title:
+  ja: 拡張中の状態
+  en: An expansion in progress
 model: cluster
 because: growing
 given:

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
 # Report R52.
-title: {ja: Pod を残して StatefulSet を作り直す, en: 'A StatefulSet is made anew around its pods'}
+title:
+  ja: Pod を残して StatefulSet を再作成する
+  en: A StatefulSet is recreated while its pods keep running
 model: cluster
 because: a template changes only with its set
 given:

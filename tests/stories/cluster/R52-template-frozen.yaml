@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# Report R52, without making the set anew.
-title: {ja: ひな形は変わらず、要求は一つずつ大きくする, en: 'A template does not change; claims are grown one by one'}
+# Report R52, without recreating the StatefulSet.
+title:
+  ja: volumeClaimTemplates は変更できないため、PVC を個別に拡張する
+  en: volumeClaimTemplates is immutable, so each PVC is expanded separately
 model: cluster
 because: template-frozen
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 全部のノードが黙れば、追い出しはない, en: 'Nobody is evicted when every node is silent'}
+title:
+  ja: すべてのノードが到達不能なら、Pod は退避されない
+  en: No pods are evicted when every node is unreachable
 model: cluster
 because: eviction-stopped
 given:
@@ -22,6 +24,6 @@ steps:
   - connect: {node: node-b}
   - advance: {by: 6m}
 expect:
-  # Another zone's node answers: the first is tainted again, and its pods have their 300 s.
+  # A node in another zone recovers. The first node is tainted again, and its pods get their 300 s.
   nodes: {node-a: {unreachable: true}}
   pods: {web-0: {status: Terminating}}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 繋いだ答えが届かない, en: 'The answer to an attach is lost'}
+title:
+  ja: アタッチの応答が失われる
+  en: The response to an attach call is lost
 model: cluster
 because: held-elsewhere
 given:
@@ -14,12 +16,13 @@ given:
 steps:
   - advance: {by: 500ms}
   - lose-answer: {volume: pv-old, node: node-a}
-  # The pod goes before anybody knows; another comes on the other node.
+  # The pod is deleted while the result is unknown, and a new pod starts on the other node.
   - force-delete-pod: {pod: web-1}
   - create-pod: {name: web-2, claims: [data], nodeSelector: [{key: kubernetes.io/hostname, value: node-b}]}
   # The attacher's next retry can be up to 5 minutes away.
   - advance: {by: 15m}
 expect:
-  # No Multi-Attach: nothing is known for certain. To be sure it is detached first.
+  # There is no Multi-Attach error because the attachment is uncertain. It is detached first to be
+  # safe.
   pods: {web-2: {status: Running, multiAttach: 0}}
   volumes: {pv-old: {attached: [node-b], uncertain: [], damage: none}}

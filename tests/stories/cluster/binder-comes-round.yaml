@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 後から作った実体は、15 秒以内に見つかる, en: A volume that is made later is found within 15 seconds}
+title:
+  ja: 後から作成した PV は 15 秒以内にバインドされる
+  en: A PV that is created later is bound within 15 seconds
 model: cluster
 because: no-class
 given:

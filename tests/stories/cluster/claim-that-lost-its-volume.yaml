@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 実体を失った要求, en: A claim that lost its volume}
+title:
+  ja: PV を失った PVC
+  en: A PVC that has lost its PV
 model: cluster
 because: volume-lost
 given:
@@ -15,13 +17,13 @@ given:
     - {name: bereft, storage: 10Gi, accessModes: [ReadWriteOnce], volumeName: pv-c}
 steps:
   - advance: {by: 20s}
-  # The claim binds its volume again.
+  # The PVC binds to its PV again.
   - clear-claim-ref: {volume: pv-a}
-  # Without the uid alone it is somebody else's.
+  # With only the UID cleared, the PV counts as belonging to another PVC.
   - clear-claim-ref: {volume: pv-b, uidOnly: true}
   - delete-volume: {volume: pv-c}
   - clear-claim-ref: {volume: pv-c, uidOnly: true}
-  # A real claim is Lost only when the volume binder comes round.
+  # In a real cluster, a PVC becomes Lost only at the PV controller's next resync.
   - advance: {by: 20s}
   - create-pod: {name: web, claims: [robbed]}
   - advance: {by: 1h}

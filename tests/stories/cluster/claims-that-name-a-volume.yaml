@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 名指した実体が合わないわけ, en: Why a named volume does not do}
+title:
+  ja: 指定した PV に PVC がバインドされない理由
+  en: Reasons why a PVC does not bind to the PV that it names
 model: cluster
 because: checkVolumeSatisfyClaim
 given:
@@ -11,7 +13,7 @@ given:
     - {name: pv-one, driver: block, storage: 10Gi, accessModes: [ReadWriteOnce]}
     - {name: pv-gold, driver: block, storage: 10Gi, accessModes: [ReadWriteOnce], volumeAttributesClassName: gold}
     - {name: pv-kept, driver: block, storage: 10Gi, accessModes: [ReadWriteOnce], claimRef: {name: another}}
-    # Of a volume that is reserved for it a claim is not asked whether it fits.
+    # A PV that is reserved for the PVC is not checked against the request.
     - {name: pv-mine, driver: block, storage: 1Gi, storageClassName: other, accessModes: [ReadWriteOnce], claimRef: {name: mine}}
     - {name: pv-large, driver: block, storage: 100Gi, accessModes: [ReadWriteOnce, ReadWriteMany]}
   claims:

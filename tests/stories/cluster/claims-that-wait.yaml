@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 要求が待つわけ, en: 'Why claims wait'}
+title:
+  ja: PVC が Pending のままになる理由
+  en: Reasons why a PVC stays Pending
 model: cluster
 because: PersistentVolumeClaim, Pending
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 失われるのは、まだディスクに届いていないもの, en: 'What is lost is what had not reached the disk'}
+title:
+  ja: ディスクに届いていない書き込みは失われる
+  en: Writes that have not reached the disk are lost
 model: cluster
 because: disk-taken
 given:
@@ -14,7 +16,7 @@ given:
     - {name: pod-b, claims: [force], nodeSelector: [{key: kubernetes.io/hostname, value: node-b}]}
 steps:
   - settle: {within: 5m}
-  # The machine loses power: its memory is gone, its disk is not.
+  # The machine loses power. Its memory is lost, but its disk is not.
   - write: {pod: pod-a, claim: power, word: safe, sync: true}
   - write: {pod: pod-a, claim: power, word: lost}
   - advance: {by: 500ms}
@@ -23,7 +25,7 @@ steps:
   - power-on: {node: node-a}
   - advance: {by: 10m}
     expect: {pods: {pod-a: {status: Running, sees: {power: [safe]}}}}
-  # The disk is taken from a process that goes on.
+  # The disk is detached while the process keeps running.
   - disconnect: {node: node-b}
   - advance: {by: 10s}
   - taint-out-of-service: {node: node-b}

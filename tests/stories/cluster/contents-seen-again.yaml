@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 書いたものは、外しても移しても写しても見える, en: 'What was written is seen again after a move, in a snapshot and in a clone'}
+title:
+  ja: データは移動後も残り、スナップショットとクローンにも含まれる
+  en: Data survives a move and appears in snapshots and clones
 model: cluster
 because: bytes outlive pods
 given:
@@ -19,7 +21,7 @@ steps:
     expect: {outcome: unknown-claim}
   - write: {pod: web, claim: data, word: one}
     expect: {pods: {web: {sees: {data: [one]}}}, volumes: {pv-1: {contents: []}}}
-  # A snapshot of a disk that is in use has what the disk has.
+  # A snapshot of a volume in use contains only what has reached the disk.
   - create-snapshot: {name: at-once, claim: data}
   - write: {pod: web, claim: data, word: two, sync: true}
   - advance: {by: 900ms}
@@ -46,7 +48,7 @@ steps:
     because: read-only
   - write: {pod: web, claim: data, word: five, sync: true}
     expect: {pods: {web: {sees: {data: [two, one, three, five]}}, reader: {sees: {cloned: [two, one, three]}}}}
-  # The copy stays when what it was made from goes, and what is Retain stays without its claim.
+  # A copy outlives its source, and a retained PV outlives its PVC.
   - delete-pod: {pod: web}
   - delete-pod: {pod: reader}
   - delete-claim: {claim: data}

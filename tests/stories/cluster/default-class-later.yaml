@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 既定の class は、あとからでも書き込まれる, en: A default class is written in afterwards too}
+title:
+  ja: デフォルトの StorageClass は既存の PVC にも設定される
+  en: The default StorageClass is assigned retroactively
 model: cluster
 because: assignDefaultStorageClass
 given:
@@ -17,7 +19,7 @@ steps:
   - create-class: {name: second, provisioner: block, default: true}
   - advance: {by: 1m}
 expect:
-  # Of two defaults the newest counts.
+  # If there are two defaults, the newest is used.
   claims:
     unset: {phase: Bound, storageClassName: second}
     empty: {phase: Pending, storageClassName: absent, waitsFor: no-class}

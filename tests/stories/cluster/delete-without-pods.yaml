@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 消しても Pod は残せる, en: A workload can be deleted without its pods}
+title:
+  ja: Pod を残してワークロードを削除できる
+  en: A workload can be deleted without its pods
 model: cluster
 because: --cascade=orphan
 given:

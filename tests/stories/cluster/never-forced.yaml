@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 強制しない設定なら、印を付けるまで外れない, en: 'Never forced: not before somebody taints'}
+title:
+  ja: 強制デタッチが無効なら、taint を付けるまでデタッチされない
+  en: With force detach disabled, the volume stays attached until the node is tainted
 model: cluster
 because: still-in-use
 given:

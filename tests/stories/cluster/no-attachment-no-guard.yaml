@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 繋ぐ必要のないドライバーでは、誰もノードを数えない, en: 'Where nothing is attached nobody counts nodes'}
+title:
+  ja: アタッチが不要なドライバーでは ReadWriteOnce は強制されない
+  en: ReadWriteOnce is not enforced for a driver that does not attach
 model: cluster
 because: CSIDriver attachRequired
 given:

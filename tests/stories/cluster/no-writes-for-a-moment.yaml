@@ -1,6 +1,9 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-# client-go leaderelection: who leads has 10 s to renew its lease, so an election of etcd costs no lead.
-title: {ja: 十秒までなら、コントローラーは数え続ける, en: 'For up to ten seconds the controllers go on counting'}
+# With client-go leader election, the leader has 10 s to renew its lease, so it survives an etcd
+# election.
+title:
+  ja: 10 秒以内の書き込み停止なら、コントローラーのタイマーは続く
+  en: Controller timers survive a write outage of up to ten seconds
 model: cluster
 given:
   drivers: [{name: block}]

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: Pod にノードが見つからないわけ, en: 'Why pods find no node'}
+title:
+  ja: Pod をスケジュールできない理由
+  en: Reasons why a pod is unschedulable
 model: cluster
 because: FailedScheduling
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: API が断ること, en: 'What the API refuses'}
+title:
+  ja: API サーバーが拒否するリクエスト
+  en: Requests that the API server rejects
 model: cluster
 because: a refusal changes nothing
 given:
@@ -46,7 +48,7 @@ steps:
   - create-claim: {name: mixed, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOncePod, ReadOnlyMany]}
     expect: {outcome: invalid-modes}
     because: invalid-modes
-  # What is so already is no refusal.
+  # An operation that changes nothing is not rejected.
   - power-on: {node: node-a}
     expect: {outcome: ok}
 expect:

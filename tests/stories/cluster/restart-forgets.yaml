@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: コントローラーの再起動は数え直し, en: 'A restart of the controllers counts anew'}
+title:
+  ja: コントローラーを再起動するとタイマーはリセットされる
+  en: Restarting the controllers resets their timers
 model: cluster
 because: timers are memory
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: SINGLE_NODE_WRITER を文字通りに取るドライバー, en: 'A driver that takes SINGLE_NODE_WRITER to the letter'}
+title:
+  ja: SINGLE_NODE_WRITER を厳密に解釈するドライバー
+  en: A driver that interprets SINGLE_NODE_WRITER strictly
 model: cluster
 because: second-target
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: スナップショットが取れないとき、使えないとき, en: 'When a snapshot is not taken, and when it cannot be used'}
+title:
+  ja: スナップショットを作成できない場合と使用できない場合
+  en: When a snapshot cannot be created or used
 model: cluster
 because: source-not-ready
 given:
@@ -59,14 +61,14 @@ steps:
         strange: {phase: Pending, waitsFor: other-driver}
         copy: {phase: Pending, waitsFor: source-unsupported}
         fine: {phase: Bound}
-  # A claim that still wants it keeps it.
+  # The snapshot is kept while a PVC still needs it as a source.
   - delete-snapshot: {snapshot: good}
   - advance: {by: 1m}
     expect: {snapshots: {good: {terminating: true, why: [snapshot-in-use, source-larger]}}}
   - delete-claim: {claim: small}
   - delete-claim: {claim: raw}
   - delete-claim: {claim: strange}
-  # Once the claim has a pod it has a volume, and then the snapshot comes by itself.
+  # Once the PVC has a pod, it is provisioned and the snapshot is created automatically.
   - create-pod: {name: web, claims: [waiting]}
   - advance: {by: 30m}
 expect:

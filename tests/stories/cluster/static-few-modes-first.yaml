@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 小さい実体より、モードの少ない実体が先, en: A volume with few modes before a small one}
+title:
+  ja: バインドでは、容量の小ささよりアクセスモードの少なさが優先される
+  en: Binding prefers fewer access modes to a smaller size
 model: cluster
 because: findBestMatchForClaim
 given:
@@ -23,5 +25,5 @@ steps:
 expect:
   claims:
     soon: {phase: Bound, volume: now-large}
-    # The scheduler looks at the size alone.
+    # The scheduler considers only the size.
     data: {phase: Bound, volume: later-small}

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 消す者のいない実体は Failed になる, en: A volume that nobody deletes is Failed}
+title:
+  ja: 削除を担当するプラグインがない PV は Failed になる
+  en: A PV without a deleter becomes Failed
 model: cluster
 because: no-deleter
 given:
@@ -23,7 +25,7 @@ steps:
   - delete-volume: {volume: pv-host}
   - advance: {by: 1s}
     expect: {volumes: {pv-host: absent}}
-  # The disk is still there, and is written anew.
+  # The disk still exists, so the PV is recreated.
   - create-volume: {name: pv-host, driver: host, storage: 10Gi, accessModes: [ReadWriteOnce], reclaimPolicy: Retain}
   - create-volume: {name: pv-host, driver: host, storage: 10Gi, accessModes: [ReadWriteOnce]}
     expect: {outcome: name-taken}

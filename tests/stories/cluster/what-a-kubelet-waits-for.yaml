@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: kubelet が待つわけ, en: 'What a kubelet waits for'}
+title:
+  ja: kubelet が Pod を起動できない理由
+  en: Reasons why the kubelet cannot start a pod
 model: cluster
 because: kubelet, WaitForAttachAndMount
 given:

@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 写しているあいだは消えず、スナップショットがディスクを残す, en: 'What is being copied stays, and so does a disk with snapshots'}
+title:
+  ja: コピー中のソースとスナップショットのあるディスクは削除されない
+  en: A source that is being copied and a disk with snapshots are not deleted
 model: cluster
 because: claim-is-source
 given:
@@ -31,5 +33,5 @@ steps:
   - advance: {by: 10m}
 expect:
   snapshots: {once: absent, always: absent}
-  # deletionPolicy Retain: the object is gone, and what the driver keeps is not.
+  # With deletionPolicy Retain, the object is deleted but the driver keeps the snapshot.
   volumes: {pv-1: absent, pv-2: {phase: Released, keptBy: has-snapshots}}

@@ -1,7 +1,7 @@
-# Report R71, the first, on an old version without pre-vote: each return of the card deposes the leader.
+# Report R71, first case, on an old version without pre-vote.
 title:
-  ja: pre-vote のない版では、NIC が戻るたびにリーダーが倒れる
-  en: Without pre-vote each return of the card deposes the leader
+  ja: pre-vote がないと、NIC が復旧するたびにリーダーが退任する
+  en: Without pre-vote, a flapping NIC deposes the leader each time it recovers
 model: quorum
 given:
   domains:

@@ -1,7 +1,8 @@
-# Report R71, the first: the leader's network card goes down and up. One election, then peace: it comes back as a follower.
+# Report R71, first case: the leader's network interface goes down and up. After one election, the
+# old leader rejoins as a follower.
 title:
-  ja: リーダーの NIC が揺れても、選挙は一度で済む
-  en: "The leader's card flaps: one election, and then none"
+  ja: リーダーの NIC がフラッピングしても、選挙は 1 回で済む
+  en: A flapping NIC on the leader causes only one election
 model: quorum
 given:
   domains:

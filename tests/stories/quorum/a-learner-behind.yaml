@@ -1,6 +1,6 @@
 # A learner that never started does not have the log.
 title:
-  ja: 起動していない学習者には票を与えられない
+  ja: 起動していない learner は昇格できない
   en: A learner that never started cannot be promoted
 model: quorum
 given:

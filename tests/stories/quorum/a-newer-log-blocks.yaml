@@ -1,7 +1,8 @@
-# Four voters: the leader hands an entry to one other and dies, and the hub lacks it (facts section 11): stuck 20 of 20 times in etcd's raft.
+# Four voting members. The leader replicates an entry to one member and fails, and the hub lacks
+# that entry. etcd's raft library was stuck in 20 of 20 runs.
 title:
-  ja: ログの新しい者が届かないと、過半数に届いても選ばれない
-  en: Whoever reaches a quorum is not elected when its log is older
+  ja: 過半数に到達できても、ログが古いメンバーは選出されない
+  en: A member that reaches a quorum is not elected if its log is stale
 model: quorum
 given:
   domains:

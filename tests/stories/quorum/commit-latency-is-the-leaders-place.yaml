@@ -1,7 +1,8 @@
-# The text says that every commit crosses the link; only when the leader is on the side of one (facts section 0).
+# The article says that every commit crosses the link. That holds only when the leader is at the
+# site with one member.
 title:
-  ja: 書き込みが回線を渡るかは、リーダーの場所で決まる
-  en: Where the leader is decides whether a write crosses the line
+  ja: コミットが回線を経由するかは、リーダーの場所で決まる
+  en: The leader's location decides whether a commit crosses the link
 model: quorum
 given:
   domains:

@@ -1,7 +1,8 @@
-# A star of four around m2, led by a leaf: m2 still hears the old leader, so all wait for it to step down.
+# Four members form a star around m2, and a leaf is the leader. m2 still receives its heartbeats, so
+# the others wait for it to step down.
 title:
-  ja: どの過半数にも古いリーダーの声が届くと、待つ時間は倍になる
-  en: When every quorum still hears the old leader the wait doubles
+  ja: どの過半数にも旧リーダーが到達できると、フェイルオーバーに倍の時間がかかる
+  en: Failover takes twice as long when every quorum still reaches the old leader
 model: quorum
 given:
   domains:

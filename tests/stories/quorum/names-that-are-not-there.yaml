@@ -1,6 +1,6 @@
-# What the rules say of names that nobody has.
+# The errors for unknown names.
 title:
-  ja: いないメンバーと、ないドメイン
+  ja: 存在しないメンバーとドメイン
   en: Members and domains that do not exist
 model: quorum
 given:

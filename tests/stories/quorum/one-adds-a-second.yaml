@@ -1,7 +1,8 @@
-# Real etcd: after `member add` on a cluster of one the quorum is gone until the second starts (outputs unstarted-no-quorum).
+# As in real etcd: after `member add`, a single-member cluster has no quorum until the new member
+# starts (see the unstarted-no-quorum outputs).
 title:
   ja: 1 台に 2 台目を加えると、それが起動するまで書けない
-  en: One that adds a second cannot write until that one starts
+  en: After a second member is added, writes stop until it starts
 model: quorum
 given:
   domains:

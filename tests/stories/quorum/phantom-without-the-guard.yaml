@@ -1,7 +1,7 @@
-# The same without --strict-reconfig-check: the phantom counts, and nothing can take it back.
+# Without --strict-reconfig-check, the unstarted member counts toward quorum and cannot be removed.
 title:
-  ja: 守りを外すと、起動しないメンバーが過半数を奪う
-  en: Without the guard a member that never starts takes the quorum
+  ja: 厳密なチェックを無効にすると、起動しないメンバーのせいでクォーラムを失う
+  en: Without the strict check, a member that never starts breaks quorum
 model: quorum
 given:
   domains:

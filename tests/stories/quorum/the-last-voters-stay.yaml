@@ -1,7 +1,7 @@
-# Taking members out one at a time, down to one (facts section 2).
+# Members are removed one at a time until one is left.
 title:
-  ja: 最後の 1 台は外せない
-  en: The last voter cannot be removed
+  ja: 最後の投票メンバーは削除できない
+  en: The last voting member cannot be removed
 model: quorum
 given:
   domains:

@@ -1,7 +1,8 @@
-# Three hosts with two cords each. T7: the cabling decides, not the number of machines.
+# Case T7: three hosts with two power cords each. The outcome depends on the cabling, not on the
+# number of machines.
 title:
   ja: 電源コードが二本あれば、系統を一つ失っても全部動く
-  en: With two cords each, one feed may go
+  en: Hosts with two power cords survive the loss of one feed
 model: quorum
 given:
   domains:

@@ -1,7 +1,8 @@
-# etcd 3.4 without --pre-vote, measured: the heal changed the leader 12 of 12 times (facts section 11).
+# Measured on etcd 3.4 without --pre-vote: healing the partition changed the leader in 12 of 12
+# runs.
 title:
-  ja: pre-vote がないと、回線が戻った時にリーダーが倒れる
-  en: Without pre-vote the leader falls when the line comes back
+  ja: pre-vote がないと、回線の復旧時にリーダーが退任する
+  en: Without pre-vote, the leader is deposed when the link recovers
 model: quorum
 given:
   domains:

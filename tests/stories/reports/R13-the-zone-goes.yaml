@@ -1,8 +1,8 @@
-# Report R13: the only node of zone-1 is gone, and the disk is there. A node cannot leave this world, so node-a is one that
-# has let go and is not asked again; node-c is the one that zone-1 gets later.
+# Report R13: the volume is in zone-1, whose only node is gone. This model cannot remove nodes, so
+# node-a detaches and is not used again. node-c stands for the node that zone-1 gets later.
 title:
-  ja: 区画がなくなっても、ディスクはそこに残る
-  en: The zone is lost, and the disk stays in it
+  ja: ゾーンを失ってもボリュームはそこに残る
+  en: A volume cannot leave a lost zone
 model: volume
 given:
   classes:
@@ -19,7 +19,7 @@ steps:
     expect:
       outcome: ok
       volumes: {pv-1: {zone: zone-1, attached: [node-a], pods: {node-a: [app-1]}}}
-  # node-a goes.
+  # node-a is removed.
   - unmount: {claim: claim-1, node: node-a, pod: app-1}
   - detach: {claim: claim-1, node: node-a}
   - attach: {claim: claim-1, node: node-b}

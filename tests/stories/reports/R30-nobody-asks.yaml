@@ -1,8 +1,8 @@
-# Report R30: a claim that waits for its first consumer and has none is Pending, which is no error. That an unschedulable
-# pod changes the message is the scheduler's part (issue 6).
+# Report R30: a WaitForFirstConsumer PVC without a pod is Pending, which is not an error. The
+# `cluster` stories cover how an unschedulable pod changes the message.
 title:
-  ja: 誰も使わない要求は Pending のままで、それは故障ではない
-  en: A claim that nobody uses stays Pending, and nothing is wrong
+  ja: 使用する Pod がない PVC は Pending のままで、これは正常である
+  en: A PVC without a consumer stays Pending, which is normal
 model: volume
 given:
   classes:
@@ -17,7 +17,7 @@ steps:
     expect:
       outcome: ok
       claims: {claim-1: {phase: Pending}, claim-2: {phase: Bound, volume: pv-1}}
-  # It goes as quietly as it waited.
+  # Deleting it has no side effects.
   - delete-claim: {claim: claim-1}
     expect:
       outcome: ok

@@ -1,9 +1,9 @@
-# Report R61: the pod's own spec does not change, so the claim stays warm; after suspending, the volume has to be bound
-# anew where the pod is then. That all users share one volume, told apart by directory only, and the daemon's own claim
-# in its own namespace are not in the model.
+# Report R61: the pod spec does not change, so the claim still gets a warm start. After a suspend,
+# the volume has to be bound again on the pod's new node. Not modelled: one volume shared by all
+# users with a directory each, and the daemon's PVC in its own namespace.
 title:
-  ja: あとからつないだボリュームは、休ませて別のノードで戻したら、つなぎ直す
-  en: What was bound late is bound anew after the sandbox came back on another node
+  ja: 遅延バインドしたボリュームは、別のノードで再開したときに再バインドする
+  en: A late-bound volume is bound again when the sandbox resumes on another node
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

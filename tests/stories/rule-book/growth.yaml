@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 動いたまま大きくする, en: A volume grows while it is in use}
+title:
+  ja: 使用中のボリュームを拡張する
+  en: A volume is expanded while it is in use
 model: cluster
 because: growing
 given:

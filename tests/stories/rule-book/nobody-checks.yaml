@@ -1,5 +1,7 @@
 # yaml-language-server: $schema=../../../docs/story.schema.json
-title: {ja: 誰も確かめない ReadWriteOnce, en: ReadWriteOnce that nobody checks}
+title:
+  ja: ReadWriteOnce が強制されない場合
+  en: ReadWriteOnce is not always enforced
 model: cluster
 because: CSIDriver attachRequired
 given:

@@ -1,6 +1,6 @@
 title:
-  ja: 動いているサンドボックスに、あとからボリュームが届く
-  en: A volume arrives in a sandbox that runs already
+  ja: 実行中のサンドボックスにボリュームをマウントする
+  en: A volume is mounted into a running sandbox
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

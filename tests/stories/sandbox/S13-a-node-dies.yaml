@@ -1,6 +1,6 @@
 title:
-  ja: 働いているノードが落ちる。止めたと確かめ、外さずに片付け、別のところで続ける
-  en: "The node dies under a session: it is fenced, cleared without unmounting, and goes on elsewhere"
+  ja: ノード障害の後、フェンシングしてアンマウントせずに片付け、別のノードで再開する
+  en: After a node failure, the node is fenced and the session resumes elsewhere without an unmount
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: つないだまま起動し直したコンテナは、自分のマウントを抱え込む
-  en: A container that starts while its volume is bound keeps a mount of its own
+  ja: バインド中に再起動したコンテナは、マウントのコピーを保持する
+  en: A container that starts while its volume is bound keeps its own copy of the mount
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
   ja: 別のクライアントからボリュームに書いた .ready は、次のセッションにも残る
-  en: Written into the volume from another client, .ready stays there for the next session
+  en: A .ready file written by another client remains for the next session
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

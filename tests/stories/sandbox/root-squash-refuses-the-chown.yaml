@@ -1,6 +1,6 @@
 title:
-  ja: root を認めないサーバーでは、ファイルの持ち主を変えられない
-  en: A server that knows no root does not let the daemon give the files away
+  ja: root_squash では、デーモンはファイルの所有者を変更できない
+  en: With root_squash, the daemon cannot change the owner of the files
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]

@@ -1,6 +1,6 @@
 title:
-  ja: ファイルサーバーがいないあいだ書き込みは止まり、外すこともできない。戻れば書かれる
-  en: While the file server is away a write hangs and the mount cannot be taken; the write comes through later
+  ja: ファイルサーバーの停止中は書き込みがハングしてアンマウントもできず、復旧後に書き込みが完了する
+  en: While the file server is down, writes hang and the unmount fails; the write completes later
 model: sandbox
 given:
   nodes: [{name: node-a}, {name: node-b}]
