@@ -17,13 +17,13 @@ use tsunagu_words::Lang;
 
 /// Stories, or steps of them, whose end hangs on something that is not printed.
 const INVISIBLE: [(&str, &str); 7] = [
-    ("R22-no-execute-or-not 5 text", "a taint, in a table of nodes"),
+    ("R22-no-schedule-effect 5 text", "a taint, in a table of nodes"),
     ("R18-node-returns", "that a machine is starting again"),
     ("event-missed 6 ", "that the scheduler will miss an event"),
-    ("never-forced 3 ", "the flags of the controller manager"),
-    ("R48-growth-refused 12 text", "what a claim asks for, an hour after the last event"),
-    ("volume-nobody-deletes 15 text", "that a table of no volumes is missing among the others"),
-    ("no-writes-for-a-moment", "that the API server takes no writes"),
+    ("force-detach-disabled 3 ", "the flags of the controller manager"),
+    ("R48-expansion-rejected 12 text", "what a claim asks for, an hour after the last event"),
+    ("pv-without-deleter 15 text", "that a table of no volumes is missing among the others"),
+    ("brief-write-outage", "that the API server takes no writes"),
 ];
 
 /// The world as YAML, and as tables, descriptions and events.

@@ -20,7 +20,7 @@ fn delay(story: &str, cause: What, effect: What) -> [u64; 2] {
 
 #[test]
 fn a_failed_delete_is_retried_within_five_minutes() {
-    let story = include_str!("stories/cluster/R28-volume-that-will-not-go.yaml");
+    let story = include_str!("stories/cluster/R28-pv-deletion-waits-for-detach.yaml");
     assert_eq!(delay(story, What::Detached, What::VolumeDeleted), [0, 300]);
 }
 

@@ -194,7 +194,7 @@ fn a_link_brings_the_story_back() {
 #[test]
 fn a_story_of_another_model_has_no_page() {
     let output =
-        run(&["link", concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/stories/rule-book/growth.yaml")]);
+        run(&["link", concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/stories/rule-book/expansion.yaml")]);
     assert_eq!((code(&output), out(&output)), (2, ""));
     assert!(err(&output).ends_with("the page plays stories of `volume` only\n"), "{}", err(&output));
 }

@@ -124,9 +124,9 @@ fn short_stories_end_as_the_model_says() -> Result<()> {
     let names = [
         "R01-rollout-deadlock",
         "R09-immediate-binding",
-        "R09-later-binding",
+        "R09-delayed-binding",
         "R47-limit-one-pod",
-        "refusals",
+        "api-rejections",
     ];
     let scripts = names.into_iter().map(script).collect::<Result<Vec<_>>>()?;
     let (done, results) = mpsc::channel();

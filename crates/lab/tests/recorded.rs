@@ -1,5 +1,5 @@
-//! The present model against what real control planes did, as `cargo xtask cluster record` kept it.
-//! No cluster is needed. `TSUNAGU_BLESS=1` writes `docs/on-cluster.md` and `docs/departures.md` anew.
+//! Compares the model with the real control planes recorded by `cargo xtask cluster record`.
+//! Needs no cluster. `TSUNAGU_BLESS=1` regenerates `docs/on-cluster.md` and `docs/discrepancies.md`.
 
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -114,14 +114,14 @@ fn every_departure_is_listed_with_its_reason() {
     }
     let open: String = open.iter().map(|one| format!("{one:?}\n")).collect();
     assert!(open.is_empty(), "mend the model, or say why not in crates/lab/tests/reasons.json:\n{open}");
-    is_written("docs/departures.md", &text);
+    is_written("docs/discrepancies.md", &text);
 }
 
 #[test]
 fn the_table_of_model_against_reality_is_up_to_date() {
     let mut text = format!(
         "{GENERATED}\n# The model against a real control plane\n\n\
-        [lab.md](lab.md) says what is real, what is played and what is compared; [departures.md](departures.md) has every difference with its reason.\n"
+        [lab.md](lab.md) explains the setup, and [discrepancies.md](discrepancies.md) each difference.\n"
     );
     text += &head(&[
         "Kubernetes",
