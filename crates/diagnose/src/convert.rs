@@ -82,7 +82,7 @@ impl<'s> Index<'s> {
         for claim in &slice.claims {
             let volume = self.volume_of(claim).and_then(|volume| name(&volume.meta.name));
             let converted = world.claims.push_mut(objects::claim(claim, volume)?);
-            let owned_by_job = text(&claim.owner).is_some_and(|owner| owner.starts_with("job/"));
+            let owned_by_job = claim.is_owned_by_job();
             let owners = self.owning_pods(claim);
             let is_owner = |pod: &&&observed::Pod| {
                 owners.iter().any(|owner| std::ptr::eq(*owner, **pod))

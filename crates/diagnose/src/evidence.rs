@@ -14,8 +14,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tsunagu_kubectl::message::{Message, What};
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Event, Kind, Meta, Object, Pod, REPEAT_INTERVAL, Situation, Volume, When, Workload,
-    filled, many_nodes, text,
+    Attachment, Claim, Event, Kind, Meta, Object, Observation, Pod, REPEAT_INTERVAL, Situation, Volume,
+    VolumeStatus, When, Workload, many_nodes, text,
 };
 use tsunagu_kubectl::placeholder;
 
@@ -109,7 +109,7 @@ impl<'s> Evidence<'s> {
             },
             Subject::Claim(claim) => !matches!(self.claim_life(claim), ClaimLife::Bound),
             Subject::Volume(volume) => {
-                text(&volume.status) == Some("Terminating")
+                volume.status.is(VolumeStatus::Terminating)
                     || self.left_behind(volume).is_some()
                     || self.last(volume, &[What::DeleteFailed]).is_some()
             }
@@ -214,9 +214,10 @@ impl<'s> Evidence<'s> {
         let all = || self.index.attachments(&volume.meta.name).iter().copied();
         all().find(|one| one.detach_error.is_some()).or_else(|| {
             let attached = all().filter(|one| one.is_attached());
-            let twice =
-                filled(&volume.modes).is_some() && !many_nodes(&volume.modes) && attached.clone().count() > 1;
-            let claim = text(&volume.claim).and_then(|claim| claim.split_once('/'));
+            let twice = volume.modes.value().is_some_and(|modes| !modes.is_empty())
+                && !many_nodes(&volume.modes)
+                && attached.clone().count() > 1;
+            let claim = volume.claim_ref();
             let used = |one: &Attachment| {
                 claim.is_some_and(|(namespace, name)| {
                     self.index.users(namespace, name).any(|pod| pod.on() == text(&one.node))

@@ -14,8 +14,9 @@ use crate::remedy;
 use crate::simulation::{Diagnosis, Ends, Outcome, agreed};
 use crate::text::{Text, say, span};
 use question::ask;
+use std::fmt::Display;
 use tsunagu_kubectl::message::What;
-use tsunagu_kubectl::observed::{Kind, When, lines};
+use tsunagu_kubectl::observed::{Fact, Kind, TextFact, When, lines};
 use tsunagu_kubectl::print::age;
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Link, Rule};
@@ -167,6 +168,11 @@ fn name(subject: Subject<'_>) -> &str {
     }
 }
 
+/// A field of any type as text, with its line.
+fn displayed(field: &Option<Fact<impl Display>>) -> TextFact {
+    field.as_ref().map(|field| Fact::new(field.value.to_string(), field.line))
+}
+
 /// What can be said of an object without any cause.
 fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Answer {
     let name = name(subject);
@@ -182,7 +188,7 @@ fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Ans
                 _ if ends == Ends::Itself => say!("{name} は起動しているところです。", "{name} is starting."),
                 _ => say!("{name} はまだ起動していません。", "{name} has not started yet."),
             };
-            (sentence, &pod.status)
+            (sentence, displayed(&pod.status))
         }
         Subject::Claim(claim) => {
             let sentence = match evidence.claim_life(claim) {
@@ -196,17 +202,17 @@ fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Ans
                     say!("PVC {name} にはまだボリュームがありません。", "The claim {name} has no volume yet.")
                 }
             };
-            (sentence, &claim.status)
+            (sentence, displayed(&claim.status))
         }
         Subject::Volume(volume) => (
             say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished."),
-            &volume.status,
+            displayed(&volume.status),
         ),
     };
     let cause = if ends == Ends::Itself { Cause::SlowButNormal } else { Cause::Unknown };
     let answer = Answer::new(subject.kind().object(name), ends, cause, sentence);
-    match status.as_ref().map(|status| (&status.value, status.line)) {
-        Some((status, line)) => {
+    match status {
+        Some(Fact { value: status, line }) => {
             answer.because(say!("状態は {status} です。", "Its status is {status}."), &[], &[(line, line)])
         }
         None => answer.because(

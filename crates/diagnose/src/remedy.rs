@@ -26,7 +26,7 @@ use context::Context;
 use script::Script;
 use simulation::Trial;
 use std::collections::BTreeSet;
-use tsunagu_kubectl::observed::{Kind, lines, text};
+use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, VolumeStatus, lines};
 use tsunagu_model::cluster::{Command, Goal, LossKind, PodId, When};
 
 /// How many causes one fix may address.
@@ -74,10 +74,10 @@ pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, answer: &
 /// earlier PVC of the same name.
 pub(crate) fn note_released_volume(index: &Index<'_>, outcome: &Outcome, answer: &mut Answer) {
     let pending =
-        outcome.hypothesis.cluster.claims.iter().filter(|claim| text(&claim.status) == Some("Pending"));
+        outcome.hypothesis.cluster.claims.iter().filter(|claim| claim.status.is(ClaimStatus::Pending));
     for claim in pending {
         let volume = index.seen.former_volume(&claim.meta.namespace, &claim.meta.name);
-        let Some(volume) = volume.filter(|volume| text(&volume.status) == Some("Released")) else { continue };
+        let Some(volume) = volume.filter(|volume| volume.status.is(VolumeStatus::Released)) else { continue };
         let (name, claim, object) = (&volume.meta.name, claim.name(), Kind::Pv.object(&volume.meta.name));
         if answer.because.iter().any(|link| link.objects.contains(&object)) {
             continue;

@@ -11,7 +11,7 @@ use crate::explain;
 use crate::simulation::Ends;
 use crate::text::say;
 use std::collections::HashMap;
-use tsunagu_kubectl::observed::{Claim, Kind, Meta, Pod, Situation, text};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Meta, Observation, Pod, Situation, text};
 
 /// How many pods, claims and volumes of a paste are answered for, each.
 const MOST: usize = 200;
@@ -76,7 +76,7 @@ pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
                 .unwrap_or_else(|| healthy::has_volume(claim))
         }
         Subject::Volume(volume) => inconclusive::volume(volume)
-            .unwrap_or_else(|| healthy::at_rest(Kind::Pv, &volume.meta.name, &volume.status)),
+            .unwrap_or_else(|| healthy::at_rest(Kind::Pv, &volume.meta.name, volume.status.display())),
     });
     Some(of(subject.meta(), answer))
 }
@@ -92,7 +92,7 @@ fn wait(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Answer> {
 }
 
 fn is_terminating_or_lost(claim: &Claim) -> bool {
-    matches!(text(&claim.status), Some("Lost" | "Terminating"))
+    matches!(claim.status.value(), Some(ClaimStatus::Lost | ClaimStatus::Terminating))
 }
 
 /// An answer with the namespace of its object.

@@ -6,6 +6,7 @@
 
 mod events;
 
+use crate::observed::AccessModes;
 use events::{EventRow, told};
 use std::fmt::Write;
 use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Node, Pod, Seen, Volume};
@@ -15,7 +16,6 @@ use tsunagu_model::cluster::{
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, Reclaim};
 
 /// When the world began, in seconds since 1970: 2026-01-01T00:00:00Z.
 const BEGAN: u64 = 1_767_225_600;
@@ -131,7 +131,7 @@ impl Kubectl {
             let status = if volume.deleted.is_some() { "Terminating" } else { volume_phase(volume) };
             let class = spec.class.as_ref().map(ToString::to_string).unwrap_or_default();
             let name = format!("persistentvolume/{}", spec.name);
-            let row = [name, spec.size.to_string(), short(spec.modes), reclaim(spec.reclaim).into()];
+            let row = [name, spec.size.to_string(), short(spec.modes), spec.reclaim.to_string()];
             row.into_iter()
                 .chain([status.into(), claim.unwrap_or_default(), class, since(None)])
                 .collect::<Vec<_>>()
@@ -144,7 +144,7 @@ impl Kubectl {
             [
                 format!("storageclass.storage.k8s.io/{}{default}", class.name),
                 class.driver.to_string(),
-                reclaim(class.reclaim).into(),
+                class.reclaim.to_string(),
                 class.binding.as_str().into(),
                 class.expand.to_string(),
                 since(None),
@@ -595,7 +595,7 @@ fn volume_yaml(volume: &Volume) -> String {
             }
         }
     }
-    let _ = writeln!(text, "  persistentVolumeReclaimPolicy: {}", reclaim(spec.reclaim));
+    let _ = writeln!(text, "  persistentVolumeReclaimPolicy: {}", spec.reclaim);
     if let Some(class) = &spec.class {
         let _ = writeln!(text, "  storageClassName: {class}");
     }
@@ -616,8 +616,7 @@ fn class_yaml(class: &Class) -> String {
     let _ = writeln!(
         text,
         "provisioner: {}\nreclaimPolicy: {}\nvolumeBindingMode: {binding}",
-        class.driver,
-        reclaim(class.reclaim)
+        class.driver, class.reclaim
     );
     text
 }
@@ -682,20 +681,7 @@ fn modes(text: &mut String, modes: Modes) {
 
 /// As `kubectl get` shortens them.
 fn short(modes: Modes) -> String {
-    let one = |mode| match mode {
-        AccessMode::ReadWriteOnce => "RWO",
-        AccessMode::ReadOnlyMany => "ROX",
-        AccessMode::ReadWriteMany => "RWX",
-        AccessMode::ReadWriteOncePod => "RWOP",
-    };
-    modes.iter().map(one).collect::<Vec<_>>().join(",")
-}
-
-const fn reclaim(reclaim: Reclaim) -> &'static str {
-    match reclaim {
-        Reclaim::Delete => "Delete",
-        Reclaim::Retain => "Retain",
-    }
+    AccessModes::of(modes.iter()).to_string()
 }
 
 /// Whether its container was last reported as running: of a silent node nothing newer is heard.

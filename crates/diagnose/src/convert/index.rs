@@ -5,7 +5,8 @@ use std::collections::{HashMap, HashSet};
 use std::ptr;
 use tsunagu_kubectl::message::What;
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Kind, Node, Pod, Situation, Volume, When, Workload, WorkloadKey, text,
+    Attachment, Claim, Kind, Node, Observation, Pod, Situation, Volume, VolumeStatus, When, Workload,
+    WorkloadKey, text,
 };
 
 /// A situation, with its references turned round.
@@ -211,7 +212,7 @@ impl<'s> Index<'s> {
         if scaled.is_some() || slice.volumes.len() < slice.claims.len() {
             slice
                 .volumes
-                .extend(self.seen.volumes.iter().filter(|one| text(&one.status) == Some("Available")));
+                .extend(self.seen.volumes.iter().filter(|one| one.status.is(VolumeStatus::Available)));
         }
         let mut volumes = HashSet::new();
         slice.volumes.retain(|volume| volumes.insert(&volume.meta.name));
@@ -234,10 +235,10 @@ fn owned_claims(seen: &Situation) -> Vec<(&Claim, Vec<&Pod>)> {
     }
     let owners = |claim: &Claim| {
         let namespace = claim.meta.namespace.as_str();
-        match text(&claim.owner).and_then(|owner| owner.split_once('/')) {
+        match claim.owner.value().map(|owner| (owner.kind, owner.name.as_str())) {
             None => Some(vec![*by_ephemeral_claim.get(&(namespace, claim.meta.name.as_str()))?]),
-            Some(("pod", pod)) => Some(vec![seen.pods.get(namespace, pod)?]),
-            Some(("job", job)) => by_job.get(&(namespace, job)).cloned(),
+            Some((Kind::Pod, pod)) => Some(vec![seen.pods.get(namespace, pod)?]),
+            Some((Kind::Job, job)) => by_job.get(&(namespace, job)).cloned(),
             Some(_) => None,
         }
     };

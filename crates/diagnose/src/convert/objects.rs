@@ -1,11 +1,14 @@
 //! Single objects in the model's words.
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
-use tsunagu_kubectl::observed::{self, NOT_READY, OUT_OF_SERVICE, Object, UNREACHABLE, text};
+use tsunagu_kubectl::observed::{
+    self, AccessModes, ClaimStatus, Fact, Kind, NOT_READY, OUT_OF_SERVICE, Object, Observation, Owner,
+    Parsed, PodStatus, Size, TaintEffect, UNREACHABLE, VolumeMode, VolumeStatus, text,
+};
 use tsunagu_model::cluster::seen::{Claim, ClaimOwner, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
-    ClaimName, Class, Condition, Effect, Label, Modes, Operator, PodPhase, PodSpec, Quantity, Requirement,
-    Term, VolumePhase, ZONE,
+    ClaimName, Class, Condition, Effect, Label, Modes, Operator, PodPhase, PodSpec, Requirement, Term,
+    VolumePhase, ZONE,
 };
 use tsunagu_model::place::{Name, Zone};
 use tsunagu_model::time::Millis;
@@ -35,46 +38,40 @@ pub(super) fn driver_name(text: &str) -> Option<Name> {
     name(&text.to_ascii_lowercase().replace(['/', '_'], "."))
 }
 
-fn modes(short: Option<&str>) -> Modes {
-    let one = |text: &str| match text {
-        "ROX" => AccessMode::ReadOnlyMany,
-        "RWX" => AccessMode::ReadWriteMany,
-        "RWOP" => AccessMode::ReadWriteOncePod,
-        _ => AccessMode::ReadWriteOnce,
-    };
-    Modes::of(&short.unwrap_or("RWO").split(',').map(one).collect::<Vec<_>>())
+fn modes(modes: Option<&AccessModes>) -> Modes {
+    modes.map_or(AccessMode::ReadWriteOnce.into(), AccessModes::to_model)
 }
 
 /// A reclaim or retention policy. One that the input does not show is assumed to be destructive.
-pub(super) fn policy(policy: Option<&str>) -> Reclaim {
-    if policy == Some("Retain") { Reclaim::Retain } else { Reclaim::Delete }
+pub(super) fn policy(policy: Option<&Parsed<Reclaim>>) -> Reclaim {
+    if policy == Some(&Parsed::Known(Reclaim::Retain)) { Reclaim::Retain } else { Reclaim::Delete }
 }
 
 pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> {
     let name = name(&volume.meta.name)?;
-    let (namespace, claim) = text(&volume.claim).and_then(|claim| claim.split_once('/')).unzip();
+    let (namespace, claim) = volume.claim_ref().unzip();
     let claim_ref = namespace.zip(claim).and_then(|(namespace, name)| {
         let namespace = self::name(if namespace.is_empty() { "default" } else { namespace })?;
         Some(ClaimName { namespace, name: self::name(name)? })
     });
-    let phase = match text(&volume.status) {
-        Some("Available") => VolumePhase::Available,
-        Some("Released") => VolumePhase::Released,
-        Some("Failed") => VolumePhase::Failed,
+    let phase = match volume.status.value() {
+        Some(VolumeStatus::Available) => VolumePhase::Available,
+        Some(VolumeStatus::Released) => VolumePhase::Released,
+        Some(VolumeStatus::Failed) => VolumePhase::Failed,
         _ if claim_ref.is_none() => VolumePhase::Available,
         _ => VolumePhase::Bound,
     };
     let mut found = Volume { phase, ..Volume::bound(name.clone(), driver, name.clone(), name) };
     found.deleted = volume.meta.deleted.as_ref().map(|deleted| at(deleted.value));
     let spec = &mut found.spec;
-    (spec.claim_ref, spec.modes) = (claim_ref, modes(text(&volume.modes)));
-    spec.block = text(&volume.volume_mode) == Some("Block");
-    spec.reclaim = policy(text(&volume.reclaim));
+    (spec.claim_ref, spec.modes) = (claim_ref, modes(volume.modes.value()));
+    spec.block = volume.volume_mode.is(VolumeMode::Block);
+    spec.reclaim = policy(volume.reclaim.value());
     if let Some(handle) = text(&volume.handle) {
         spec.handle = handle.into();
     }
-    if let Some(size) = text(&volume.capacity).and_then(|size| Quantity::parse(size).ok()) {
-        spec.size = size;
+    if let Some(size) = volume.capacity.value().and_then(Size::quantity) {
+        spec.size = size.clone();
     }
     spec.class = text(&volume.class).and_then(self::name);
     spec.labels.clone_from(&volume.labels);
@@ -112,27 +109,29 @@ pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Cla
         Some(volume) => Claim::bound(namespace(claim)?, name(&claim.meta.name)?, volume),
         None => Claim::pending(namespace(claim)?, name(&claim.meta.name)?),
     };
-    if let Some(status @ ("Pending" | "Lost")) = text(&claim.status) {
+    if let Some(status @ (ClaimStatus::Pending | ClaimStatus::Lost)) = claim.status.value() {
         found.spec.volume = text(&claim.volume).and_then(name);
-        found.phase = if status == "Lost" && found.spec.volume.is_some() {
+        found.phase = if *status == ClaimStatus::Lost && found.spec.volume.is_some() {
             ClaimPhase::Lost
         } else {
             ClaimPhase::Pending
         };
     }
     found.deleted = claim.meta.deleted.as_ref().map(|deleted| at(deleted.value));
-    found.spec.modes = modes(text(&claim.modes));
+    found.spec.modes = modes(claim.modes.value());
     found.spec.class = text(&claim.class).and_then(name);
-    found.owner = match text(&claim.owner).and_then(|owner| owner.split_once('/')) {
-        Some(("statefulset" | "deployment", workload)) => name(workload).map(ClaimOwner::Workload),
+    found.owner = match claim.owner.value() {
+        Some(Owner { kind: Kind::StatefulSet | Kind::Deployment, name: workload }) => {
+            name(workload).map(ClaimOwner::Workload)
+        }
         _ => None,
     };
     found.spec.classless = claim.classless;
-    found.spec.block = text(&claim.volume_mode) == Some("Block");
+    found.spec.block = claim.volume_mode.is(VolumeMode::Block);
     if found.spec.volume.is_none() {
         found.selected = text(&claim.selected_node).and_then(name);
     }
-    let size = |fact| Quantity::parse(text(fact)?).ok().filter(|size| size.sign() > 0);
+    let size = |size: &Option<Fact<Size>>| size.value()?.quantity().filter(|size| size.sign() > 0).cloned();
     found.capacity = size(&claim.capacity).filter(|_| found.phase != ClaimPhase::Pending);
     found.spec.size = size(&claim.request).or(size(&claim.capacity)).unwrap_or(found.spec.size);
     found.spec.selector = claim.selector.iter().flat_map(|selector| selector.value.clone()).collect();
@@ -143,13 +142,13 @@ pub(super) fn claim(claim: &observed::Claim, volume: Option<Name>) -> Option<Cla
 }
 
 pub(super) fn class(class: &observed::Class) -> Option<Class> {
-    let late = text(&class.binding) == Some("WaitForFirstConsumer");
+    let late = class.binding.is(Binding::WaitForFirstConsumer);
     let places = class.places.iter().flat_map(|places| &places.value);
     Some(Class {
         name: name(&class.meta.name)?,
         driver: driver_name(text(&class.provisioner)?)?,
         binding: if late { Binding::WaitForFirstConsumer } else { Binding::Immediate },
-        reclaim: policy(text(&class.reclaim)),
+        reclaim: policy(class.reclaim.value()),
         expand: class.grows == Some(true),
         default: class.default == Some(true),
         allowed: places.flat_map(|(key, values)| values.iter().map(|value| Label::new(key, value))).collect(),
@@ -158,15 +157,16 @@ pub(super) fn class(class: &observed::Class) -> Option<Class> {
 
 /// `lost`: when an event said that it does not answer.
 pub(super) fn node(node: &observed::Node, lost: observed::When) -> Option<Node> {
-    let (name, status) = (name(&node.meta.name)?, text(&node.status)?);
+    let name = name(&node.meta.name)?;
+    let status = node.status.value()?;
     let mut found = match !node.silent() {
         true => Node::ready(name),
         false => Node::lost(name, at(if node.since.ago.is_some() { node.since } else { lost })),
     };
-    found.cordoned = status.contains("SchedulingDisabled");
+    found.cordoned = status.cordoned;
     let effect = |key: &str| {
-        let taints = node.taints.iter().flatten().filter(|taint| taint.value.starts_with(key));
-        let executes = taints.map(|taint| taint.value.ends_with("NoExecute")).max()?;
+        let taints = node.taints.iter().flatten().filter(|taint| taint.value.key == key);
+        let executes = taints.map(|taint| taint.value.effect == TaintEffect::NoExecute).max()?;
         Some(if executes { Effect::NoExecute } else { Effect::NoSchedule })
     };
     found.out_of_service = effect(OUT_OF_SERVICE).map(|effect| (effect, NOW));
@@ -186,10 +186,10 @@ pub(super) fn pod(pod: &observed::Pod, spec: PodSpec, answers: bool) -> Option<P
     let made = at(pod.meta.made);
     found.node = Some((name(node)?, made));
     let ready = pod.ready.as_ref().is_some_and(|ready| ready.value);
-    found.phase = match text(&pod.status).unwrap_or_default() {
-        "Completed" => PodPhase::Succeeded,
+    found.phase = match pod.status.value() {
+        Some(PodStatus::Completed) => PodPhase::Succeeded,
         _ if pod.finished() => PodPhase::Failed,
-        status if ready || status == "Running" || pod.runs == Some(true) => PodPhase::Running,
+        status if ready || status == Some(&PodStatus::Running) || pod.runs == Some(true) => PodPhase::Running,
         _ if answers && found.deleted.is_some() && pod.ended.is_some() => PodPhase::Stopped,
         _ => PodPhase::Pending,
     };

@@ -4,7 +4,7 @@ use super::objects::{self, name};
 use super::{Index, Slice};
 use std::cmp::Reverse;
 use std::collections::HashMap;
-use tsunagu_kubectl::observed::{self, Kind, Pod, WorkloadKey, text};
+use tsunagu_kubectl::observed::{self, Kind, Observation, Pod, WorkloadKey};
 use tsunagu_model::cluster::seen::{Claim, Owner, Workload};
 use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use tsunagu_model::place::Name;
@@ -176,8 +176,8 @@ impl<'s> Index<'s> {
         }
         let manifest = self.workload(key);
         workload.spec.stateful = manifest.map(|one| one.stateful).unwrap_or_default();
-        workload.spec.when_scaled = objects::policy(manifest.and_then(|one| text(&one.when_scaled)));
-        workload.spec.when_deleted = objects::policy(manifest.and_then(|one| text(&one.when_deleted)));
+        workload.spec.when_scaled = objects::policy(manifest.and_then(|one| one.when_scaled.value()));
+        workload.spec.when_deleted = objects::policy(manifest.and_then(|one| one.when_deleted.value()));
         Some(workload)
     }
 }

@@ -2,8 +2,8 @@
 
 use super::Evidence;
 use tsunagu_kubectl::message::What;
-use tsunagu_kubectl::observed::{Claim, Event, Fact, Kind, Node, filled, text};
-use tsunagu_model::cluster::{Condition, Quantity};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, Size, text};
+use tsunagu_model::cluster::Condition;
 
 /// How long after its last word on a claim the binder is done with it, in seconds.
 const BINDER_DONE: u64 = 45;
@@ -32,9 +32,9 @@ pub(crate) struct Growth<'s> {
 
 impl Evidence<'_> {
     pub(crate) fn claim_life<'a>(&'a self, claim: &'a Claim) -> ClaimLife<'a> {
-        match text(&claim.status) {
-            Some("Terminating") => ClaimLife::Ending,
-            Some("Lost") => ClaimLife::Lost,
+        match claim.status.value() {
+            Some(ClaimStatus::Terminating) => ClaimLife::Ending,
+            Some(ClaimStatus::Lost) => ClaimLife::Lost,
             None if self.last(claim, &[What::ClaimLost]).is_some() => ClaimLife::Lost,
             _ if self.pending(claim) => ClaimLife::Pending,
             _ => self.growth(claim).map_or(ClaimLife::Bound, ClaimLife::Growing),
@@ -44,8 +44,8 @@ impl Evidence<'_> {
     /// Whether a claim has no volume, by its status or else by its events.
     pub(crate) fn pending(&self, claim: &Claim) -> bool {
         use What::*;
-        if let Some(status) = text(&claim.status) {
-            return status != "Bound";
+        if let Some(status) = claim.status.value() {
+            return *status != ClaimStatus::Bound;
         }
         let refused = [ClassMissing, NoClass, ProvisioningFailed, VolumeTaken, VolumeUnfit];
         let bound = [Provisioned, ResizeFailed, ResizeOnNode, Resized, Resizing, ResizeRefused];
@@ -66,21 +66,24 @@ impl Evidence<'_> {
         let event =
             |what| self.last(claim, &[what]).filter(|event| done.is_none_or(|done| done.older_than(event)));
         let condition = |name| claim.conditions.iter().find(|one| one.value.contains(name));
-        let larger = |size: &&Fact<String>| {
-            let has = text(&claim.capacity).and_then(|has| Quantity::parse(has).ok());
-            has.zip(Quantity::parse(&size.value).ok()).is_some_and(|(has, size)| size > has)
+        let larger = |size: &&Fact<Size>| {
+            let has = claim.capacity.value().and_then(Size::quantity);
+            has.zip(size.value.quantity()).is_some_and(|(has, size)| size > has)
         };
         let volume = self.index.volume_of(claim).filter(|volume| volume.provisioned != Some(false));
         let grown = (condition(Condition::FileSystemResizePending.as_str()).map(|one| one.line))
             .or(event(What::ResizeOnNode).map(|event| event.lines.0))
             .or(volume.and_then(|volume| volume.capacity.as_ref()).filter(larger).map(|size| size.line));
         let (failed, refused) = (event(What::ResizeFailed), condition("ResizeError"));
-        let asked =
-            claim.request.as_ref().filter(larger).or(refused).or(condition(Condition::Resizing.as_str()));
+        let requested = claim.request.as_ref().filter(larger).map(|size| size.line);
+        let asked = requested.or(refused.or(condition(Condition::Resizing.as_str())).map(|one| one.line));
         let told = failed.or(event(What::Resizing));
-        let line = grown.or(asked.map(|one| one.line)).or(told.map(|event| event.lines.0))?;
+        let line = grown.or(asked).or(told.map(|event| event.lines.0))?;
         // Events stay for an hour after the claim has got what it asks for.
-        if asked.is_none() && claim.request.is_some() && filled(&claim.capacity).is_some() {
+        if asked.is_none()
+            && claim.request.is_some()
+            && claim.capacity.value().is_some_and(|size| !size.is_blank())
+        {
             return None;
         }
         let since = event(What::ResizeOnNode).or(event(What::Resizing)).and_then(|event| event.first.ago);

@@ -2,7 +2,7 @@
 
 use super::{Evidence, Life};
 use tsunagu_kubectl::message::What;
-use tsunagu_kubectl::observed::{Kind, Pod, lines, text};
+use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::Tolerates;
 
@@ -37,7 +37,7 @@ impl Evidence<'_> {
         if let Some(name) = pod.on() {
             let life = self.node_life(name);
             // The cluster says of the pod itself that it has lost sight of it.
-            let cut_off = text(&pod.status) == Some("Running")
+            let cut_off = pod.status.is(PodStatus::Running)
                 && pod.cut_off.is_some()
                 && self.last(pod, &[What::NodeNotReady]).is_some();
             return (name.into(), if life == NodeLife::Unknown && cut_off { NodeLife::Silent } else { life });
@@ -48,7 +48,7 @@ impl Evidence<'_> {
                 || volumes.any(|volume| !self.index.attachments(volume).is_empty());
             !shown || self.seen.attachments.iter().any(|one| text(&one.node) == Some(node))
         };
-        if text(&pod.status) == Some("Terminating")
+        if pod.status.is(PodStatus::Terminating)
             && let [node] = self.seen.nodes.iter().filter(|node| node.silent()).collect::<Vec<_>>()[..]
             && may_hold(&node.meta.name)
         {
@@ -59,12 +59,12 @@ impl Evidence<'_> {
 
     /// What says of a pod that its node has fallen silent at some time.
     pub(crate) fn lost(&self, pod: &Pod) -> Option<Lines> {
-        match text(&pod.status) {
-            Some("Unknown" | "NodeLost") => Some(lines(&pod.status)),
+        match pod.status.value() {
+            Some(PodStatus::Unknown | PodStatus::NodeLost) => Some(lines(&pod.status)),
             _ if pod.cut_off.is_some() => {
                 Some(self.last(pod, &[What::NodeNotReady]).map_or(lines(&pod.cut_off), |event| event.lines))
             }
-            None | Some("Terminating") => {
+            None | Some(PodStatus::Terminating) => {
                 let lost = self.last(pod, &[What::NodeNotReady, What::Evicting])?;
                 self.last(pod, &[What::Started])
                     .is_none_or(|started| !lost.older_than(started))

@@ -5,7 +5,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::{Message, Reason, What, reasons};
-use tsunagu_kubectl::observed::{Claim, Event, Fact, Kind, Pod, Situation, filled, text};
+use tsunagu_kubectl::observed::{
+    Claim, Event, Fact, Kind, Observation, Owner, Pod, PodStatus, Situation, filled, text,
+};
 
 /// Where a pod is in its life.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,35 +31,20 @@ pub(crate) enum Life {
 /// How long the cluster-autoscaler waits for a node, in seconds (`--max-node-provision-time`).
 const NODE_PROVISION: u64 = 900;
 
-/// How the reasons end with which the kubelet says that a container does not run
-/// (pkg/kubelet/images, pkg/kubelet/kuberuntime).
-const FAILING: &[&str] = &[
-    "Error",
-    "ErrImagePull",
-    "ErrImageNeverPull",
-    "BackOff",
-    "InvalidImageName",
-    "OOMKilled",
-    "ContainerCannotRun",
-    "DeadlineExceeded",
-    "ContainerStatusUnknown",
-    "StartError",
-];
-
 impl<'s> Evidence<'s> {
     pub(crate) fn life(&self, pod: &Pod) -> Life {
         let node = text(&pod.node);
-        let Some(status) = text(&pod.status) else { return self.life_by_events(pod) };
+        let Some(status) = pod.status.value() else { return self.life_by_events(pod) };
         match status {
-            "Running" => Life::Running,
-            "Terminating" => Life::Ending,
+            PodStatus::Running => Life::Running,
+            PodStatus::Terminating => Life::Ending,
             _ if pod.finished() => Life::Over,
-            "Pending" if node.is_some_and(|node| !node.is_empty()) => Life::Placed,
-            "Pending" | "SchedulingGated" => Life::Unplaced,
-            "ContainerCreating" | "PodInitializing" => Life::Placed,
-            "Unknown" | "NodeLost" => Life::Running,
-            status if status.starts_with("Init:") && status.bytes().any(|byte| byte == b'/') => Life::Placed,
-            status if FAILING.iter().any(|word| status.ends_with(word)) => Life::Failing,
+            PodStatus::Pending if node.is_some_and(|node| !node.is_empty()) => Life::Placed,
+            PodStatus::Pending | PodStatus::SchedulingGated => Life::Unplaced,
+            PodStatus::ContainerCreating | PodStatus::PodInitializing => Life::Placed,
+            PodStatus::Unknown | PodStatus::NodeLost => Life::Running,
+            status if status.is_init_progress() => Life::Placed,
+            status if status.is_container_failure() => Life::Failing,
             _ => Life::Unknown,
         }
     }
@@ -243,8 +230,8 @@ impl<'s> Evidence<'s> {
 
 /// Whether a pod runs only for a time: it is a Job's, or its name is made as that of a Job's pod.
 pub(crate) fn may_finish(pod: &Pod) -> bool {
-    match text(&pod.owner) {
-        Some(owner) => owner.starts_with("job/"),
+    match pod.owner.value() {
+        Some(owner) => owner.as_ref().is_some_and(|owner| owner.kind == Kind::Job),
         None => {
             owner(&pod.meta.name).is_none()
                 && pod.meta.name.rsplit_once('-').is_some_and(|(_, end)| end.len() == 5 && generated(end))
@@ -258,33 +245,31 @@ fn generated(part: &str) -> bool {
 }
 
 /// The StatefulSet or ReplicaSet that a pod's name tells of.
-pub(crate) fn owner(pod: &str) -> Option<String> {
+pub(crate) fn owner(pod: &str) -> Option<Owner> {
     let (rest, end) = pod.rsplit_once('-')?;
     if end.len() < 4 && end.parse::<u16>().is_ok() {
-        return Some(format!("statefulset/{rest}"));
+        return Some(Owner::new(Kind::StatefulSet, rest));
     }
     let (_, hash) = rest.rsplit_once('-')?;
     // The pods of a CronJob have minutes since 1970 where those of a Deployment have a hash.
     let minutes = hash.len() == 8 && hash.parse::<u32>().is_ok();
     (!minutes && end.len() == 5 && generated(end) && (8..=10).contains(&hash.len()) && generated(hash))
-        .then(|| format!("replicaset/{rest}"))
+        .then(|| Owner::new(Kind::ReplicaSet, rest))
 }
 
 /// The Deployment or StatefulSet behind an object such as `pod/web-0` or `replicaset/web-5d7`. For a pod
 /// whose owner is not in the input, this is inferred from its name.
 pub(crate) fn workload_of(seen: &Situation, namespace: &str, object: &str) -> Option<(Kind, String)> {
     let controller = match object.strip_prefix("pod/") {
-        Some(name) => seen
-            .pods
-            .get(namespace, name)
-            .and_then(|pod| text(&pod.owner))
-            .map(String::from)
-            .or_else(|| owner(name))?,
-        None => object.into(),
+        Some(name) => match seen.pods.get(namespace, name).and_then(|pod| pod.owner.value()) {
+            Some(observed) => observed.clone()?,
+            None => owner(name)?,
+        },
+        None => Owner::parse(object)?,
     };
-    match controller.split_once('/')? {
-        ("replicaset", name) => Some((Kind::Deployment, name.rsplit_once('-')?.0.into())),
-        ("statefulset", name) => Some((Kind::StatefulSet, name.into())),
+    match controller.kind {
+        Kind::ReplicaSet => Some((Kind::Deployment, controller.name.rsplit_once('-')?.0.into())),
+        Kind::StatefulSet => Some((Kind::StatefulSet, controller.name)),
         _ => None,
     }
 }

@@ -6,7 +6,7 @@ use crate::convert::workload_key;
 use crate::simulation::{Ends, Objects};
 use crate::text::say;
 use tsunagu_kubectl::message::What;
-use tsunagu_kubectl::observed::{Kind, lines, text};
+use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, lines, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Link, Rule};
 
@@ -181,7 +181,7 @@ impl Teller<'_> {
                     .seen
                     .pods
                     .get("", other)
-                    .is_some_and(|pod| text(&pod.status) == Some("Running")) =>
+                    .is_some_and(|pod| pod.status.is(PodStatus::Running)) =>
             {
                 self.waits(
                     Cause::HeldByRunningPod,

@@ -1,10 +1,12 @@
 //! Why a claim gets no volume, does not grow or does not go.
 
-use super::Teller;
+use super::{Teller, displayed};
 use crate::answer::Cause;
 use crate::simulation::{Ends, Objects};
 use crate::text::{Text, listed, say};
-use tsunagu_kubectl::observed::{Claim, Kind, Pod, TextFact, Volume, filled, lines, text};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, filled, lines, text,
+};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Link, Rule};
 
@@ -22,7 +24,7 @@ impl Teller<'_> {
                 self.nobody_provisions(link.rule, claim, &at)
             }
             Rule::WaitsForFirstConsumer => self.first_consumer(claim, &at),
-            Rule::VolumeLost if text(&claim.status) == Some("Lost") => self.lost(claim, at[0]),
+            Rule::VolumeLost if claim.status.is(ClaimStatus::Lost) => self.lost(claim, at[0]),
             Rule::VolumeLost => {
                 let wanted = text(&claim.volume).unwrap_or_default();
                 self.claim_waits(
@@ -156,7 +158,7 @@ impl Teller<'_> {
                 let others = seen
                     .claims
                     .iter()
-                    .filter(|other| other.meta.name != name && text(&other.status) == Some("Pending"));
+                    .filter(|other| other.meta.name != name && other.status.is(ClaimStatus::Pending));
                 let others = others.filter_map(|other| {
                     Some((
                         format!("{} ({})", other.meta.name, filled(&other.class).filter(missing)?),
@@ -219,7 +221,7 @@ impl Teller<'_> {
             }
         }
         let other_class = seen.volumes.iter().find(|volume| {
-            text(&volume.status) == Some("Available")
+            volume.status.is(VolumeStatus::Available)
                 && filled(&volume.claim).is_none()
                 && text(&volume.class).is_some_and(|other| other != class)
         });
@@ -241,11 +243,11 @@ impl Teller<'_> {
 
     pub(super) fn misfit(&mut self, claim: &Claim, volume: &Volume, rule: Rule, at: &[Lines]) {
         let (name, other, owner) = (claim.name(), volume.meta.name.as_str(), owner(volume));
-        let released = text(&volume.status) == Some("Released");
-        let compared = |has: &TextFact, wants: &TextFact, Text { ja, en }| {
+        let released = volume.status.is(VolumeStatus::Released);
+        let compared = |has: TextFact, wants: TextFact, Text { ja, en }| {
             let seen =
                 |fact: &TextFact| (lines(fact).0 > 0).then(|| filled(fact).unwrap_or("\"\"").to_owned());
-            match seen(has).zip(seen(wants)) {
+            match seen(&has).zip(seen(&wants)) {
                 Some((has, wants)) => {
                     say!("{ja}(PV は {has}、PVC は {wants})", "{en} ({has}, while the claim wants {wants})")
                 }
@@ -257,25 +259,29 @@ impl Teller<'_> {
                 "削除された {owner} のものとして残っています",
                 "is still kept for {owner}, which was deleted"
             ),
-            Rule::VolumeTaken if text(&volume.status) == Some("Available") => {
+            Rule::VolumeTaken if volume.status.is(VolumeStatus::Available) => {
                 say!("{owner} のために取ってあります", "is reserved for {owner}")
             }
             Rule::VolumeTaken => say!("{owner} のものです", "belongs to {owner}"),
             Rule::VolumeDeleting => say!("削除中です", "is being deleted"),
-            Rule::VolumeTooSmall => {
-                compared(&volume.capacity, &claim.request, say!("小さすぎます", "is too small"))
-            }
-            Rule::ClassMismatch => {
-                compared(&volume.class, &claim.class, say!("クラスが違います", "has another class"))
-            }
+            Rule::VolumeTooSmall => compared(
+                displayed(&volume.capacity),
+                displayed(&claim.request),
+                say!("小さすぎます", "is too small"),
+            ),
+            Rule::ClassMismatch => compared(
+                displayed(&volume.class),
+                displayed(&claim.class),
+                say!("クラスが違います", "has another class"),
+            ),
             Rule::VolumeModeMismatch => compared(
-                &volume.volume_mode,
-                &claim.volume_mode,
+                displayed(&volume.volume_mode),
+                displayed(&claim.volume_mode),
                 say!("volumeMode が違います", "has another volumeMode"),
             ),
             Rule::AccessModesMismatch => compared(
-                &volume.modes,
-                &claim.modes,
+                displayed(&volume.modes),
+                displayed(&claim.modes),
                 say!("アクセスモードが足りません", "lacks an access mode"),
             ),
             _ if lines(&claim.selector).0 > 0 => {

@@ -6,7 +6,7 @@ use crate::hypothesis::Sign;
 use crate::simulation::Objects;
 use crate::text::{Text, say};
 use tsunagu_kubectl::message::{Fault, Message, Reason, What, reasons, rules_out_storage};
-use tsunagu_kubectl::observed::{Fact, Kind, Meta, Pod, lines, text};
+use tsunagu_kubectl::observed::{Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Link, Operation};
 
@@ -39,18 +39,19 @@ impl Teller<'_> {
 
     /// A full, read-only or unwritable volume crashes a container too, so only some statuses rule out storage.
     fn containers_fail(&mut self, pod: &Pod) {
-        let (name, status, space) = (pod.name(), text(&pod.status).unwrap_or("BackOff"), &self.space);
+        let (name, space) = (pod.name(), &self.space);
+        let status = pod.status.value().cloned().unwrap_or_else(|| PodStatus::Other("BackOff".into()));
         // Only a container that has run has a log.
         let command = match status {
-            "CrashLoopBackOff" => format!("kubectl logs {name}{space} --previous"),
-            "Init:CrashLoopBackOff" | "Init:Error" | "Error" => {
+            PodStatus::CrashLoopBackOff => format!("kubectl logs {name}{space} --previous"),
+            PodStatus::InitCrashLoopBackOff | PodStatus::InitError | PodStatus::Error => {
                 format!("kubectl logs {name}{space} --all-containers")
             }
             _ => format!("kubectl describe pod {name}{space}"),
         };
         self.see_also(command, say!("コンテナが失敗する理由", "why the container fails"));
         self.because(say!("状態は {status} です。", "Its status is {status}."), &[], &[pod.lines()]);
-        let (cause, verdict) = if status.contains("Image") || status.ends_with("OOMKilled") {
+        let (cause, verdict) = if status.is_image_or_memory_failure() {
             (Cause::NotStorage, say!("ストレージの問題ではありません。", "Storage is not the problem."))
         } else if let Some(&Fact { value: error, line }) = self.evidence.io_error(pod) {
             self.because(
@@ -427,7 +428,7 @@ impl Teller<'_> {
                 ),
                 lines(&pod.gates),
             )
-        } else if text(&pod.status) == Some("SchedulingGated") {
+        } else if pod.status.is(PodStatus::SchedulingGated) {
             self.see_also(
                 manifest,
                 say!("どのゲートか(spec.schedulingGates)", "which gate it is (spec.schedulingGates)"),

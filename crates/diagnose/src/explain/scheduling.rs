@@ -5,9 +5,10 @@ use crate::answer::Cause;
 use crate::simulation::Objects;
 use crate::text::say;
 use tsunagu_kubectl::message::reasons;
-use tsunagu_kubectl::observed::{Claim, Kind, Places, Pod, filled, lines, text};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Places, Pod, filled, lines, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Link, Rule};
+use tsunagu_model::volume::AccessMode;
 
 impl<'a> Teller<'a> {
     /// Tells a link if it is of this kind, and says whether it is.
@@ -26,7 +27,7 @@ impl<'a> Teller<'a> {
             | Rule::VolumeAffinity
             | Rule::VolumeZone => self.no_node(link, pod),
             Rule::UnboundImmediate | Rule::VolumesPending | Rule::ClaimUnbound => {
-                let claim = self.claim_that(pod, |claim| text(&claim.status) == Some("Pending"));
+                let claim = self.claim_that(pod, |claim| claim.status.is(ClaimStatus::Pending));
                 let short = claim.name();
                 self.answer.sentence = say!(
                     "{name} は、PVC {short} にボリュームが付くのを待っています。",
@@ -68,7 +69,7 @@ impl<'a> Teller<'a> {
                 );
             }
             Rule::VolumeLost => {
-                self.lost(&self.claim_that(pod, |claim| text(&claim.status) == Some("Lost")), at)
+                self.lost(&self.claim_that(pod, |claim| claim.status.is(ClaimStatus::Lost)), at)
             }
             Rule::SinglePodOnly | Rule::SinglePodHere => {
                 self.waits(
@@ -78,7 +79,7 @@ impl<'a> Teller<'a> {
                         "{name} waits for a ReadWriteOncePod claim that another pod has."
                     ),
                 );
-                let claim = self.claim_that(pod, |claim| text(&claim.modes) == Some("RWOP"));
+                let claim = self.claim_that(pod, |claim| claim.modes.is(AccessMode::ReadWriteOncePod));
                 self.because(
                     say!(
                         "ReadWriteOncePod は 1 つの Pod だけのものです。",
@@ -126,7 +127,7 @@ impl<'a> Teller<'a> {
                 );
             }
             Rule::NoVolumeToBind if let Some((_, volume, rule)) = self.outcome.misfit(link) => {
-                let claim = self.claim_that(pod, |claim| text(&claim.status) == Some("Pending"));
+                let claim = self.claim_that(pod, |claim| claim.status.is(ClaimStatus::Pending));
                 self.misfit(&claim, volume, rule, &[at, lines(&claim.status)]);
             }
             Rule::NoVolumeToBind => self.nothing_to_bind(pod),
@@ -252,7 +253,7 @@ impl<'a> Teller<'a> {
     fn disks(&mut self, pod: &Pod) {
         let name = pod.name();
         let mut places: Vec<String> = Vec::new();
-        for found in self.claims(pod).into_iter().filter(|claim| text(&claim.status) == Some("Bound")) {
+        for found in self.claims(pod).into_iter().filter(|claim| claim.status.is(ClaimStatus::Bound)) {
             let claim = found.name();
             match self.evidence.index.volume_of(found).and_then(|volume| volume.places.as_ref()) {
                 Some(seen) => {
@@ -305,7 +306,7 @@ impl<'a> Teller<'a> {
     }
 
     fn nothing_to_bind(&mut self, pod: &Pod) {
-        let claim = self.claim_that(pod, |claim| text(&claim.status) == Some("Pending"));
+        let claim = self.claim_that(pod, |claim| claim.status.is(ClaimStatus::Pending));
         let (name, claim_name, class_name) =
             (pod.name(), claim.name(), filled(&claim.class).unwrap_or(placeholder::CLASS));
         let at = [self.message_lines(Kind::Pod, name), lines(&claim.status)];
@@ -371,7 +372,7 @@ impl<'a> Teller<'a> {
                 say!("どの Pod が使っているか(Used By)", "which pod has it (Used By)"),
             );
         }
-        let claim = self.claim_that(&holder.pod, |claim| text(&claim.modes) == Some("RWOP"));
+        let claim = self.claim_that(&holder.pod, |claim| claim.modes.is(AccessMode::ReadWriteOncePod));
         let claim = claim.name();
         self.waits(
             Cause::Rwop,

@@ -5,11 +5,12 @@ use super::question::Question;
 use super::{Draft, MOST_NEIGHBOURS, Sign};
 use crate::evidence::{Life, NodeLife, may_finish, owner};
 use tsunagu_kubectl::message::{Fault, What};
-use tsunagu_kubectl::observed::{Event, Kind, Pod, Volume, When, filled, text};
+use tsunagu_kubectl::observed::{AccessModes, Event, Kind, Pod, Volume, VolumeStatus, When, filled};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::attach::MAX_WAIT_FOR_UNMOUNT;
 use tsunagu_model::cluster::{Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
+use tsunagu_model::volume::AccessMode;
 
 /// A pod that waits for a volume which another node has.
 struct Held<'s> {
@@ -26,7 +27,7 @@ impl Draft<'_> {
         let evidence = self.evidence;
         let here = pod.on().unwrap_or_default();
         let (claim, volume) = self.volume_in_question(id, volume);
-        assume(&mut self.volume(volume).modes, "RWO");
+        assume(&mut self.volume(volume).modes, AccessModes::of([AccessMode::ReadWriteOnce]));
         let attached = evidence
             .attached_elsewhere(&self.volume(volume).meta.name, here)
             .and_then(|one| filled(&one.node));
@@ -96,7 +97,7 @@ impl Draft<'_> {
         let set = named
             .iter()
             .filter(|name| seen.pods.get(self.namespace, name).is_none())
-            .find_map(|name| owner(name).filter(|set| set.starts_with("replicaset")));
+            .find_map(|name| owner(name).filter(|set| set.kind == Kind::ReplicaSet));
         let successor = set.and_then(|set| {
             seen.pods.iter().find(|other| {
                 node.is_some()
@@ -243,7 +244,7 @@ impl Draft<'_> {
             self.fails(Operation::Detach(id), Sign::State);
         } else if let Some(event) = self.evidence.last(volume, &[What::DeleteFailed]) {
             let found = self.volume(id);
-            assume(&mut found.status, "Released");
+            assume(&mut found.status, VolumeStatus::Released);
             found.claim = found.claim.take().or(assumed(format!("/{}", placeholder::CLAIM)));
             found.meta.deleted = assumed(When::default());
             match event.message.get("node") {
@@ -254,14 +255,14 @@ impl Draft<'_> {
                 None => self.error(Operation::FinalizeVolume(id), event),
             }
         } else {
-            let owner = text(&volume.claim).and_then(|claim| claim.split_once('/'));
+            let owner = volume.claim_ref();
             let gone = owner.is_some_and(|(namespace, claim)| {
                 self.seen.claims.get(namespace, claim).is_none()
                     && (self.seen.lacks_claim(namespace, claim)
                         || !self.probably(Question::ClaimExists(claim.into())))
             });
             if gone {
-                assume(&mut self.volume(id).status, "Released");
+                assume(&mut self.volume(id).status, VolumeStatus::Released);
             }
             let overdue =
                 volume.meta.deleted.as_ref().is_some_and(|since| since.value.ago > Some(super::LASTING));

@@ -5,7 +5,7 @@ use super::question::Question;
 use super::{Draft, Sign};
 use crate::evidence::{ClaimLife, Growth, Life};
 use tsunagu_kubectl::message::What;
-use tsunagu_kubectl::observed::{Claim, Kind, Pod, fact, filled};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, filled};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, Condition, Operation};
 
@@ -70,7 +70,7 @@ impl Draft<'_> {
     }
 
     pub(super) fn lost_claim(&mut self, name: &str, volume: Option<&str>) -> ClaimId {
-        let id = self.add_claim(name, "Lost");
+        let id = self.add_claim(name, ClaimStatus::Lost);
         let claim = self.claim(id);
         if filled(&claim.volume).is_none() {
             claim.volume = fact(volume.unwrap_or(placeholder::VOLUME), 0);
@@ -110,7 +110,8 @@ impl Draft<'_> {
         // Where it can be used is no part of this wait.
         (self.volume(volume).affinity, self.volume(volume).places) = (None, None);
         let found = self.claim(id);
-        (found.capacity, found.request) = (fact(small, 0), fact(large, growth.line));
+        found.capacity = Some(Fact::new(small.into(), 0));
+        found.request = Some(Fact::new(large.into(), growth.line));
         found.conditions = Vec::from_iter(
             fact(Condition::FileSystemResizePending.as_str(), growth.line).filter(|_| growth.disk_grown),
         );

@@ -4,7 +4,10 @@
 use super::pod::unmounting_since;
 use super::{Failure, Hypothesis, SLOW_CALL, Sign};
 use crate::convert::{Index, Slice};
-use tsunagu_kubectl::observed::{Claim, Kind, Node, Object, Pod, Situation, Table, filled, text};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Kind, Node, Object, Observation, Pod, PodStatus, Situation, Table, VolumeStatus,
+    filled, text,
+};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::seen::Seen;
 use tsunagu_model::cluster::{Operation, PodId};
@@ -37,8 +40,7 @@ impl Hypothesis {
         let failures = self.failures.iter().filter(|failure| !matches!(failure.sign, Sign::Unseen));
         // The simulator would otherwise let a sibling start whose containers keep failing.
         let crashing = (0..).zip(&slice.pods).filter(|(_, pod)| {
-            text(&pod.status).is_some_and(|status| status.ends_with("BackOff") || status.contains("Err"))
-                && !pod.finished()
+            pod.status.value().is_some_and(PodStatus::is_error_or_backoff) && !pod.finished()
         });
         // It would also let a pod terminate whose unmount is long overdue.
         let limit = (self.timings.unmount.latest + self.timings.report.latest).as_secs() + SLOW_CALL;
@@ -100,7 +102,7 @@ impl Hypothesis {
         put_first(claims, &mut slice.claims);
         // A free PV of another class may be meant for someone else.
         slice.volumes.retain(|volume| {
-            text(&volume.status) != Some("Available")
+            !volume.status.is(VolumeStatus::Available)
                 || filled(&volume.claim).is_some()
                 || slice.claims.iter().any(|claim| {
                     text(&claim.volume) == Some(&volume.meta.name)
@@ -122,7 +124,7 @@ impl Hypothesis {
 fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {
     let claim_shown = |claim: &&Claim| match index.volume_of(claim) {
         Some(volume) => volume.provisioned.is_some(),
-        None if filled(&claim.volume).is_some() => text(&claim.status) != Some("Bound"),
+        None if filled(&claim.volume).is_some() => !claim.status.is(ClaimStatus::Bound),
         None => !index.seen.classes.is_empty(),
     };
     !slice.nodes.is_empty()

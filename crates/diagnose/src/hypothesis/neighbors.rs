@@ -1,10 +1,11 @@
 //! What stands around a wait: the other pods of its workloads, some more nodes. Of a large cluster a few
 //! of each stand for all.
 
+use super::objects::assumed;
 use super::{Draft, MOST_NEIGHBOURS};
 use crate::convert::{Neighbourhood, affinity, ordinal, reaches, workload_key};
 use crate::evidence::{Life, NodeLife};
-use tsunagu_kubectl::observed::{Kind, Node, Pod, Volume, Workload, fact, many_nodes, text};
+use tsunagu_kubectl::observed::{Kind, Node, Owner, Pod, Volume, Workload, many_nodes, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 
@@ -75,7 +76,7 @@ impl Draft<'_> {
 
     /// Somebody makes this pod again, without a look at any other.
     pub(super) fn some_controller(&mut self, id: PodId) {
-        self.pod(id).owner = fact(Kind::Other.object(""), 0);
+        self.pod(id).owner = assumed(Some(Owner::new(Kind::Other, "?")));
     }
 
     fn add_workload(&mut self, id: PodId) {

@@ -6,7 +6,8 @@ use crate::convert::affinity;
 use crate::evidence::{Life, NodeLife, owner};
 use tsunagu_kubectl::message::Message;
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Fact, Node, Object, Pod, Table, TextFact, Volume, When, fact, filled, text,
+    Attachment, Claim, ClaimStatus, Fact, Kind, Node, NodeStatus, Object, Observation, Owner, Pod, Table,
+    Volume, VolumeStatus, When, fact, filled, text,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, PodId, Requirement, Term, VolumeId};
@@ -18,9 +19,10 @@ pub(super) fn assumed<T>(value: T) -> Option<Fact<T>> {
 }
 
 /// Gives a fact this value, also against what was seen. Its line stays if that is what it says.
-pub(super) fn assume(seen: &mut TextFact, value: &str) {
-    if text(seen) != Some(value) {
-        *seen = fact(value, 0);
+pub(super) fn assume<T: PartialEq>(seen: &mut Option<Fact<T>>, value: impl Into<T>) {
+    let value = value.into();
+    if seen.value() != Some(&value) {
+        *seen = assumed(value);
     }
 }
 
@@ -65,15 +67,20 @@ impl Draft<'_> {
         pod.meta.line = seen.lines().0;
         // Many names end in a number. Nobody is told to scale a StatefulSet unless a claim has its pod's name, too.
         let cluster = &self.so_far.cluster;
-        let likely = |owner: &String| {
-            !owner.starts_with("statefulset")
+        let likely = |owner: &Owner| {
+            owner.kind != Kind::StatefulSet
                 || cluster.pods.is_empty()
                 || cluster.claims.iter().any(|claim| claim.name().ends_with(seen.name()))
         };
-        pod.owner = pod.owner.or_else(|| assumed(owner(seen.name()).filter(likely)?));
+        pod.owner = pod.owner.or_else(|| assumed(Some(owner(seen.name()).filter(likely)?)));
         // The pod that waits is of the newest version, although a pod of the old one may have been made since.
-        let same_version =
-            self.so_far.cluster.pods.iter().next().is_none_or(|first| text(&first.owner) == text(&pod.owner));
+        let same_version = self
+            .so_far
+            .cluster
+            .pods
+            .iter()
+            .next()
+            .is_none_or(|first| first.owner.value() == pod.owner.value());
         pod.meta.made.ago =
             Some(if same_version { pod.meta.made.ago.unwrap_or(0).min(u32::MAX.into()) } else { u64::MAX });
 
@@ -120,14 +127,14 @@ impl Draft<'_> {
         let nodes = &mut self.so_far.cluster.nodes;
         Some(NodeId::nth(nodes.position(name).unwrap_or_else(|| {
             let node = seen_or_blank(&self.seen.nodes, "", name);
-            nodes.insert(Node { status: node.status.clone().or(fact("Ready", 0)), ..node })
+            nodes.insert(Node { status: node.status.clone().or(assumed(NodeStatus::READY)), ..node })
         })))
     }
 
-    pub(super) fn add_claim(&mut self, name: &str, status: &str) -> ClaimId {
+    pub(super) fn add_claim(&mut self, name: &str, status: ClaimStatus) -> ClaimId {
         let mut claim = seen_or_blank(&self.seen.claims, self.namespace, name);
         claim.meta.line = claim.status.as_ref().map_or(claim.meta.line, |status| status.line);
-        if text(&claim.status) == Some("Terminating") {
+        if claim.status.is(ClaimStatus::Terminating) {
             claim.meta.deleted = claim.meta.deleted.or(assumed(When::default()));
         }
         assume(&mut claim.status, status);
@@ -137,7 +144,7 @@ impl Draft<'_> {
     /// A claim with its volume, which has this name unless the claim was seen to say another.
     pub(super) fn add_bound_claim(&mut self, name: &str, volume: Option<&str>) -> (ClaimId, VolumeId) {
         let known = self.so_far.cluster.claims.position(name).map(ClaimId::nth);
-        let id = known.unwrap_or_else(|| self.add_claim(name, "Bound"));
+        let id = known.unwrap_or_else(|| self.add_claim(name, ClaimStatus::Bound));
         let nameless = placeholder::nth(placeholder::VOLUME, id.index());
         let claim = self.claim(id);
         let volume = filled(&claim.volume).or(volume).map_or(nameless, Into::into);
@@ -145,7 +152,7 @@ impl Draft<'_> {
         let (modes, owner) = (claim.modes.clone(), format!("{}/{name}", self.namespace));
         let at = self.add_volume(&volume);
         let volume = self.volume(at);
-        assume(&mut volume.status, "Bound");
+        assume(&mut volume.status, VolumeStatus::Bound);
         assume(&mut volume.claim, &owner);
         volume.modes = volume.modes.take().or(modes);
         (id, at)
@@ -157,7 +164,7 @@ impl Draft<'_> {
             return VolumeId::nth(at);
         }
         let mut volume = seen_or_blank(&self.seen.volumes, "", name);
-        if text(&volume.status) == Some("Terminating") {
+        if volume.status.is(VolumeStatus::Terminating) {
             volume.meta.deleted = volume.meta.deleted.or(assumed(When::default()));
         }
         // A claimRef is to this namespace unless both were seen, and differ.
@@ -201,7 +208,7 @@ impl Draft<'_> {
         names.retain(|name| {
             let known = self.so_far.cluster.claims.get("", name);
             self.missing_claim.as_ref() != Some(name)
-                && known.is_none_or(|claim| text(&claim.status) == Some("Bound"))
+                && known.is_none_or(|claim| claim.status.is(ClaimStatus::Bound))
         });
         names.iter().map(|name| self.add_bound_claim(name, None).1).collect()
     }

@@ -6,13 +6,14 @@ use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL, Sign};
 use crate::evidence::{Life, NodeLife};
 use tsunagu_kubectl::message::{Fault, Message, What};
 use tsunagu_kubectl::observed::{
-    Event, Kind, OUT_OF_SERVICE, Pod, When, fact, filled, lines, many_nodes, text,
+    AccessModes, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE, Observation, Pod,
+    PodStatus, TaintEffect, When, filled, lines, many_nodes, text,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Operation, PodId};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::Binding;
+use tsunagu_model::volume::{AccessMode, Binding};
 
 /// How long a pod may take to start, its image included, before anybody doubts it, in seconds.
 const SLOW_START: u64 = 60;
@@ -78,7 +79,7 @@ impl Draft<'_> {
         if !answers {
             let node = self.node(id);
             if node.status.as_ref().is_some_and(|status| status.line == 0) && node.ready() {
-                node.status = fact("NotReady", lost.unwrap_or_default().0);
+                node.status = Some(Fact::new(NodeStatus::NOT_READY, lost.unwrap_or_default().0));
             }
             // No pod is evicted that was not seen to be.
             node.since.ago.get_or_insert(0);
@@ -94,7 +95,12 @@ impl Draft<'_> {
                 || self.so_far.answer_to(&Question::NodeAnswers(node.into())).is_some())
             && self.possibly(Question::OutOfService(node.into()))
         {
-            self.node(id).taints = Some(Vec::from_iter(fact(format!("{OUT_OF_SERVICE}=:NoExecute"), 0)));
+            let taint = NodeTaint {
+                key: OUT_OF_SERVICE.into(),
+                value: String::new(),
+                effect: TaintEffect::NoExecute,
+            };
+            self.node(id).taints = Some(Vec::from_iter(assumed(taint)));
         }
     }
 
@@ -138,7 +144,7 @@ impl Draft<'_> {
     fn containers_fail(&mut self, pod: &Pod, id: PodId) {
         let image = || self.evidence.newest(pod, |event| event.message.get("image").is_some());
         // A container that crashes has its image and its configuration, whatever older events say.
-        let ran = text(&pod.status).is_some_and(|status| status.ends_with("CrashLoopBackOff"));
+        let ran = pod.status.value().is_some_and(PodStatus::is_crash_loop);
         let event = self.evidence.last(pod, &[What::ConfigMissing]).or_else(image).filter(|_| !ran);
         self.has_its_volumes(id);
         self.fails(Operation::Start(id), event.map_or(Sign::State, Sign::from));
@@ -262,7 +268,7 @@ impl Draft<'_> {
         let claims = evidence.claims_of(pod);
         // The scheduler lets no pod pass before its claims are bound.
         for claim in
-            claims.iter().filter(|claim| scheduled.is_none() && text(&claim.status) == Some("Pending"))
+            claims.iter().filter(|claim| scheduled.is_none() && claim.status.is(ClaimStatus::Pending))
         {
             self.pending_claim(claim.name(), Some(Binding::WaitForFirstConsumer));
         }
@@ -305,7 +311,7 @@ impl Draft<'_> {
         let attached = evidence.last(pod, &[What::Attached]).or(mounted).is_some();
         // The Multi-Attach event is told once, and is gone after an hour.
         if let [claim] = claims[..]
-            && text(&claim.modes) == Some("RWO")
+            && claim.modes.is(AccessMode::ReadWriteOnce)
             && evidence.index.volume_of(claim).is_none_or(|volume| evidence.attachable(volume))
             && !(young || attached || attachment || self.seen.lists(Kind::VolumeAttachment))
             && pod.on().is_some()
@@ -316,7 +322,7 @@ impl Draft<'_> {
         }
         // Nothing says that another node keeps them from this one.
         for volume in self.volumes_of(id) {
-            assume(&mut self.volume(volume).modes, "RWX");
+            assume(&mut self.volume(volume).modes, AccessModes::of([AccessMode::ReadWriteMany]));
         }
         if attached && !attaching {
             self.has_its_volumes(id);

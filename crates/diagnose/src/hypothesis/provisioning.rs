@@ -6,13 +6,14 @@ use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL};
 use crate::convert::affinity;
 use tsunagu_kubectl::message::{Fault, What};
 use tsunagu_kubectl::observed::{
-    Claim, Class, Event, Kind, NO_PROVISIONER, Volume, When, fact, filled, lines, text,
+    AccessModes, Claim, ClaimStatus, Class, Event, Fact, Kind, NO_PROVISIONER, Observation, Parsed, Size,
+    Volume, VolumeMode, VolumeStatus, When, fact, filled, lines, text,
 };
 use tsunagu_kubectl::parse::Get;
 use tsunagu_kubectl::placeholder::{self, NOWHERE};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, VolumeId};
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::Binding;
+use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
 /// Within so many seconds the binder takes a volume that fits, and a provisioner says that it has begun.
 const PROMPT: u64 = 20;
@@ -38,7 +39,7 @@ impl Draft<'_> {
         if outdated && !self.probably(Question::ClaimPending(name.into())) {
             return self.add_bound_claim(name, None).0;
         }
-        let id = self.add_claim(name, "Pending");
+        let id = self.add_claim(name, ClaimStatus::Pending);
         self.claim(id).selected_node = None;
         if let Some(event) = refused.or(classless).or(provisioner).or(waits) {
             self.cite(Kind::Pvc, name, &event.message, event.lines);
@@ -53,7 +54,7 @@ impl Draft<'_> {
         let asked = provisioner.is_some() || claim.selected_node.is_some();
         self.add_class(id, classless, waits.map(|_| Binding::WaitForFirstConsumer).or(binding));
         if let Some(class) = self.class_of(id).filter(|_| asked) {
-            assume(&mut class.binding, Binding::Immediate.as_str());
+            assume(&mut class.binding, Parsed::Known(Binding::Immediate));
             if provisioner.is_some_and(|event| event.message.text.contains(NO_PROVISIONER)) {
                 assume(&mut class.provisioner, NO_PROVISIONER);
             }
@@ -76,8 +77,7 @@ impl Draft<'_> {
     }
 
     pub(super) fn binds_late(&mut self, claim: ClaimId) -> bool {
-        self.class_of(claim)
-            .is_some_and(|class| text(&class.binding) == Some(Binding::WaitForFirstConsumer.as_str()))
+        self.class_of(claim).is_some_and(|class| class.binding.is(Binding::WaitForFirstConsumer))
     }
 
     /// The class of a claim exists, unless a list or the binder's complaint says otherwise.
@@ -87,7 +87,7 @@ impl Draft<'_> {
         // A class that was fetched by name need not be the only one, nor that of this PVC.
         let fits = |class: &&Class| {
             !seen.commands.iter().any(|command| Get::read(command).name == class.meta.name)
-                && binding.zip(text(&class.binding)).is_none_or(|(wanted, has)| wanted.as_str() == has)
+                && binding.zip(class.binding.value()).is_none_or(|(wanted, has)| *has == wanted)
         };
         let mut classes = seen.classes.iter().filter(|_| claim.class.is_none()).filter(fits);
         let only = classes.next().filter(|_| classes.next().is_none());
@@ -111,7 +111,7 @@ impl Draft<'_> {
         }
         let mut class = seen_or_blank(&seen.classes, "", name);
         class.provisioner = class.provisioner.or(claim.provisioner).or(fact(placeholder::DRIVER, 0));
-        class.binding = class.binding.or(binding.and_then(|binding| fact(binding.as_str(), 0)));
+        class.binding = class.binding.or(binding.map(Parsed::Known).and_then(assumed));
         // Without the labels of nodes, only the scheduler can tell that it allows none of them.
         class.places = class.places.filter(|_| seen.nodes.iter().any(|node| !node.labels.is_empty()));
         class.default = None;
@@ -122,22 +122,15 @@ impl Draft<'_> {
     fn add_fitting(&mut self, id: ClaimId, name: &str) -> VolumeId {
         let at = self.add_volume(name);
         let claim = self.claim(id);
-        claim.request = claim.request.take().or(fact("1", 0));
+        claim.request = claim.request.take().or(assumed(Size::from("1")));
         let claim = claim.clone();
         let volume = self.volume(at);
         // One that is Released and still there is kept.
-        assume(&mut volume.reclaim, "Retain");
+        assume(&mut volume.reclaim, Parsed::Known(Reclaim::Retain));
         volume.capacity = volume.capacity.take().or(claim.request);
-        let modes = claim.modes.filter(|modes| !modes.value.is_empty());
-        for (ours, theirs) in [
-            (&mut volume.modes, modes),
-            (&mut volume.volume_mode, claim.volume_mode),
-            (&mut volume.class, claim.class),
-        ] {
-            if ours.is_none() || theirs.is_none() {
-                *ours = theirs;
-            }
-        }
+        match_unless_both_observed(&mut volume.modes, claim.modes.filter(|modes| !modes.value.is_empty()));
+        match_unless_both_observed(&mut volume.volume_mode, claim.volume_mode);
+        match_unless_both_observed(&mut volume.class, claim.class);
         at
     }
 
@@ -154,19 +147,24 @@ impl Draft<'_> {
         if event.message.what == What::VolumeTaken {
             if seen.is_none_or(|volume| volume.status.is_none()) {
                 let released = self.probably(Question::VolumeReleased(name.into()));
-                self.volume(at).status = fact(if released { "Released" } else { "Bound" }, 0);
+                self.volume(at).status =
+                    assumed(if released { VolumeStatus::Released } else { VolumeStatus::Bound });
                 self.volume(at).claim = fact(format!("/{}", placeholder::OTHER_CLAIM), line);
             }
             return;
         }
-        let block = text(&self.claim(id).volume_mode) == Some("Block");
+        let block = self.claim(id).volume_mode.is(VolumeMode::Block);
         let class = text(&self.claim(id).class).map(String::from);
         match event.message.fault {
-            Fault::TooSmall => self.claim(id).request = fact("1Ei", 0),
+            Fault::TooSmall => self.claim(id).request = assumed(Size::from("1Ei")),
             Fault::VolumeMode => {
-                assume(&mut self.volume(at).volume_mode, if block { "Filesystem" } else { "Block" })
+                let other = if block { VolumeMode::Filesystem } else { VolumeMode::Block };
+                assume(&mut self.volume(at).volume_mode, Parsed::Known(other))
             }
-            Fault::AccessMode => self.claim(id).modes = fact("RWX,RWOP", 0),
+            Fault::AccessMode => {
+                self.claim(id).modes =
+                    assumed(AccessModes::of([AccessMode::ReadWriteMany, AccessMode::ReadWriteOncePod]))
+            }
             Fault::OtherClass if text(&self.volume(at).class) == class.as_deref() => {
                 self.volume(at).class = fact(placeholder::CLASS, 0)
             }
@@ -179,7 +177,7 @@ impl Draft<'_> {
     fn add_candidates(&mut self, id: ClaimId) -> Vec<VolumeId> {
         let claim = self.claim(id).clone();
         let by_hand = |volume: &&Volume| {
-            matches!(text(&volume.status), Some("Available" | "Released"))
+            matches!(volume.status.value(), Some(VolumeStatus::Available | VolumeStatus::Released))
                 && volume.provisioned != Some(true)
                 && !volume.meta.name.starts_with("pvc-")
         };
@@ -223,7 +221,7 @@ impl Draft<'_> {
             provisioner => provisioner != Some(NO_PROVISIONER),
         };
         let class = self.so_far.cluster.classes.entry("", name, 0);
-        assume(&mut class.binding, Binding::WaitForFirstConsumer.as_str());
+        assume(&mut class.binding, Parsed::Known(Binding::WaitForFirstConsumer));
         if provisions {
             class.places = assumed(vec![(HOSTNAME.into(), vec![NOWHERE.into()])]);
             return;
@@ -287,5 +285,12 @@ impl Draft<'_> {
             let lasts = works.is_some() || self.possibly(Question::HeldUp(Kind::Pvc, claim.name().into()));
             self.failure(operation, begun.unwrap_or(asked).into(), lasts);
         }
+    }
+}
+
+/// Copies a PVC's field to the PV, so that they can differ only if the input shows both.
+fn match_unless_both_observed<T>(volume: &mut Option<Fact<T>>, claim: Option<Fact<T>>) {
+    if volume.is_none() || claim.is_none() {
+        *volume = claim;
     }
 }

@@ -6,11 +6,14 @@ use super::{Draft, Sign};
 use crate::convert::{affinity, reaches};
 use crate::evidence::{Life, NodeLife, Subject, may_finish};
 use tsunagu_kubectl::message::{Message, Reason, What, reasons};
-use tsunagu_kubectl::observed::{Kind, Node, Pod, When, fact, filled, text};
+use tsunagu_kubectl::observed::{
+    AccessModes, ClaimStatus, Kind, Node, NodeStatus, Observation, Pod, PodStatus, VolumeStatus, When,
+    filled, text,
+};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::Binding;
+use tsunagu_model::volume::{AccessMode, Binding};
 
 /// After so many seconds a scheduler that runs has looked at a pod.
 const CONSIDERED: u64 = 10;
@@ -94,7 +97,7 @@ impl Draft<'_> {
     /// Whether no scheduler looks at a pod of which none has said anything.
     fn ignored(&self, pod: &Pod) -> bool {
         let gated = pod.gates.as_ref().is_some_and(|gates| !gates.value.is_empty())
-            || text(&pod.status) == Some("SchedulingGated");
+            || pod.status.is(PodStatus::SchedulingGated);
         // A scheduler that has chosen a node says so on the claim, and on the pod only later.
         let claims_seen = pod.claim_names().all(|name| {
             self.seen
@@ -117,7 +120,7 @@ impl Draft<'_> {
     ) -> bool {
         let (seen, namespace) = (self.seen, self.namespace);
         let has = |reason| reasons.contains(&reason);
-        let status = |name: &str| text(&seen.claims.get(namespace, name)?.status);
+        let status = |name: &str| seen.claims.get(namespace, name)?.status.value();
         if let Some(name) = message.get("claim") {
             if pod.claims.is_none() {
                 self.pod(id).claims = None;
@@ -140,9 +143,9 @@ impl Draft<'_> {
                 (None, What::Other) if !seen.cut && seen.lacks_claim(namespace, &name) => {
                     self.missing_claim = Some(name)
                 }
-                (Some("Terminating"), _) => self.deleted_under(&name),
+                (Some(ClaimStatus::Terminating), _) => self.deleted_under(&name),
                 (None, What::ClaimDeleted) if named => self.deleted_under(&name),
-                (Some("Lost"), _) => {
+                (Some(ClaimStatus::Lost), _) => {
                     self.lost_claim(&name, None);
                     lost = true;
                 }
@@ -203,14 +206,16 @@ impl Draft<'_> {
     /// Another pod has a ReadWriteOncePod claim of this one. Says whether that pod is ending.
     pub(super) fn single_pod_claim(&mut self, pod: &Pod, id: PodId) -> bool {
         let (evidence, seen) = (self.evidence, self.seen);
-        let modes = |name: &str| text(&seen.claims.get(&pod.meta.namespace, name)?.modes);
-        let name =
-            self.mounted(id).into_iter().find(|name| modes(name).is_none_or(|modes| modes.contains("RWOP")));
+        let modes = |name: &str| seen.claims.get(&pod.meta.namespace, name)?.modes.value();
+        let name = self
+            .mounted(id)
+            .into_iter()
+            .find(|name| modes(name).is_none_or(|modes| modes.contains(AccessMode::ReadWriteOncePod)));
         let name = name.unwrap_or(placeholder::CLAIM.into());
         self.mount(id, &name);
         let (claim, volume) = self.add_bound_claim(&name, None);
-        assume(&mut self.claim(claim).modes, "RWOP");
-        assume(&mut self.volume(volume).modes, "RWOP");
+        assume(&mut self.claim(claim).modes, AccessModes::of([AccessMode::ReadWriteOncePod]));
+        assume(&mut self.volume(volume).modes, AccessModes::of([AccessMode::ReadWriteOncePod]));
         let may_hold = |other: &Pod| {
             other.name() != pod.name()
                 && other.meta.may_be_in(&pod.meta.namespace)
@@ -255,11 +260,11 @@ impl Draft<'_> {
         let (dead, cordoned) =
             (unlisted(Reason::Dead, Node::silent), unlisted(Reason::Cordoned, Node::cordoned));
         for (missing, name, status) in [
-            (dead, placeholder::LOST_NODE, "NotReady"),
-            (cordoned, placeholder::CORDONED_NODE, "Ready,SchedulingDisabled"),
+            (dead, placeholder::LOST_NODE, NodeStatus::NOT_READY),
+            (cordoned, placeholder::CORDONED_NODE, NodeStatus::CORDONED),
         ] {
             if let Some(node) = missing.then(|| self.add_node(name)).flatten() {
-                self.node(node).status = fact(status, 0);
+                self.node(node).status = assumed(status);
             }
         }
         let volumes = self.volumes_of(id);
@@ -274,7 +279,7 @@ impl Draft<'_> {
             .seen
             .pods
             .iter()
-            .filter(|pod| text(&pod.status) == Some("Terminating"))
+            .filter(|pod| pod.status.is(PodStatus::Terminating))
             .find(|pod| pod.on().and_then(|node| cluster.nodes.get("", node)).is_some_and(near));
         let room = crowded
             && (has(Reason::TooMany) || has(Reason::Other))
@@ -298,7 +303,7 @@ impl Draft<'_> {
                 true => cluster
                     .volumes
                     .iter()
-                    .any(|one| text(&one.status) == Some("Available") && reaches(one, node)),
+                    .any(|one| one.status.is(VolumeStatus::Available) && reaches(one, node)),
                 false => !(has(Reason::TooMany) || has(Reason::SinglePod) || has(Reason::Full)),
             };
             // So it is one of those that the message rules out for CPU, taints, labels or other pods.
@@ -321,7 +326,8 @@ impl Draft<'_> {
             self.add_node(placeholder::SPARE_NODE);
         }
         if dead && self.possibly(Question::NodeAnswers(placeholder::LOST_NODE.into())) {
-            self.so_far.cluster.nodes.entry("", placeholder::LOST_NODE, 0).status = fact("Ready", 0);
+            self.so_far.cluster.nodes.entry("", placeholder::LOST_NODE, 0).status =
+                assumed(NodeStatus::READY);
         }
     }
 

@@ -6,14 +6,16 @@ use super::{Context, Intent, Plan};
 use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, VolumeRef};
 use crate::convert::name;
 use crate::text::{Text, listed, say};
-use tsunagu_kubectl::observed::{self, Claim, Class, Pod, filled, many_nodes, text};
+use tsunagu_kubectl::observed::{
+    self, Claim, ClaimStatus, Class, Observation, Pod, VolumeMode, VolumeStatus, filled, many_nodes, text,
+};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::seen::{Node, Volume};
 use tsunagu_model::cluster::{
     self, ClaimId, ClaimSpec, Command, Goal, Label, Link, Operation, PodSpec, Rule, VolumeId, VolumeSpec,
 };
 use tsunagu_model::place::Name;
-use tsunagu_model::volume::Binding;
+use tsunagu_model::volume::{Binding, Reclaim};
 
 /// The largest edit distance at which a StorageClass name counts as a typo of another.
 const MAX_TYPO_DISTANCE: usize = 2;
@@ -105,7 +107,7 @@ impl<'a> Context<'a> {
                 self.input.volumes.iter().filter(|volume| text(&volume.class) == Some(&class.meta.name));
             driver(class).is_some_and(|driver| driver.attaches == Some(false)) && !binds_late(class)
                 || volumes
-                    .any(|volume| many_nodes(&volume.modes) && text(&volume.volume_mode) != Some("Block"))
+                    .any(|volume| many_nodes(&volume.modes) && !volume.volume_mode.is(VolumeMode::Block))
         };
         let classes = self.input.classes.iter().filter(|class| !class.by_hand() && allowed(class));
         let classes = classes
@@ -188,7 +190,7 @@ impl<'a> Context<'a> {
 
         let affected = self.replicas(id).filter_map(|(_, pod)| {
             let other = self.cluster().claims.get(&claim.meta.namespace, &claim_name(template, pod))?;
-            let alike = text(&other.status) == Some("Pending") && text(&other.class) == text(&claim.class);
+            let alike = other.status.is(ClaimStatus::Pending) && text(&other.class) == text(&claim.class);
             (alike || other.meta.name == claim.meta.name).then_some((pod, other))
         });
         let affected: Vec<_> = affected.collect();
@@ -352,7 +354,7 @@ impl<'a> Context<'a> {
             ));
             return Some(plan);
         };
-        let deleting = text(&volume.status) == Some("Released") && text(&volume.reclaim) != Some("Retain");
+        let deleting = volume.status.is(VolumeStatus::Released) && !volume.reclaim.is(Reclaim::Retain);
         let volume = volume.meta.name.clone();
         if deleting {
             let sentence = say!(
@@ -385,7 +387,7 @@ impl<'a> Context<'a> {
         let (spec, volume) = (&self.outcome.world.claim(id)?.spec, self.outcome.world.volume(at)?);
         let (claim, name) = (self.claim(id)?, &shown.meta.name);
         plans.extend(create_volume(spec).filter(|_| spec.volume.is_none()));
-        if text(&shown.status) == Some("Released") {
+        if shown.status.is(VolumeStatus::Released) {
             let sentence = say!(
                 "{name} の古い claimRef を、この PVC に書き換える。データは残ります。",
                 "Point the stale claimRef of {name} at this PVC. Its data is kept."
@@ -415,12 +417,12 @@ impl<'a> Context<'a> {
 }
 
 fn binds_late(class: &Class) -> bool {
-    text(&class.binding) == Some(Binding::WaitForFirstConsumer.as_str())
+    class.binding.is(Binding::WaitForFirstConsumer)
 }
 
 /// Makes sure that a PVC that is about to be deleted is still as the input shows it.
 fn check_unchanged(claim: &Claim) -> Action {
-    match filled(&claim.volume).filter(|_| text(&claim.status) != Some("Pending")) {
+    match filled(&claim.volume).filter(|_| !claim.status.is(ClaimStatus::Pending)) {
         Some(volume) => Action::CheckBound(VolumeRef { name: volume.into(), claim: ObjectRef::of(claim) }),
         None => Action::CheckPending(ObjectRef::of(claim)),
     }

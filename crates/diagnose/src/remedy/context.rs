@@ -4,7 +4,7 @@ use crate::answer::action::{ObjectRef, WorkloadRef};
 use crate::convert::workload_key;
 use crate::simulation::Outcome;
 use crate::simulation::data_loss::Loss;
-use tsunagu_kubectl::observed::{Claim, Kind, Pod, Situation, text};
+use tsunagu_kubectl::observed::{Claim, Kind, Observation, Owner, Pod, Situation, text};
 use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
 
 /// The input, and the simulated wait for which fixes are sought.
@@ -51,16 +51,16 @@ impl<'a> Context<'a> {
     /// StatefulSet, this is inferred from the names.
     pub(super) fn template_user(&self, claim: &'a Claim) -> Option<&'a Pod> {
         self.users(claim).find(|pod| {
-            let owner = self.input_owner(pod).or(text(&pod.owner));
+            let owner = self.input_owner(pod).or(pod.owner.value().map(Option::as_ref));
             claim.name().ends_with(&format!("-{}", pod.name()))
-                && owner.is_none_or(|owner| owner.starts_with("statefulset/"))
+                && owner.is_none_or(|owner| owner.is_some_and(|owner| owner.kind == Kind::StatefulSet))
                 && self.input.controller_of(pod).is_none_or(|set| set.creates_claim(claim.name()))
         })
     }
 
-    /// The owner as the input shows it, without guesses; empty for a pod that is known to have none.
-    pub(super) fn input_owner(&self, pod: &Pod) -> Option<&'a str> {
-        text(&self.input.pods.get(&pod.meta.namespace, &pod.meta.name)?.owner)
+    /// The owner as the input shows it, without guesses; `Some(None)` for a pod that is known to have none.
+    pub(super) fn input_owner(&self, pod: &Pod) -> Option<Option<&'a Owner>> {
+        self.input.pods.get(&pod.meta.namespace, &pod.meta.name)?.owner.value().map(Option::as_ref)
     }
 
     /// Whether the input shows that a PVC has no volume.
@@ -84,7 +84,7 @@ impl<'a> Context<'a> {
         // A ReplicaSet can also stand alone or belong to another controller.
         let set =
             self.input.replica_sets.get(namespace, pod.controller()?.1).filter(|_| kind == Kind::Deployment);
-        set.is_none_or(|set| text(&set.owner) == Some(&kind.object(name))).then(|| WorkloadRef {
+        set.is_none_or(|set| set.deployment() == Some(name)).then(|| WorkloadRef {
             object: ObjectRef { kind, namespace: namespace.into(), name: name.into() },
             pod: ObjectRef::of(pod),
         })

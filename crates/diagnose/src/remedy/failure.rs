@@ -5,7 +5,7 @@ use crate::answer::action::{Action, ObjectRef};
 use crate::hypothesis::Sign;
 use crate::text::say;
 use tsunagu_kubectl::message::{Fault, Message, What};
-use tsunagu_kubectl::observed::text;
+use tsunagu_kubectl::observed::{Observation, PodStatus};
 use tsunagu_model::cluster::{Command, Goal, Link, Operation, PodId};
 
 impl Context<'_> {
@@ -45,7 +45,7 @@ impl Context<'_> {
                 say!("コンテナが動かない原因を直す。", "Repair what keeps the container from running.")
             }
             (Operation::Schedule(_), ..)
-                if of.pod.gates.is_some() || text(&of.pod.status) == Some("SchedulingGated") =>
+                if of.pod.gates.is_some() || of.pod.status.is(PodStatus::SchedulingGated) =>
             {
                 say!(
                     "ゲートを付けた側(コントローラーや人)に外してもらう。",

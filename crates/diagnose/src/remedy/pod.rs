@@ -78,7 +78,7 @@ impl Context<'_> {
             let actions =
                 [Action::Save(manifest.clone()), Action::DeletePod(object), Action::Create(manifest)];
             return Some(match self.input_owner(pod) {
-                Some("") => (say!("{name} を作り直して", "Recreate {name}"), actions.into()),
+                Some(None) => (say!("{name} を作り直して", "Recreate {name}"), actions.into()),
                 _ => (
                     say!(
                         "{name} (コントローラーがあればそのテンプレート) を変更して",
@@ -239,7 +239,7 @@ impl Context<'_> {
             Some((theirs, ours)) => theirs.object == ours.object,
             None => self
                 .input_owner(pod)
-                .is_some_and(|owner| !owner.is_empty() && Some(owner) == self.input_owner(holder)),
+                .is_some_and(|owner| owner.is_some() && Some(owner) == self.input_owner(holder)),
         };
         if !siblings && self.outcome.world.pod(waiting)?.on().is_some() {
             plans.extend(self.colocate(waiting, id));
@@ -281,7 +281,7 @@ impl Context<'_> {
                 ));
             }
         }
-        if self.input_owner(holder) != Some("") {
+        if self.input_owner(holder) != Some(None) {
             plan.warn(say!(
                 "コントローラーが Pod を作り直すと、先にボリュームを取り返すことがあります。",
                 "If a controller recreates the pod, it may take the volume back first."

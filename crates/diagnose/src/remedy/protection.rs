@@ -8,9 +8,10 @@ use crate::shell::{cluster_options, in_namespace, is_plain};
 use crate::simulation::data_loss::Loss;
 use crate::text::{Text, listed, say};
 use std::cell::LazyCell;
-use tsunagu_kubectl::observed::{Claim, Kind, Pod, filled, text};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Parsed, Pod, filled, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{self, Command, Goal, PodId, VolumeId, World};
+use tsunagu_model::volume::Reclaim;
 
 impl Context<'_> {
     /// The plan with its protective steps. Returns `None` if the simulator rejects it.
@@ -86,7 +87,7 @@ impl Context<'_> {
     fn retain_possibly_owned(&self, end: &World, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let (input, cluster) = (self.input, self.cluster());
         let may_own = |pod: &&Pod| {
-            self.input_owner(pod).is_some_and(|owner| owner.is_empty() || owner.starts_with("job/"))
+            self.input_owner(pod).is_some_and(|owner| owner.is_none_or(|owner| owner.kind == Kind::Job))
         };
         let retain = |(pod, name): (&Pod, &str)| {
             let claim =
@@ -137,7 +138,7 @@ impl Context<'_> {
                 let volume = input.volumes.get("", text(&claim.volume).unwrap_or_default());
                 self.is_unbound(claim)
                     || (claim.capacity.is_some()
-                        || text(&claim.status).is_some_and(|status| status != "Bound"))
+                        || claim.status.value().is_some_and(|status| *status != ClaimStatus::Bound))
                         && (volume.is_some_and(|volume| volume.status.is_some()) || input.lists(Kind::Pv))
             })
         };
@@ -179,16 +180,17 @@ impl Context<'_> {
                 || !input.lists(Kind::Pod) && workloads.any(|one| claim.meta.may_be_in(&one.namespace))
         };
         let fails_with_job = |claim: &Claim| {
-            text(&claim.owner).is_some_and(|owner| owner.starts_with("job/"))
+            claim.is_owned_by_job()
                 && stopped.iter().any(|pod| {
-                    (&pod.meta.namespace, text(&pod.owner)) == (&claim.meta.namespace, text(&claim.owner))
+                    pod.meta.namespace == claim.meta.namespace
+                        && pod.owner.value().and_then(Option::as_ref) == claim.owner.value()
                         && input.last_attempt(pod).is_some_and(|job| job.deleted_when_finished)
                 })
         };
         let retain = |claim: &Claim| {
             let name = filled(&claim.volume)?;
             let terminating =
-                text(&claim.status) == Some("Terminating") && self.cluster().volumes.get("", name).is_none();
+                claim.status.is(ClaimStatus::Terminating) && self.cluster().volumes.get("", name).is_none();
             ((terminating && at_risk(claim) || fails_with_job(claim)) && !self.is_retained(name, deleted))
                 .then(|| Action::RetainVolume(VolumeRef { name: name.into(), claim: ObjectRef::of(claim) }))
         };
@@ -260,8 +262,8 @@ impl Context<'_> {
         for action in plan.actions.clone() {
             let Action::Scale(workload, _) = action.inner() else { continue };
             let ObjectRef { kind: Kind::StatefulSet, namespace, name } = &workload.object else { continue };
-            plan.warn(match self.input.stateful_sets.get(namespace, name).and_then(|set| text(&set.when_scaled)) {
-                Some("Retain") => continue,
+            plan.warn(match self.input.stateful_sets.get(namespace, name).and_then(|set| set.when_scaled.value()) {
+                Some(Parsed::Known(Reclaim::Retain)) => continue,
                 Some(_) => say!(
                     "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
                     "{name} has whenScaled: Delete, so scaling down would delete its PVCs. Changing it to Retain first keeps them bound."
@@ -287,14 +289,13 @@ impl Context<'_> {
                 pod.meta.deleted.is_some()
                     && self
                         .input_owner(pod)
-                        .is_some_and(|owner| !owner.is_empty() && !owner.starts_with("job/"))
+                        .is_some_and(|owner| owner.is_some_and(|owner| owner.kind != Kind::Job))
             };
             let needed = self
                 .users(claim)
                 .any(|pod| (!pod.finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name));
             // It is deleted only some time after its Job has failed.
-            let owned_by_job = claim.meta.deleted.is_none()
-                && text(&claim.owner).is_some_and(|owner| owner.starts_with("job/"));
+            let owned_by_job = claim.meta.deleted.is_none() && claim.is_owned_by_job();
             if !disappears || !needed || owned_by_job || plan.has(&Action::DeleteClaim(object.clone())) {
                 continue;
             }
@@ -349,7 +350,7 @@ impl Context<'_> {
             }
             let manifest = Manifest::Pod(object, PodEdit::Reschedule);
             match self.input_owner(pod) {
-                Some("") => plan.recreate(manifest),
+                Some(None) => plan.recreate(manifest),
                 None if !evicted => {
                     plan.actions.insert(0, Action::Save(manifest.clone()));
                     plan.actions.push(Action::Create(manifest).by_hand());
@@ -369,7 +370,7 @@ impl Context<'_> {
 
     /// Whether a PV has the reclaim policy `Retain`, or gets it because the simulation has `deleted` it.
     fn is_retained(&self, volume: &str, deleted: &[(VolumeId, Loss)]) -> bool {
-        self.input.volumes.get("", volume).is_some_and(|pv| text(&pv.reclaim) == Some("Retain"))
+        self.input.volumes.get("", volume).is_some_and(|pv| pv.reclaim.is(Reclaim::Retain))
             || deleted.iter().any(|(_, loss)| loss.volume == volume)
     }
 

@@ -7,7 +7,7 @@ use crate::answer::ManualStep;
 use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::shell::{cluster_options, is_plain};
 use std::cell::Cell;
-use tsunagu_kubectl::observed::{Kind, OUT_OF_SERVICE, Situation, text};
+use tsunagu_kubectl::observed::{Kind, OUT_OF_SERVICE, Observation, Situation};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
 
@@ -262,9 +262,9 @@ impl Kubectl<'_> {
         );
         let render = self.command(&format!("get {object} -o go-template='{template}'"));
         let create = self.command(&format!("create -f -{}", self.namespace(&volume.claim)?));
-        let phase = text(&self.input.volumes.get("", &volume.name)?.status).and_then(name)?;
+        let phase = self.input.volumes.get("", &volume.name)?.status.display()?;
         Some(vec![
-            self.check_phase(&object, phase),
+            self.check_phase(&object, name(&phase)?),
             format!("{render} | {create}"),
             self.command(&patch(&object, RESERVE)),
         ])

@@ -3,7 +3,7 @@
 use super::picture::{NodeState, PodPicture, PodState};
 use crate::convert::Index;
 use std::collections::BTreeMap;
-use tsunagu_kubectl::observed::{Kind, Pod, Situation, many_nodes, text};
+use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, Situation, many_nodes, text};
 
 /// A node with the disks that are attached to it or wanted there.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,7 +106,7 @@ pub fn overview(seen: &Situation) -> Vec<NodeOverview> {
 }
 
 fn pod_state(pod: &Pod, node: NodeState) -> PodState {
-    let starts = matches!(text(&pod.status), Some("Pending" | "ContainerCreating" | "PodInitializing"));
+    let starts = pod.status.value().is_some_and(PodStatus::is_starting);
     match node {
         _ if starts && pod.runs != Some(true) => PodState::Waits,
         NodeState::Well => PodState::Uses,

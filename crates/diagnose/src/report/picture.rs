@@ -8,7 +8,7 @@ use crate::evidence::{Evidence, Subject};
 use crate::remedy;
 use crate::simulation::{Diagnosis, Ends, Outcome};
 use serde::{Deserialize, Serialize};
-use tsunagu_kubectl::observed::{Kind, Situation, text};
+use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, Situation, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, PodId, PodPhase, VolumeId, World};
@@ -120,7 +120,7 @@ fn played(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
                 node.state = NodeState::Well;
             }
             let unseen = |name: &str| {
-                seen.pods.get(&answer.namespace, name).is_none_or(|pod| text(&pod.status) != Some("Running"))
+                seen.pods.get(&answer.namespace, name).is_none_or(|pod| !pod.status.is(PodStatus::Running))
             };
             node.pods
                 .iter_mut()

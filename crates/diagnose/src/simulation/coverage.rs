@@ -5,8 +5,11 @@
 
 use crate::convert::{Index, reaches, workload_key};
 use crate::text::{Text, say};
-use tsunagu_kubectl::observed::{Claim, Class, Kind, Node, PER_POD_LABELS, Pod, Volume, filled, text};
+use tsunagu_kubectl::observed::{
+    Claim, ClaimStatus, Class, Kind, Node, Observation, PER_POD_LABELS, Pod, Volume, filled, text,
+};
 use tsunagu_model::cluster::{Effect, Requirement};
+use tsunagu_model::volume::{AccessMode, Binding};
 
 /// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -250,7 +253,8 @@ impl<'a, 's> Coverage<'a, 's> {
 
     /// Checks that the input has the PV of a bound PVC.
     pub(crate) fn check_volume_is_present(&mut self, claim: &Claim) {
-        let name = filled(&claim.volume).filter(|_| !matches!(text(&claim.status), Some("Pending" | "Lost")));
+        let name = filled(&claim.volume)
+            .filter(|_| !matches!(claim.status.value(), Some(ClaimStatus::Pending | ClaimStatus::Lost)));
         if let Some(name) = name.filter(|_| self.index.volume_of(claim).is_none()) {
             self.missing(Kind::Pv, name);
         }
@@ -397,8 +401,8 @@ impl<'a, 's> Coverage<'a, 's> {
         let precedents = || seen.volumes.iter().filter(|volume| text(&volume.class) == Some(name));
         let registered = |node: &Node| node.drivers.is_some() && !node.lacks_driver(driver);
         let is_csi = seen.nodes.iter().any(registered);
-        let proven = precedents().any(|volume| text(&volume.modes) == text(&claim.modes))
-            || is_csi && text(&claim.modes) == Some("RWO");
+        let proven = precedents().any(|volume| volume.modes.value() == claim.modes.value())
+            || is_csi && claim.modes.is(AccessMode::ReadWriteOnce);
         // An existing PVC that was already handed to the provisioner is evidence to the contrary.
         if !proven || claim.provisioner.is_some() {
             self.gaps.push(Gap::Provisioning { class: name.clone() });
@@ -411,7 +415,7 @@ impl<'a, 's> Coverage<'a, 's> {
         let fits = |node: &Node| node.open() && pod.allows(node) && self.index.has_room(node, pod);
         let restricted =
             || pod.constraints.scheduling.depends_on_other_pods() || !seen.nodes.iter().all(fits);
-        if text(&class.binding) == Some("Immediate") && zonal && restricted() {
+        if class.binding.is(Binding::Immediate) && zonal && restricted() {
             self.gaps.push(Gap::field(Kind::StorageClass, name, "volumeBindingMode: Immediate"));
         }
     }

@@ -7,7 +7,7 @@ use crate::shell::in_namespace;
 use crate::simulation::Ends;
 use crate::text::{Text, say};
 use tsunagu_kubectl::message::What;
-use tsunagu_kubectl::observed::{Claim, Kind, Pod, TextFact, lines, text};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Pod, VolumeStatus, lines};
 
 /// How long after a move its old node is still asked about, in seconds.
 const MAKING_SURE: u64 = 120;
@@ -19,7 +19,11 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
     // A volume is Bound also while its claim is being deleted.
     let inferred = |claim: &Claim| {
         evidence.index.volume_of(claim).is_some_and(|volume| {
-            claim.meta.line > 0 && claim.capacity.is_none() && volume.status == claim.status
+            claim.meta.line > 0
+                && claim.capacity.is_none()
+                && volume.status.is(VolumeStatus::Bound)
+                && claim.status.is(ClaimStatus::Bound)
+                && lines(&volume.status) == lines(&claim.status)
         })
     };
     // One pod stands for all, unless another is in doubt after a move.
@@ -29,7 +33,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
             .min_by_key(|answer| answer.cause != Cause::SlowButNormal),
     );
     if let Some(bound) =
-        evidence.seen.claims.iter().find(|claim| text(&claim.status) == Some("Bound") && !inferred(claim))
+        evidence.seen.claims.iter().find(|claim| claim.status.is(ClaimStatus::Bound) && !inferred(claim))
         && answers.is_empty()
     {
         answers.push(of(&bound.meta, has_volume(bound)));
@@ -98,7 +102,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
 pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     let name = pod.name();
     if pod.finished() {
-        return at_rest(Kind::Pod, name, &pod.status);
+        return at_rest(Kind::Pod, name, pod.status.display());
     }
     let (line, _) = pod.lines();
     let of = Kind::Pod.object(&pod.meta.name);
@@ -204,8 +208,8 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
 }
 
 /// A pod that has ended, or a volume with which nothing is the matter.
-pub(super) fn at_rest(kind: Kind, name: &str, status: &TextFact) -> Answer {
-    let status = text(status).unwrap_or_default();
+pub(super) fn at_rest(kind: Kind, name: &str, status: Option<String>) -> Answer {
+    let status = status.unwrap_or_default();
     let sentence =
         say!("{name} は {status} で、何も待っていません。", "{name} is {status} and waits for nothing.");
     Answer::new(kind.object(name), Ends::Healthy, Cause::Healthy, sentence)

@@ -11,8 +11,10 @@ use std::collections::HashSet;
 use tsunagu_kubectl::Lines;
 use tsunagu_kubectl::message::What;
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Event, Kind, Meta, Object, Pod, Volume, Workload, lines, text,
+    Attachment, Claim, Event, Kind, Meta, Object, Observation, Pod, PodStatus, Volume, VolumeStatus,
+    Workload, lines, text,
 };
+use tsunagu_model::volume::Reclaim;
 
 /// Answers for the suspect objects that `answers` do not mention yet.
 pub(super) fn unexplained(evidence: &Evidence<'_>, answers: &[Answer]) -> Vec<Answer> {
@@ -31,7 +33,7 @@ pub(super) fn unexplained(evidence: &Evidence<'_>, answers: &[Answer]) -> Vec<An
         .filter(|one| !is_leftover(evidence, one) && !evidence.waits(Subject::Pod(one)))
         .filter_map(|one| pod(evidence, one));
     let claims = seen.claims.iter().filter_map(|one| abnormal(evidence, one));
-    let volumes = seen.volumes.iter().filter(|one| text(&one.status) == Some("Failed")).filter_map(volume);
+    let volumes = seen.volumes.iter().filter(|one| one.status.is(VolumeStatus::Failed)).filter_map(volume);
     let mut found: Vec<Answer> = pods
         .chain(claims)
         .chain(volumes)
@@ -50,7 +52,8 @@ pub(super) fn unexplained(evidence: &Evidence<'_>, answers: &[Answer]) -> Vec<An
 fn is_leftover(evidence: &Evidence<'_>, pod: &Pod) -> bool {
     let owner = || workload_of(evidence.seen, &pod.meta.namespace, &Kind::Pod.object(pod.name()));
     // In a table, these two are also shown for a container that is about to restart.
-    let ambiguous = pod.terminal.is_none() && matches!(text(&pod.status), Some("Completed" | "Error"));
+    let ambiguous =
+        pod.terminal.is_none() && matches!(pod.status.value(), Some(PodStatus::Completed | PodStatus::Error));
     pod.finished() && !ambiguous && !matches!(owner(), Some((Kind::StatefulSet, _)))
 }
 
@@ -100,11 +103,11 @@ fn attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Answer
 
 /// Why a running or terminated pod cannot be called healthy, if there is a reason.
 pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Answer> {
-    let (name, status) = (pod.name(), text(&pod.status).unwrap_or_default());
+    let (name, status) = (pod.name(), pod.status.display().unwrap_or_default());
     let answer = |sentence, because, at| Some(undecided(Kind::Pod, &pod.meta, sentence, because, at));
     let has_status = || say!("状態は {status} です。", "Its status is {status}.");
     match evidence.life(pod) {
-        Life::Over if !matches!(status, "Completed" | "Succeeded") => {
+        Life::Over if !matches!(pod.status.value(), Some(PodStatus::Completed | PodStatus::Succeeded)) => {
             answer(say!("{name} は異常終了しました。", "{name} has failed."), has_status(), pod.lines())
         }
         Life::Over if pod.terminal.is_none() => {
@@ -158,16 +161,17 @@ pub(super) fn claim(evidence: &Evidence<'_>, claim: &Claim) -> Option<Answer> {
 /// The same for a PV that is not terminating.
 pub(super) fn volume(volume: &Volume) -> Option<Answer> {
     let name = &volume.meta.name;
-    match (text(&volume.status), text(&volume.reclaim)) {
-        (Some("Bound" | "Available"), _) | (Some("Released"), Some("Retain")) => None,
-        (Some(status), _) => Some(undecided(
+    match volume.status.value() {
+        Some(VolumeStatus::Bound | VolumeStatus::Available) => None,
+        Some(VolumeStatus::Released) if volume.reclaim.is(Reclaim::Retain) => None,
+        Some(status) => Some(undecided(
             Kind::Pv,
             &volume.meta,
             say!("PV {name} は使用できない状態です。", "PV {name} is neither Bound nor Available."),
             say!("状態は {status} です。", "Its status is {status}."),
             lines(&volume.status),
         )),
-        (None, _) => Some(no_status(Kind::Pv, &volume.meta)),
+        None => Some(no_status(Kind::Pv, &volume.meta)),
     }
 }
 

@@ -5,7 +5,7 @@ use super::simulation::{Simulation, covering_budgets};
 use super::target::Target;
 use crate::convert::Index;
 use crate::simulation::coverage::{Coverage, Gap};
-use tsunagu_kubectl::observed::{Kind, Pod, ResourceQuota, Situation, Workload, text};
+use tsunagu_kubectl::observed::{Kind, Observation, Pod, ResourceQuota, Situation, VolumeStatus, Workload};
 use tsunagu_kubectl::parse::Get;
 use tsunagu_model::cluster::PodImpact;
 
@@ -26,7 +26,7 @@ pub(super) fn prerequisites(seen: &Situation, action: &Action) -> Vec<Gap> {
         );
     }
     // A pod can own a PVC without mounting it.
-    let has_bound_volumes = seen.volumes.iter().any(|volume| text(&volume.status) == Some("Bound"));
+    let has_bound_volumes = seen.volumes.iter().any(|volume| volume.status.is(VolumeStatus::Bound));
     kinds.extend(has_bound_volumes.then_some(Kind::Pvc));
     let mut gaps: Vec<Gap> =
         kinds.into_iter().filter(|kind| !seen.lists(*kind)).map(Gap::MissingKind).collect();
@@ -200,8 +200,8 @@ fn limited_scope(seen: &Situation) -> Option<String> {
     let commands = seen.commands.iter().map(|command| Get::read(command));
     let listings = Vec::from_iter(commands.filter(|get| get.verb == "get" && get.kinds.contains(&Kind::Pod)));
     let namespaced = !listings.is_empty() && listings.iter().all(|get| !get.all_namespaces);
-    let bound = seen.volumes.iter().filter(|volume| text(&volume.status) == Some("Bound"));
-    let mut claims = bound.filter_map(|volume| text(&volume.claim)?.split_once('/'));
+    let bound = seen.volumes.iter().filter(|volume| volume.status.is(VolumeStatus::Bound));
+    let mut claims = bound.filter_map(|volume| volume.claim_ref());
     let outside =
         |(namespace, name)| !namespaces.contains(&namespace) && seen.claims.get(namespace, name).is_none();
     (namespaced || namespaces.len() == 1 && claims.any(outside)).then(|| namespaces.join(", "))

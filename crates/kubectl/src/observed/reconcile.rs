@@ -3,12 +3,9 @@
 //!
 //! Events outlive their objects, and a StatefulSet reuses the names of its pods and PVCs.
 
-use super::event::{Event, REPEAT_INTERVAL};
-use super::fact::{TextFact, fact, filled, text};
-use super::kind::Kind;
-use super::meta::Meta;
+use super::objects::{Event, Meta, Pod, REPEAT_INTERVAL};
 use super::state::Situation;
-use super::workload::Pod;
+use super::values::{ClaimStatus, Fact, Kind, Observation, Owner, PodStatus, VolumeStatus, fact, filled};
 use crate::message::What;
 use std::collections::{HashMap, HashSet};
 
@@ -60,8 +57,8 @@ impl Situation {
     /// A bound volume tells of its claim, where a pod mounts that and it was not seen itself.
     fn claims_of_volumes(&mut self) {
         let mounted: HashSet<&str> = self.pods.iter().flat_map(Pod::claim_names).collect();
-        for volume in self.volumes.iter().filter(|volume| text(&volume.status) == Some("Bound")) {
-            let Some((namespace, name)) = text(&volume.claim).and_then(|claim| claim.split_once('/')) else {
+        for volume in self.volumes.iter().filter(|volume| volume.status.is(VolumeStatus::Bound)) {
+            let Some((namespace, name)) = volume.claim_ref() else {
                 continue;
             };
             if !self.listed.contains(&Kind::Pvc)
@@ -69,7 +66,9 @@ impl Situation {
                 && self.claims.get(namespace, name).is_none()
             {
                 let claim = self.claims.entry(namespace, name, volume.meta.line);
-                (claim.status, claim.modes) = (volume.status.clone(), volume.modes.clone());
+                claim.status =
+                    volume.status.as_ref().map(|status| Fact::new(ClaimStatus::Bound, status.line));
+                claim.modes.clone_from(&volume.modes);
                 claim.volume = fact(&volume.meta.name, volume.meta.line);
             }
         }
@@ -81,17 +80,19 @@ impl Situation {
             [one] => Some((one.namespace.clone(), one.name.clone())),
             _ => None,
         };
-        let waits = |status: &TextFact| {
-            text(status).is_some_and(|status| {
-                matches!(status, "Pending" | "ContainerCreating" | "PodInitializing")
-                    || status.starts_with("Init:")
-            })
+        let waits = |pod: &&Pod| {
+            pod.status.value().is_some_and(|status| status.is_starting() || status.is_initializing())
         };
-        let pod = only(self.pods.iter().filter(|pod| waits(&pod.status)).map(|pod| &pod.meta).collect());
-        let unscheduled = |pod: &&Pod| text(&pod.status) == Some("Pending") && pod.on().is_none();
+        let pod = only(self.pods.iter().filter(waits).map(|pod| &pod.meta).collect());
+        let unscheduled = |pod: &&Pod| pod.status.is(PodStatus::Pending) && pod.on().is_none();
         let unscheduled = only(self.pods.iter().filter(unscheduled).map(|pod| &pod.meta).collect());
-        let claim =
-            only(self.claims.iter().filter(|claim| waits(&claim.status)).map(|claim| &claim.meta).collect());
+        let claim = only(
+            self.claims
+                .iter()
+                .filter(|claim| claim.status.is(ClaimStatus::Pending))
+                .map(|claim| &claim.meta)
+                .collect(),
+        );
         for event in self.events.iter_mut().filter(|event| event.name.is_empty()) {
             let one = match event.kind {
                 Kind::Pod if pod.is_none() && event.message.what == What::Unschedulable => &unscheduled,
@@ -144,7 +145,7 @@ impl Situation {
                 let name = event.message.get("pod").unwrap_or_default();
                 let Some(pod) = self.pods.get_mut(&event.namespace, name) else { return };
                 if pod.owner.is_none() {
-                    pod.owner = fact(format!("{}/{}", event.kind.short(), event.name), line);
+                    pod.owner = Some(Fact::new(Some(Owner::new(event.kind, &event.name)), line));
                 }
             }
             _ => {}

@@ -1,17 +1,14 @@
 //! The observed state of a whole cluster.
 
-use super::event::Event;
-use super::fact::{Fact, When, text};
-use super::kind::Kind;
-use super::meta::Meta;
-use super::node::Node;
-use super::policy::{DisruptionBudget, JobPolicy, LimitRange, ResourceQuota};
-use super::storage::{Attachment, Claim, Class, Driver, Volume};
-use super::table::Table;
-use super::workload::{Pod, Workload};
+use super::objects::{
+    Attachment, Claim, Class, DisruptionBudget, Driver, Event, JobPolicy, LimitRange, Meta, Node, Pod,
+    ResourceQuota, Table, Volume, Workload,
+};
+use super::values::{ClaimStatus, Fact, Kind, Observation, VolumeStatus, When};
 use crate::etcdctl::Etcd;
 use crate::syntax::lines::Lines;
 use std::collections::{HashMap, HashSet};
+use tsunagu_model::volume::Reclaim;
 
 /// Everything that was understood.
 #[derive(Clone, Debug, Default)]
@@ -118,16 +115,16 @@ impl Situation {
         if self
             .claims
             .get(namespace, claim)
-            .and_then(|claim| text(&claim.status))
-            .is_some_and(|status| status != "Pending")
+            .and_then(|claim| claim.status.value())
+            .is_some_and(|status| *status != ClaimStatus::Pending)
         {
             return None;
         }
         let retained = self.volumes.iter().filter(|volume| {
-            matches!(text(&volume.status), Some("Released" | "Available"))
-                && text(&volume.claim).and_then(|name| name.split_once('/')) == Some((namespace, claim))
+            matches!(volume.status.value(), Some(VolumeStatus::Released | VolumeStatus::Available))
+                && volume.claim_ref() == Some((namespace, claim))
         });
-        retained.min_by_key(|volume| (text(&volume.reclaim) != Some("Retain"), volume.meta.made.ago))
+        retained.min_by_key(|volume| (!volume.reclaim.is(Reclaim::Retain), volume.meta.made.ago))
     }
 
     /// The first StorageClass that is annotated as the default.

@@ -1,8 +1,7 @@
 //! `kubectl describe`: keys and values in the order of its printers. Indentation may be lost, so
 //! a key is known by its name and by what stands before it.
 
-use super::manifest::short_modes;
-use crate::observed::{Fact, Kind, Places, Situation, When, fact};
+use crate::observed::{Fact, Kind, NodeStatus, Owner, Places, PodStatus, Situation, When, fact, parsed};
 use crate::syntax::time::{age, written_out};
 
 /// A line of the description.
@@ -125,10 +124,7 @@ pub(crate) fn take(
         // kubectl counts from the end of the grace period, and has no word for a time before that.
         Fact { value: When::ago(since.or(entry.value.contains("<invalid>").then_some(0))), line: entry.line }
     });
-    let modes = said("Access Modes").map(|mut modes| {
-        modes.value = short_modes(modes.value.split(','));
-        modes
-    });
+    let modes = parsed(said("Access Modes"));
     macro_rules! into {
         ($object:expr, $($field:ident: $value:expr),* $(,)?) => {{
             let object = $object;
@@ -150,12 +146,12 @@ pub(crate) fn take(
                 said("Volume").filter(|volume| volume.value.is_empty() || !volume.value.contains(' '));
             into!(
                 seen.claims.entry(namespace, name, line),
-                status: word("Status"),
+                status: parsed(word("Status")),
                 volume: volume,
-                capacity: said("Capacity"),
+                capacity: parsed(said("Capacity")),
                 modes: modes,
                 class: said("StorageClass"),
-                volume_mode: said("VolumeMode"),
+                volume_mode: parsed(said("VolumeMode")),
                 used_by: used_by(entries),
                 selected_node: note("volume.kubernetes.io/selected-node").and_then(|(line, node)| fact(node, line)),
                 provisioner: note("storage-provisioner").and_then(|(line, name)| fact(name, line)),
@@ -167,13 +163,13 @@ pub(crate) fn take(
         }
         Kind::Pv => into!(
             seen.volumes.entry("", name, line),
-            status: word("Status"),
+            status: parsed(word("Status")),
             claim: said("Claim"),
-            capacity: said("Capacity"),
+            capacity: parsed(said("Capacity")),
             modes: modes,
-            reclaim: said("Reclaim Policy"),
+            reclaim: parsed(said("Reclaim Policy")),
             class: said("StorageClass"),
-            volume_mode: said("VolumeMode"),
+            volume_mode: parsed(said("VolumeMode")),
             driver: said("Driver"),
             handle: said("VolumeHandle"),
             provisioned: entries.iter().find_map(|entry| annotation(entry, "provisioned-by")).map(|_| true),
@@ -183,13 +179,9 @@ pub(crate) fn take(
             let ready =
                 entries.iter().find(|entry| entry.key.is_empty() && entry.value.starts_with("Ready "));
             let closed = value("Unschedulable") == Some("true");
-            let status = ready.and_then(|entry| {
-                let word = if entry.value.split_ascii_whitespace().nth(1) == Some("True") {
-                    "Ready"
-                } else {
-                    "NotReady"
-                };
-                fact(format!("{word}{}", if closed { ",SchedulingDisabled" } else { "" }), entry.line)
+            let status = ready.map(|entry| {
+                let ready = entry.value.split_ascii_whitespace().nth(1) == Some("True");
+                Fact::new(NodeStatus::new(ready, closed), entry.line)
             });
             into!(seen.nodes.entry("", name, line), status: status);
             for row in below(entries, "Non-terminated Pods").filter(|row| row.value.contains("%)")) {
@@ -199,8 +191,9 @@ pub(crate) fn take(
             }
             let node = seen.nodes.entry("", name, line);
             if top("Taints").is_some() {
+                let taints = below(entries, "Taints").filter(|taint| !taint.value.starts_with('<'));
                 node.taints =
-                    Some(below(entries, "Taints").filter(|taint| !taint.value.starts_with('<')).collect());
+                    Some(taints.map(|taint| Fact::new(taint.value.as_str().into(), taint.line)).collect());
             }
             let labels = below(entries, "Labels");
             node.labels = labels
@@ -212,9 +205,9 @@ pub(crate) fn take(
         Kind::StorageClass => into!(
             seen.classes.entry("", name, line),
             provisioner: said("Provisioner"),
-            binding: said("VolumeBindingMode"),
+            binding: parsed(said("VolumeBindingMode")),
             default: value("IsDefaultClass").map(|value| value == "Yes"),
-            reclaim: said("ReclaimPolicy"),
+            reclaim: parsed(said("ReclaimPolicy")),
             grows: value("AllowVolumeExpansion").map(|value| value == "True"),
         ),
         Kind::VolumeAttachment => {
@@ -261,13 +254,13 @@ fn pod(
         let own = node.value.split('/').next().filter(|node| !node.starts_with('<'));
         pod.node = fact(own.unwrap_or_default(), node.line);
     }
-    if let Some((owner, (kind, name))) =
-        top("Controlled By").and_then(|owner| Some((owner, owner.value.split_once('/')?)))
+    if let Some(entry) = top("Controlled By")
+        && let Some(owner) = Owner::parse(entry.value)
     {
-        pod.owner = fact(format!("{}/{name}", Kind::named(kind).short()), owner.line);
+        pod.owner = Some(Fact::new(Some(owner), entry.line));
     } else if let (Some(head), Some(_)) = (top("Name"), top("Volumes")) {
         // Between these two an owner would stand, so nobody makes another pod.
-        pod.owner = fact("", head.line);
+        pod.owner = Some(Fact::new(None, head.line));
     }
     let claims = entries.iter().filter(|entry| entry.key == "ClaimName");
     if top("Volumes").is_some() {
@@ -318,24 +311,25 @@ fn pod(
         pod.considered = Some(condition("PodScheduled").is_some());
     }
     let Some(status) = top("Status") else { return };
-    let word = status.value.split(" (").next().unwrap_or_default();
+    let phase = PodStatus::from(status.value.split(" (").next().unwrap_or_default());
+    let terminal = matches!(phase, PodStatus::Succeeded | PodStatus::Failed);
     // A container that does not run says more than the phase.
     let reason = entries.iter().enumerate().find_map(|(at, entry)| {
         let state = entry.key == "State" && matches!(entry.value, "Waiting" | "Terminated");
         let reason = entries.get(at + 1).filter(|next| state && next.key == "Reason")?;
-        fact(reason.value, reason.line)
+        Some(Fact::new(PodStatus::from(reason.value), reason.line))
     });
     let own = reason.filter(|reason| {
-        !matches!(word, "Terminating" | "Succeeded" | "Failed") && reason.value != "Completed"
+        !terminal && phase != PodStatus::Terminating && reason.value != PodStatus::Completed
     });
-    let plain = if word == "Succeeded" { "Completed" } else { word };
+    let plain = if phase == PodStatus::Succeeded { PodStatus::Completed } else { phase };
     // `kubectl get` has a more telling word for some pods that are Pending here.
-    let gated = |known: &Fact<String>| plain == "Pending" && known.value == "SchedulingGated";
+    let gated =
+        |known: &Fact<PodStatus>| plain == PodStatus::Pending && known.value == PodStatus::SchedulingGated;
     // Only its manifest shows that a terminated pod is being deleted.
-    let deleted =
-        |known: &Fact<String>| matches!(word, "Succeeded" | "Failed") && known.value == "Terminating";
+    let deleted = |known: &Fact<PodStatus>| terminal && known.value == PodStatus::Terminating;
     let known = pod.status.take().filter(|known| gated(known) || deleted(known));
-    pod.status = own.or(known).or_else(|| fact(plain, status.line));
+    pod.status = own.or(known).or(Some(Fact::new(plain, status.line)));
 }
 
 fn annotation<'t>(entry: &Entry<'t>, key: &str) -> Option<&'t str> {

@@ -10,8 +10,9 @@ mod selector;
 use super::event::about;
 use crate::message::Message;
 use crate::observed::{
-    Claim, Constraints, Fact, JobPolicy, Kind, Meta, Object, Pod, REVISION_LABEL, Situation, Table, TextFact,
-    When, Workload, fact, filled,
+    AccessModes, Claim, ClaimStatus, Constraints, Fact, JobPolicy, Kind, Meta, NodeStatus, NodeTaint, Object,
+    Observation, Owner, Parsed, Pod, PodStatus, REVISION_LABEL, Situation, Table, TextFact, VolumeStatus,
+    When, Workload, fact, filled, parsed,
 };
 use crate::syntax::time::date;
 use crate::syntax::tree::Node;
@@ -19,6 +20,7 @@ use allowlist::unmodelled;
 use resources::resource_list;
 use selector::{labels, selector, terms};
 use tsunagu_model::cluster::{Label, ResourceList, StatefulSetPolicy, WorkloadKind};
+use tsunagu_model::volume::Binding;
 
 /// Takes one object over and says its kind: `List` for one whose beginning and end were seen.
 pub(crate) fn take<'n>(node: &'n Node<'_>, seen: &mut Situation) -> &'n str {
@@ -62,13 +64,14 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
             let class = seen.classes.entry("", name, line);
             meta(node, &mut class.meta);
             class.provisioner = said(node, &["provisioner"]);
-            class.binding = said(node, &["volumeBindingMode"]).or_else(|| fact("Immediate", line));
+            class.binding = parsed(said(node, &["volumeBindingMode"]))
+                .or(Some(Fact::new(Parsed::Known(Binding::Immediate), line)));
             let default = |key| node.text_at(&["metadata", "annotations", key]) == Some("true");
             class.default = Some(
                 default("storageclass.kubernetes.io/is-default-class")
                     || default("storageclass.beta.kubernetes.io/is-default-class"),
             );
-            class.reclaim = said(node, &["reclaimPolicy"]);
+            class.reclaim = parsed(said(node, &["reclaimPolicy"]));
             class.grows = Some(node.text_at(&["allowVolumeExpansion"]) == Some("true"));
             let terms = node.list_at(&["allowedTopologies"]).iter();
             let places: Vec<_> =
@@ -143,20 +146,20 @@ fn meta(node: &Node<'_>, meta: &mut Meta) {
     meta.finalizers = texts(node, &["metadata", "finalizers"]);
 }
 
-/// The first of the `ownerReferences`, as `kind/name`.
-fn owner(node: &Node<'_>) -> TextFact {
+/// The first of the `ownerReferences`.
+fn owner(node: &Node<'_>) -> Option<Fact<Owner>> {
     owner_reference(node.list_at(&["metadata", "ownerReferences"]).first()?)
 }
 
 /// The owner with `controller: true`. A reference without a `uid` was trimmed, and may have lost that field too.
-fn controller(node: &Node<'_>) -> TextFact {
+fn controller(node: &Node<'_>) -> Option<Fact<Owner>> {
     let controls =
         |owner: &&Node<'_>| owner.parsed_at(&["controller"]).unwrap_or(owner.at(&["uid"]).is_none());
     owner_reference(node.list_at(&["metadata", "ownerReferences"]).iter().find(controls)?)
 }
 
-fn owner_reference(owner: &Node<'_>) -> TextFact {
-    fact(format!("{}/{}", built_in_kind(owner).short(), owner.text_at(&["name"])?), owner.line)
+fn owner_reference(owner: &Node<'_>) -> Option<Fact<Owner>> {
+    Some(Fact::new(Owner::new(built_in_kind(owner), owner.text_at(&["name"])?), owner.line))
 }
 
 /// The kind of an object or reference. Custom resources reuse names such as `Node` and `StatefulSet`.
@@ -181,29 +184,19 @@ fn places(terms: &[Node<'_>]) -> Vec<(String, Vec<String>)> {
     terms.iter().filter_map(one).collect()
 }
 
-/// Access modes as kubectl shortens them.
-pub(crate) fn short_modes<'a>(modes: impl Iterator<Item = &'a str>) -> String {
-    let short = modes.map(|mode| match mode {
-        "ReadWriteOnce" => "RWO",
-        "ReadOnlyMany" => "ROX",
-        "ReadWriteMany" => "RWX",
-        "ReadWriteOncePod" => "RWOP",
-        other => other,
-    });
-    short.collect::<Vec<_>>().join(",")
-}
-
-fn modes(node: &Node<'_>) -> TextFact {
+fn modes(node: &Node<'_>) -> Option<Fact<AccessModes>> {
     let at = node.at(&["spec", "accessModes"])?;
-    fact(short_modes(at.list().iter().filter_map(Node::text)), at.line)
+    Some(Fact::new(AccessModes::parse(at.list().iter().filter_map(Node::text)), at.line))
 }
 
 fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
     meta(node, &mut workload.meta);
     workload.owner = owner(node);
     workload.revision = node.parsed_at(&["metadata", "annotations", "deployment.kubernetes.io/revision"]);
-    workload.when_scaled = said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"]);
-    workload.when_deleted = said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"]);
+    workload.when_scaled =
+        parsed(said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"]));
+    workload.when_deleted =
+        parsed(said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"]));
     // Without it the object was cut off, and says nothing for sure.
     let Some(template) = node.at(&["spec", "template"]) else { return };
     let replicas = node.parsed_at(&["spec", "replicas"]).unwrap_or(1_u32);
@@ -296,18 +289,18 @@ fn claim(node: &Node<'_>, claim: &mut Claim) {
     claim.owner = lasting.or(owners.first()).and_then(owner_reference);
     let spec = node.at(&["spec"]).map_or(node.line, |spec| spec.line);
     claim.status = match &claim.meta.deleted {
-        Some(deleted) => fact("Terminating", deleted.line),
-        None => said(node, &["status", "phase"]),
+        Some(deleted) => Some(Fact::new(ClaimStatus::Terminating, deleted.line)),
+        None => parsed(said(node, &["status", "phase"])),
     };
     claim.volume = said(node, &["spec", "volumeName"]).or_else(|| fact("", spec));
-    claim.capacity = said(node, &["status", "capacity", "storage"]);
-    claim.request = said(node, &["spec", "resources", "requests", "storage"]);
+    claim.capacity = parsed(said(node, &["status", "capacity", "storage"]));
+    claim.request = parsed(said(node, &["spec", "resources", "requests", "storage"]));
     claim.modes = modes(node);
     claim.class = said(node, &["spec", "storageClassName"])
         .or_else(|| said(node, &["metadata", "annotations", "volume.beta.kubernetes.io/storage-class"]))
         .or_else(|| fact("", spec));
     claim.classless = node.at(&["spec", "storageClassName"]).is_some() && filled(&claim.class).is_none();
-    claim.volume_mode = said(node, &["spec", "volumeMode"]);
+    claim.volume_mode = parsed(said(node, &["spec", "volumeMode"]));
     claim.selected_node = said(node, &["metadata", "annotations", "volume.kubernetes.io/selected-node"]);
     claim.provisioner = said(node, &["metadata", "annotations", "volume.kubernetes.io/storage-provisioner"])
         .or_else(|| {
@@ -331,8 +324,8 @@ fn volume(node: &Node<'_>, seen: &mut Situation, name: &str) {
     let volume = checked_entry(&mut seen.volumes, node, "", name);
     meta(node, &mut volume.meta);
     volume.status = match &volume.meta.deleted {
-        Some(deleted) => fact("Terminating", deleted.line),
-        None => said(node, &["status", "phase"]),
+        Some(deleted) => Some(Fact::new(VolumeStatus::Terminating, deleted.line)),
+        None => parsed(said(node, &["status", "phase"])),
     };
     volume.claim = node.at(&["spec", "claimRef"]).and_then(|at| {
         fact(
@@ -341,10 +334,10 @@ fn volume(node: &Node<'_>, seen: &mut Situation, name: &str) {
         )
     });
     volume.class = said(node, &["spec", "storageClassName"]).or_else(|| fact("", node.line));
-    volume.capacity = said(node, &["spec", "capacity", "storage"]);
+    volume.capacity = parsed(said(node, &["spec", "capacity", "storage"]));
     volume.modes = modes(node);
-    volume.reclaim = said(node, &["spec", "persistentVolumeReclaimPolicy"]);
-    volume.volume_mode = said(node, &["spec", "volumeMode"]);
+    volume.reclaim = parsed(said(node, &["spec", "persistentVolumeReclaimPolicy"]));
+    volume.volume_mode = parsed(said(node, &["spec", "volumeMode"]));
     volume.driver = said(node, &["spec", "csi", "driver"]);
     volume.handle = said(node, &["spec", "csi", "volumeHandle"]);
     volume.provisioned =
@@ -378,13 +371,15 @@ fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
         allocatable
     });
     let closed = node.text_at(&["spec", "unschedulable"]) == Some("true");
-    machine.status = ready.and_then(|one| {
-        let word = if one.text_at(&["status"]) == Some("True") { "Ready" } else { "NotReady" };
-        fact(format!("{word}{}", if closed { ",SchedulingDisabled" } else { "" }), one.line)
-    });
+    machine.status = ready
+        .map(|one| Fact::new(NodeStatus::new(one.text_at(&["status"]) == Some("True"), closed), one.line));
     let taints = node.list_at(&["spec", "taints"]).iter().filter_map(|taint| {
         let part = |key| taint.text_at(&[key]).unwrap_or_default();
-        fact(format!("{}={}:{}", taint.text_at(&["key"])?, part("value"), part("effect")), taint.line)
+        let key = taint.text_at(&["key"])?.into();
+        Some(Fact::new(
+            NodeTaint { key, value: part("value").into(), effect: part("effect").into() },
+            taint.line,
+        ))
     });
     machine.taints = Some(taints.collect());
     let labels = node.at(&["metadata", "labels"]).map(Node::pairs).unwrap_or_default();
@@ -426,7 +421,10 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
         }
     }
     // Where the head of the metadata was seen and the spec behind it, an owner would have been, too.
-    pod.owner = controller(node).or_else(|| node.at(&["spec"]).and_then(|_| fact("", node.line)));
+    pod.owner = match controller(node) {
+        Some(owner) => Some(Fact::new(Some(owner.value), owner.line)),
+        None => node.at(&["spec"]).map(|_| Fact::new(None, node.line)),
+    };
     let selector = node.at(&["spec", "nodeSelector"]).map(Node::pairs).unwrap_or_default().iter();
     pod.selector = selector
         .map(|(key, value)| Fact {
@@ -466,7 +464,7 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
         // One that has done its work, as init containers do, says nothing of the pod.
         let at = why.or(ended.filter(|ended| ended.text_at(&["reason"]) != Some("Completed")))?;
         Some((
-            fact(at.text_at(&["reason"])?, at.line),
+            Fact::new(PodStatus::from(at.text_at(&["reason"])?), at.line),
             at.text_at(&["message"]).and_then(|text| fact(text, at.line)),
         ))
     });
@@ -476,20 +474,18 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
         line: first.line,
     });
     // The STATUS column of kubectl, except that kubectl hides the deletion of a pod that has terminated.
-    let phase = said(node, &["status", "phase"]);
-    let over = matches!(phase.as_ref().map(|phase| phase.value.as_str()), Some("Succeeded" | "Failed"));
-    pod.phase_running = filled(&phase) == Some("Running");
+    let phase = parsed(said(node, &["status", "phase"]));
+    let over = matches!(phase.value(), Some(PodStatus::Succeeded | PodStatus::Failed));
+    pod.phase_running = phase.is(PodStatus::Running);
     pod.terminal = phase.as_ref().map(|_| over);
     pod.status = match (&pod.meta.deleted, waiting.next()) {
-        (Some(deleted), _) => fact("Terminating", deleted.line),
+        (Some(deleted), _) => Some(Fact::new(PodStatus::Terminating, deleted.line)),
         (_, Some((reason, message))) => {
             pod.message = message.or_else(|| pod.message.take());
-            reason
+            Some(reason)
         }
-        _ if over && phase.as_ref().is_some_and(|phase| phase.value == "Succeeded") => {
-            fact("Completed", node.line)
-        }
-        _ => said(node, &["status", "reason"]).or(phase),
+        _ if phase.is(PodStatus::Succeeded) => Some(Fact::new(PodStatus::Completed, node.line)),
+        _ => parsed(said(node, &["status", "reason"])).or(phase),
     };
     pod.runs =
         node.at(&["status"]).map(|_| containers(node).any(|one| one.at(&["state", "running"]).is_some()));

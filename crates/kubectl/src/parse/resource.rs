@@ -3,8 +3,8 @@
 use super::manifest;
 use crate::message::What;
 use crate::observed::{
-    Attachment, Claim, Class, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Pod, ResourceQuota,
-    Situation, Volume, When, Workload, text,
+    Attachment, Claim, Class, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Observation, Pod,
+    ResourceQuota, Situation, Volume, VolumeStatus, When, Workload, text,
 };
 use crate::syntax::json::Json;
 use crate::syntax::lines::Line;
@@ -70,8 +70,8 @@ impl Resource {
     #[must_use]
     pub fn concerns(&self, namespace: &str) -> bool {
         let Facts::Volume(volume) = &self.0 else { return true };
-        let owner = text(&volume.claim).and_then(|claim| claim.split_once('/'));
-        matches!(text(&volume.status), Some("Available" | "Released"))
+        let owner = volume.claim_ref();
+        matches!(volume.status.value(), Some(VolumeStatus::Available | VolumeStatus::Released))
             || owner.is_none_or(|(theirs, _)| theirs == namespace)
     }
 }

@@ -1,9 +1,8 @@
 //! Tables of `kubectl get`, with all their columns or a few, with and without a header.
 
 use super::event;
-use super::manifest::short_modes;
 use crate::message::Message;
-use crate::observed::{Event, Fact, Kind, Situation, When, Workload, fact};
+use crate::observed::{Event, Fact, Kind, Situation, When, Workload, fact, parsed};
 use crate::syntax::time::age;
 
 /// The names of the columns, and where each begins.
@@ -207,7 +206,7 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
             let ready = get("READY").and_then(|ready| ready.split_once('/'));
             into!(
                 seen.pods.entry(namespace, name, number),
-                status: said("STATUS"),
+                status: parsed(said("STATUS")),
                 ready: ready.map(|(ready, all)| Fact { value: ready == all && ready != "0", line: number }),
                 node: cell("NODE"),
                 nominated: said("NOMINATEDNODE").filter(|node| !node.value.is_empty()),
@@ -215,31 +214,31 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
         }
         Kind::Pvc => into!(
             seen.claims.entry(namespace, name, number),
-            status: said("STATUS"),
+            status: parsed(said("STATUS")),
             volume: cell("VOLUME"),
-            capacity: cell("CAPACITY"),
-            modes: said("ACCESSMODES").map(long),
+            capacity: parsed(cell("CAPACITY")),
+            modes: parsed(said("ACCESSMODES")),
             class: cell("STORAGECLASS"),
-            volume_mode: said("VOLUMEMODE"),
+            volume_mode: parsed(said("VOLUMEMODE")),
         ),
         Kind::Pv => into!(
             seen.volumes.entry("", name, number),
-            status: said("STATUS"),
+            status: parsed(said("STATUS")),
             claim: cell("CLAIM"),
-            capacity: said("CAPACITY"),
-            modes: said("ACCESSMODES").map(long),
-            reclaim: said("RECLAIMPOLICY"),
+            capacity: parsed(said("CAPACITY")),
+            modes: parsed(said("ACCESSMODES")),
+            reclaim: parsed(said("RECLAIMPOLICY")),
             class: cell("STORAGECLASS"),
-            volume_mode: said("VOLUMEMODE"),
+            volume_mode: parsed(said("VOLUMEMODE")),
         ),
-        Kind::Node => into!(seen.nodes.entry("", name, number), status: said("STATUS")),
+        Kind::Node => into!(seen.nodes.entry("", name, number), status: parsed(said("STATUS"))),
         Kind::StorageClass => {
             into!(
                 seen.classes.entry("", name, number),
                 provisioner: said("PROVISIONER"),
-                binding: said("VOLUMEBINDINGMODE"),
+                binding: parsed(said("VOLUMEBINDINGMODE")),
                 default: Some(shown.ends_with("(default)")),
-                reclaim: said("RECLAIMPOLICY"),
+                reclaim: parsed(said("RECLAIMPOLICY")),
                 grows: get("ALLOWVOLUMEEXPANSION").map(|cell| cell == "true"),
             );
         }
@@ -270,12 +269,6 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
         _ => {}
     }
     Row::Object(kind, name.into())
-}
-
-/// Old versions write modes in full.
-fn long(mut modes: Fact<String>) -> Fact<String> {
-    modes.value = short_modes(modes.value.split(','));
-    modes
 }
 
 /// A row without a header, such as `web-0   0/1   Pending   0   5m`.
@@ -319,7 +312,7 @@ pub(crate) fn headless(line: &str) -> Option<Header> {
 #[cfg(test)]
 mod tests {
     use super::{Header, take};
-    use crate::observed::{Situation, text};
+    use crate::observed::{ClaimStatus, Observation, PodStatus, Situation, text};
 
     fn read(table: &str) -> Situation {
         let mut seen = Situation::default();
@@ -339,8 +332,8 @@ mod tests {
             let seen = read(table);
             let claim = seen.claims.get("", "data").expect("the claim");
             assert_eq!(
-                (text(&claim.status), text(&claim.class), claim.meta.made.ago),
-                (Some("Pending"), Some("disk"), Some(20))
+                (claim.status.value(), text(&claim.class), claim.meta.made.ago),
+                (Some(&ClaimStatus::Pending), Some("disk"), Some(20))
             );
             assert_eq!(text(&claim.volume), Some(""));
         }
@@ -352,6 +345,6 @@ mod tests {
             "NAME        READY   STATUS    RESTARTS     AGE   IP       NODE\npod/web-0   1/1     Running   2 (5m ago)   9m    <none>   node-a",
         );
         let pod = seen.pods.get("shop", "web-0").expect("the pod");
-        assert_eq!((text(&pod.status), text(&pod.node)), (Some("Running"), Some("node-a")));
+        assert_eq!((pod.status.value(), text(&pod.node)), (Some(&PodStatus::Running), Some("node-a")));
     }
 }

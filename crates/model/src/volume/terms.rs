@@ -10,7 +10,9 @@ use serde::{Deserialize, Serialize};
 ///
 /// Kubernetes looks at modes when it attaches and matches; they are no write protection, so
 /// `ReadOnlyMany` keeps nobody from writing unless the driver does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, strum::EnumString,
+)]
 pub enum AccessMode {
     /// One node, any number of pods on it.
     ReadWriteOnce,
@@ -52,7 +54,9 @@ impl AccessMode {
 }
 
 /// When a volume is provisioned (`volumeBindingMode`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, strum::Display, strum::EnumString,
+)]
 pub enum Binding {
     /// As soon as the claim is there.
     Immediate,
@@ -75,7 +79,9 @@ impl Binding {
 }
 
 /// What becomes of a volume whose claim is gone (`persistentVolumeReclaimPolicy`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, strum::Display, strum::EnumString,
+)]
 pub enum Reclaim {
     /// It is deleted, once no node has it attached.
     Delete,

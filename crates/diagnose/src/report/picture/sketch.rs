@@ -5,7 +5,7 @@ use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodSta
 use crate::answer::{Cause, LocalizedAnswer};
 use crate::simulation::Ends;
 use tsunagu_kubectl::message::What;
-use tsunagu_kubectl::observed::{Kind, Pod, Situation, text};
+use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, Situation, text};
 
 /// Where the disk is.
 #[derive(Clone, Copy, PartialEq)]
@@ -46,9 +46,7 @@ pub(super) fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pic
         Cause::MountFailed if diskless => return None,
         Cause::MountFailed => Disk::OwnNode,
         Cause::NodeDead if diskless && !waiting => Disk::OwnNode,
-        Cause::InUseProtection if pod.is_some_and(|pod| text(&pod.status) == Some("Running")) => {
-            Disk::OwnNode
-        }
+        Cause::InUseProtection if pod.is_some_and(|pod| pod.status.is(PodStatus::Running)) => Disk::OwnNode,
         // An event alone does not say whether the pod waits, or is itself on that node.
         Cause::NodeDead if pod?.status.is_none() && about(answer, "pod/", name).is_none() => return None,
         Cause::HeldByRunningPod
@@ -131,5 +129,14 @@ fn about<'a>(answer: &'a LocalizedAnswer, kind: &str, not: &str) -> Option<&'a s
 
 /// Whether a pod has yet to start.
 fn waits(pod: &Pod) -> bool {
-    !matches!(text(&pod.status), Some("Running" | "Terminating" | "Completed" | "Unknown" | "NodeLost"))
+    !matches!(
+        pod.status.value(),
+        Some(
+            PodStatus::Running
+                | PodStatus::Terminating
+                | PodStatus::Completed
+                | PodStatus::Unknown
+                | PodStatus::NodeLost
+        )
+    )
 }

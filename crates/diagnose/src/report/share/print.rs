@@ -3,7 +3,7 @@
 use super::anonymize::Dictionary;
 use crate::answer::LocalizedAnswer;
 use tsunagu_kubectl::message::Message;
-use tsunagu_kubectl::observed::{self, Kind, Meta, Object, Situation, Table, When, text};
+use tsunagu_kubectl::observed::{self, Kind, Meta, Object, Observation, Situation, Table, When, text};
 use tsunagu_kubectl::print::{age, table};
 use tsunagu_model::time::Millis;
 
@@ -162,16 +162,19 @@ impl Printer<'_> {
     fn pod(&mut self, pod: &observed::Pod) {
         let ready = pod.ready.as_ref().map_or("<unknown>", |ready| if ready.value { "1/1" } else { "0/1" });
         let node = self.name(text(&pod.node));
-        let cells =
-            [("STATUS", state(text(&pod.status))), ("READY", Some(ready.into())), ("NODE", node.clone())];
+        let cells = [
+            ("STATUS", state(pod.status.display().as_deref())),
+            ("READY", Some(ready.into())),
+            ("NODE", node.clone()),
+        ];
         self.row(Kind::Pod, &pod.meta, "", &cells);
-        let owner = text(&pod.owner).and_then(|owner| owner.split_once('/'));
+        let owner = pod.controller();
         let claim =
             |claim: &observed::Fact<String>| format!("\n  ClaimName: {}", self.names.of(&claim.value));
         let selector = pod.selector.iter().map(|one| format!("{}={}", one.value.0, one.value.1));
         let entries = [
             ("Node", node),
-            ("Controlled By", owner.map(|(kind, name)| format!("{kind}/{}", self.names.of(name)))),
+            ("Controlled By", owner.map(|(kind, name)| format!("{}/{}", kind.short(), self.names.of(name)))),
             ("Conditions", pod.cut_off.as_ref().map(|_| "\n  Ready False\n  ContainersReady True".into())),
             ("Volumes", pod.claims.as_ref().map(|all| all.iter().map(claim).collect())),
             ("Node-Selectors", self.list(selector).filter(|_| !pod.selector.is_empty())),
@@ -182,12 +185,12 @@ impl Printer<'_> {
 
     fn claim(&mut self, claim: &observed::Claim) {
         let cells = [
-            ("STATUS", state(text(&claim.status))),
+            ("STATUS", state(claim.status.display().as_deref())),
             ("VOLUME", self.name(text(&claim.volume))),
-            ("CAPACITY", state(text(&claim.capacity))),
-            ("ACCESS MODES", state(text(&claim.modes))),
+            ("CAPACITY", state(claim.capacity.display().as_deref())),
+            ("ACCESS MODES", state(claim.modes.display().as_deref())),
             ("STORAGECLASS", self.name(text(&claim.class))),
-            ("VOLUMEMODE", state(text(&claim.volume_mode))),
+            ("VOLUMEMODE", state(claim.volume_mode.display().as_deref())),
         ];
         self.row(Kind::Pvc, &claim.meta, "", &cells);
         let entries = [
@@ -196,22 +199,23 @@ impl Printer<'_> {
                 self.name(text(&claim.selected_node))
                     .map(|node| format!("volume.kubernetes.io/selected-node: {node}")),
             ),
-            ("Access Modes", state(text(&claim.modes))),
+            ("Access Modes", state(claim.modes.display().as_deref())),
             ("Used By", claim.used_by.as_ref().and_then(|all| self.list(all.value.iter().cloned()))),
         ];
         self.describe(Kind::Pvc, &claim.meta, &entries);
     }
 
     fn volume(&mut self, volume: &observed::Volume) {
-        let (modes, reclaim) = (state(text(&volume.modes)), state(text(&volume.reclaim)));
+        let (modes, reclaim) =
+            (state(volume.modes.display().as_deref()), state(volume.reclaim.display().as_deref()));
         let cells = [
-            ("STATUS", state(text(&volume.status))),
-            ("CAPACITY", state(text(&volume.capacity))),
+            ("STATUS", state(volume.status.display().as_deref())),
+            ("CAPACITY", state(volume.capacity.display().as_deref())),
             ("ACCESS MODES", modes.clone()),
             ("RECLAIM POLICY", reclaim.clone()),
             ("CLAIM", self.name(text(&volume.claim))),
             ("STORAGECLASS", self.name(text(&volume.class))),
-            ("VOLUMEMODE", state(text(&volume.volume_mode))),
+            ("VOLUMEMODE", state(volume.volume_mode.display().as_deref())),
         ];
         self.row(Kind::Pv, &volume.meta, "", &cells);
         let term = |(at, (key, values)): (usize, &(String, Vec<String>))| {
@@ -229,7 +233,7 @@ impl Printer<'_> {
             Kind::Node,
             &node.meta,
             "",
-            &[("STATUS", state(text(&node.status))), ("ROLES", roles.clone())],
+            &[("STATUS", state(node.status.display().as_deref())), ("ROLES", roles.clone())],
         );
         let places =
             node.labels.iter().filter(|(key, _)| key.contains("topology") || key.ends_with("hostname"));
@@ -238,7 +242,7 @@ impl Printer<'_> {
             ("Labels", self.list(places.map(|(key, value)| format!("{key}={value}")))),
             (
                 "Taints",
-                node.taints.as_ref().and_then(|all| self.list(all.iter().map(|one| one.value.clone()))),
+                node.taints.as_ref().and_then(|all| self.list(all.iter().map(|one| one.value.to_string()))),
             ),
         ];
         self.describe(Kind::Node, &node.meta, &entries);
@@ -247,7 +251,7 @@ impl Printer<'_> {
     fn class(&mut self, class: &observed::Class) {
         let cells = [
             ("PROVISIONER", self.name(text(&class.provisioner))),
-            ("VOLUMEBINDINGMODE", state(text(&class.binding))),
+            ("VOLUMEBINDINGMODE", state(class.binding.display().as_deref())),
             ("ALLOWVOLUMEEXPANSION", class.grows.map(|grows| grows.to_string())),
         ];
         self.row(

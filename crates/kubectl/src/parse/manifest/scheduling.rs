@@ -1,7 +1,7 @@
 //! Reads the scheduling fields of a pod spec.
 
 use super::selector::{optional_selector, requirement};
-use crate::observed::{PER_POD_LABELS, effect};
+use crate::observed::{PER_POD_LABELS, TaintEffect};
 use crate::syntax::tree::Node;
 use tsunagu_model::cluster::{
     HostPort, Label, NAMESPACE_NAME_LABEL, Operator, PodAffinityTerm, PodSelector, Requirement, Scheduling,
@@ -111,7 +111,7 @@ fn toleration(node: &Node<'_>) -> Option<Toleration> {
         key: node.text_at(&["key"]).map(Into::into),
         value: equal.then(|| node.text_at(&["value"]).unwrap_or_default().into()),
         effect: match node.text_at(&["effect"]) {
-            Some(text) => Some(effect(text)?),
+            Some(text) => Some(TaintEffect::from(text).to_model()?),
             None => None,
         },
         seconds: node.parsed_at(&["tolerationSeconds"]),

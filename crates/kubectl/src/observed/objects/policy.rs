@@ -1,8 +1,8 @@
 //! The policies that restrict eviction and admission.
 
-use super::kind::Kind;
 use super::meta::{Meta, Object, objects};
 use super::resources::{PodResources, Requirements};
+use crate::observed::values::Kind;
 use tsunagu_model::cluster::{Requirement, ResourceList};
 
 objects! {

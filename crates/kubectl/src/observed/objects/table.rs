@@ -117,7 +117,7 @@ impl<T: Object> Table<T> {
         object
     }
 
-    pub(super) fn settle(&mut self, now: Option<i64>, blur: Option<u64>) {
+    pub(crate) fn settle(&mut self, now: Option<i64>, blur: Option<u64>) {
         for object in &mut self.all {
             let meta = object.meta_mut();
             meta.made.settle(now, blur);

@@ -1,15 +1,17 @@
 //! Pods and their controllers.
 
 use super::constraints::Constraints;
-use super::fact::{Fact, TextFact, When, filled, lines, text};
-use super::kind::Kind;
 use super::meta::{Meta, Object, objects};
 use super::node::Node;
 use super::policy::JobPolicy;
 use super::storage::Claim;
+use crate::observed::values::{
+    Fact, Kind, Observation, Owner, Parsed, PodStatus, TextFact, When, filled, lines, text,
+};
 use crate::placeholder;
 use crate::syntax::lines::Lines;
 use tsunagu_model::cluster::{Label, StatefulSetPolicy, WorkloadKind};
+use tsunagu_model::volume::Reclaim;
 
 /// The label that holds the revision of a StatefulSet's pod.
 pub(crate) const REVISION_LABEL: &str = "controller-revision-hash";
@@ -21,7 +23,7 @@ objects! {
     /// A pod.
     Pod: Pod {
         /// The word in the column STATUS of `kubectl get pods`.
-        status: TextFact,
+        status: Option<Fact<PodStatus>>,
         /// Whether its phase is Succeeded or Failed, which that word does not always tell.
         terminal: Option<bool>,
         /// Whether `status.phase` is Running, as it is even while a container is in CrashLoopBackOff.
@@ -36,8 +38,8 @@ objects! {
         ephemeral: Vec<String>,
         /// The `volumeClaimTemplate` of each generic ephemeral volume.
         ephemeral_templates: Vec<Claim>,
-        /// What controls it, such as `replicaset/web-5d7`.
-        owner: TextFact,
+        /// Its controller. The inner `None` means that the pod is known to have none.
+        owner: Option<Fact<Option<Owner>>>,
         /// Whether any of its containers runs.
         runs: Option<bool>,
         /// The node that was cleared for it: pods with lower priority go.
@@ -90,11 +92,11 @@ objects! {
         /// `volumeClaimTemplates`
         claim_templates: Vec<Claim>,
         /// `persistentVolumeClaimRetentionPolicy.whenScaled`: Retain or Delete.
-        when_scaled: TextFact,
+        when_scaled: Option<Fact<Parsed<Reclaim>>>,
         /// `persistentVolumeClaimRetentionPolicy.whenDeleted`: Retain or Delete.
-        when_deleted: TextFact,
+        when_deleted: Option<Fact<Parsed<Reclaim>>>,
         /// Its owner, such as `deployment/web`.
-        owner: TextFact,
+        owner: Option<Fact<Owner>>,
         /// The annotation `deployment.kubernetes.io/revision`.
         revision: Option<u32>,
     }
@@ -133,10 +135,7 @@ impl Pod {
 
     /// Whether its containers have ended for good.
     pub fn finished(&self) -> bool {
-        self.terminal.unwrap_or(matches!(
-            text(&self.status),
-            Some("Completed" | "Succeeded" | "Evicted" | "Error" | "Failed" | "Shutdown" | "NodeShutdown")
-        ))
+        self.terminal.unwrap_or(self.status.value().is_some_and(PodStatus::is_terminal))
     }
 
     /// Whether it was observed to be Ready and is not Terminating.
@@ -148,7 +147,7 @@ impl Pod {
 
     /// Kind and name of what controls it.
     pub fn controller(&self) -> Option<(Kind, &str)> {
-        text(&self.owner)?.split_once('/').map(|(kind, name)| (Kind::named(kind), name))
+        self.owner.value()?.as_ref().map(|owner| (owner.kind, owner.name.as_str()))
     }
 
     /// Whether the pod's nodeSelector, node affinity and tolerations allow a node. Unknown labels match the selector.
@@ -169,7 +168,7 @@ impl Pod {
 impl Workload {
     /// The name of the object that owns a Deployment or StatefulSet. It is usually an operator's custom resource.
     pub fn operator(&self) -> Option<&str> {
-        Some(text(&self.owner)?.split_once('/')?.1)
+        Some(&self.owner.value()?.name)
     }
 
     /// Whether a PVC's name is that of one of the `volumeClaimTemplates`, for any ordinal.
@@ -182,7 +181,7 @@ impl Workload {
 
     /// The name of the Deployment that owns this ReplicaSet.
     pub fn deployment(&self) -> Option<&str> {
-        text(&self.owner)?.strip_prefix("deployment/")
+        self.owner.value().filter(|owner| owner.kind == Kind::Deployment).map(|owner| owner.name.as_str())
     }
 
     /// Identifies a Deployment or StatefulSet.

@@ -1,7 +1,6 @@
 //! Object metadata, and the trait and macro that all observed objects share.
 
-use super::fact::{Fact, When};
-use super::kind::Kind;
+use crate::observed::values::{Fact, Kind, When};
 
 /// What every object has.
 #[derive(Clone, Debug, Default)]

@@ -93,12 +93,3 @@ impl Constraints {
         }
     }
 }
-
-/// `None` for `PreferNoSchedule`, which only affects scoring.
-pub(crate) fn effect(text: &str) -> Option<Effect> {
-    match text {
-        "PreferNoSchedule" => None,
-        "NoExecute" => Some(Effect::NoExecute),
-        _ => Some(Effect::NoSchedule),
-    }
-}

@@ -1,18 +1,17 @@
 //! Nodes, including what their CSINode objects report.
 
-use super::constraints::{NOT_READY, OUT_OF_SERVICE, UNREACHABLE, effect};
-use super::fact::{Fact, TextFact, When, text};
-use super::kind::Kind;
+use super::constraints::{NOT_READY, OUT_OF_SERVICE, UNREACHABLE};
 use super::meta::{Meta, Object, objects};
+use crate::observed::values::{Fact, Kind, NodeStatus, NodeTaint, Observation, Readiness, When};
 use tsunagu_model::cluster::{Background, HOSTNAME, Label, ResourceList, Taint, ZONE};
 
 objects! {
     /// A node.
     Node: Node {
         /// The word in the column STATUS of `kubectl get nodes`.
-        status: TextFact,
-        /// Its taints, as key=value:effect.
-        taints: Option<Vec<Fact<String>>>,
+        status: Option<Fact<NodeStatus>>,
+        /// `spec.taints`
+        taints: Option<Vec<Fact<NodeTaint>>>,
         /// Since when it is Ready, or is not.
         since: When,
         /// In a hypothesis: the scheduler rules it out for the pod that waits, and not because of storage.
@@ -33,18 +32,19 @@ objects! {
 impl Node {
     /// Whether it was seen to be Ready.
     pub fn ready(&self) -> bool {
-        text(&self.status).is_some_and(|status| status.starts_with("Ready"))
+        self.status.value().is_some_and(|status| status.readiness == Readiness::Ready)
     }
 
     /// Whether it was seen not to answer.
     pub fn silent(&self) -> bool {
-        text(&self.status)
-            .is_some_and(|status| status.starts_with("NotReady") || status.starts_with("Unknown"))
+        self.status
+            .value()
+            .is_some_and(|status| matches!(status.readiness, Readiness::NotReady | Readiness::Unknown))
     }
 
     /// Whether the node is marked unschedulable.
     pub fn cordoned(&self) -> bool {
-        text(&self.status).is_some_and(|status| status.contains("SchedulingDisabled"))
+        self.status.value().is_some_and(|status| status.cordoned)
     }
 
     /// Whether it takes new pods.
@@ -53,8 +53,8 @@ impl Node {
     }
 
     /// That taint, if it was seen to have it.
-    pub fn out_of_service(&self) -> Option<&Fact<String>> {
-        self.taints.iter().flatten().find(|taint| taint.value.starts_with(OUT_OF_SERVICE))
+    pub fn out_of_service(&self) -> Option<&Fact<NodeTaint>> {
+        self.taints.iter().flatten().find(|taint| taint.value.key == OUT_OF_SERVICE)
     }
 
     /// The value of the `topology.kubernetes.io/zone` label.
@@ -65,9 +65,8 @@ impl Node {
     /// The taints that prevent scheduling, except those that the model derives from the node's state.
     pub fn custom_taints(&self) -> impl Iterator<Item = Taint> {
         let taints = self.taints.iter().flatten().filter_map(|taint| {
-            let (pair, effect) = taint.value.rsplit_once(':').unwrap_or((&taint.value, ""));
-            let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
-            Some(Taint { key: key.into(), value: value.into(), effect: self::effect(effect)? })
+            let NodeTaint { key, value, effect } = &taint.value;
+            Some(Taint { key: key.as_str().into(), value: value.as_str().into(), effect: effect.to_model()? })
         });
         taints.filter(|taint| {
             ![UNREACHABLE, NOT_READY, OUT_OF_SERVICE, Taint::UNSCHEDULABLE].contains(&&*taint.key)

@@ -1,10 +1,13 @@
 //! PVCs, PVs, StorageClasses, VolumeAttachments and CSIDrivers.
 
-use super::fact::{Fact, Places, TextFact, text};
-use super::kind::Kind;
 use super::meta::{Meta, Object, objects};
+use crate::observed::values::{
+    AccessModes, ClaimStatus, Fact, Kind, Observation, Owner, Parsed, Places, Size, TextFact, VolumeMode,
+    VolumeStatus, text,
+};
 use crate::placeholder;
 use tsunagu_model::cluster::{Label, Requirement, Term};
+use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
 /// The provisioner of a class whose volumes are made by hand.
 pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
@@ -13,19 +16,19 @@ objects! {
     /// A claim (PersistentVolumeClaim).
     Claim: Pvc {
         /// Pending, Bound, Lost or Terminating.
-        status: TextFact,
+        status: Option<Fact<ClaimStatus>>,
         /// Its volume; empty when it has none.
         volume: TextFact,
         /// What it has.
-        capacity: TextFact,
+        capacity: Option<Fact<Size>>,
         /// What it asks for.
-        request: TextFact,
+        request: Option<Fact<Size>>,
         /// Its access modes, shortened as kubectl does: RWO,RWX.
-        modes: TextFact,
+        modes: Option<Fact<AccessModes>>,
         /// Its class; empty when it names none.
         class: TextFact,
         /// Filesystem or Block.
-        volume_mode: TextFact,
+        volume_mode: Option<Fact<Parsed<VolumeMode>>>,
         /// Whether it was seen to say `storageClassName: ""`, and so gets no default class.
         classless: bool,
         /// The pods that use it.
@@ -39,24 +42,24 @@ objects! {
         /// The labels that its volume must have.
         selector: Option<Fact<Vec<Requirement>>>,
         /// The object with which it is garbage-collected, such as `pod/web-0`.
-        owner: TextFact,
+        owner: Option<Fact<Owner>>,
     }
     /// A volume (PersistentVolume).
     Volume: Pv {
         /// Available, Bound, Released, Failed or Terminating.
-        status: TextFact,
+        status: Option<Fact<VolumeStatus>>,
         /// The claim that it belongs to, as namespace/name.
         claim: TextFact,
         /// Its class; empty when it has none.
         class: TextFact,
         /// Its size.
-        capacity: TextFact,
+        capacity: Option<Fact<Size>>,
         /// Its access modes, shortened.
-        modes: TextFact,
+        modes: Option<Fact<AccessModes>>,
         /// Retain or Delete.
-        reclaim: TextFact,
+        reclaim: Option<Fact<Parsed<Reclaim>>>,
         /// Filesystem or Block.
-        volume_mode: TextFact,
+        volume_mode: Option<Fact<Parsed<VolumeMode>>>,
         /// What a node's labels must be: key and allowed values.
         places: Option<Places>,
         /// The same exactly, where a manifest was seen.
@@ -75,13 +78,13 @@ objects! {
         /// Who makes its volumes.
         provisioner: TextFact,
         /// Immediate or WaitForFirstConsumer.
-        binding: TextFact,
+        binding: Option<Fact<Parsed<Binding>>>,
         /// Whether it is the default.
         default: Option<bool>,
         /// Whether its volumes can grow.
         grows: Option<bool>,
         /// The reclaim policy of the PVs that it provisions: Retain or Delete.
-        reclaim: TextFact,
+        reclaim: Option<Fact<Parsed<Reclaim>>>,
         /// Where it may make volumes: key and allowed values.
         places: Option<Places>,
     }
@@ -112,6 +115,25 @@ impl Claim {
     pub fn name(&self) -> &str {
         placeholder::or(&self.meta.name, placeholder::CLAIM)
     }
+
+    /// Whether a Job owns it, so that it is garbage-collected with that Job.
+    pub fn is_owned_by_job(&self) -> bool {
+        self.owner.value().is_some_and(|owner| owner.kind == Kind::Job)
+    }
+}
+
+impl Volume {
+    /// The namespace and name in `spec.claimRef`. The namespace is empty if the input omits it.
+    pub fn claim_ref(&self) -> Option<(&str, &str)> {
+        text(&self.claim)?.split_once('/')
+    }
+}
+
+/// Whether the access modes were observed and allow several nodes.
+pub fn many_nodes(modes: &Option<Fact<AccessModes>>) -> bool {
+    modes.value().is_some_and(|modes| {
+        modes.contains(AccessMode::ReadWriteMany) || modes.contains(AccessMode::ReadOnlyMany)
+    })
 }
 
 impl Class {

@@ -1,6 +1,7 @@
 //! Observed values with the input line that they came from, and observed points in time.
 
 use crate::syntax::lines::Lines;
+use std::fmt::Display;
 
 /// Something seen, and the line that says it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -9,6 +10,46 @@ pub struct Fact<T> {
     pub value: T,
     /// Where it stands, from 1.
     pub line: u32,
+}
+
+impl<T> Fact<T> {
+    /// A value from input line `line`. Line 0 marks an assumed value.
+    pub const fn new(value: T, line: u32) -> Self {
+        Self { value, line }
+    }
+}
+
+/// Accessors for a field that may not have been observed.
+pub trait Observation<T> {
+    /// The value, if it was observed.
+    fn value(&self) -> Option<&T>;
+
+    /// Whether the field was observed and equals `expected`.
+    fn is<U>(&self, expected: U) -> bool
+    where
+        T: PartialEq<U>,
+    {
+        self.value().is_some_and(|value| *value == expected)
+    }
+
+    /// The value as kubectl prints it, if it was observed.
+    fn display(&self) -> Option<String>
+    where
+        T: Display,
+    {
+        self.value().map(T::to_string)
+    }
+}
+
+impl<T> Observation<T> for Option<Fact<T>> {
+    fn value(&self) -> Option<&T> {
+        self.as_ref().map(|fact| &fact.value)
+    }
+}
+
+/// Converts observed text to the type of its field.
+pub(crate) fn parsed<T: for<'t> From<&'t str>>(text: TextFact) -> Option<Fact<T>> {
+    text.map(|text| Fact::new(text.value.as_str().into(), text.line))
 }
 
 /// A text that may not have been seen.
@@ -31,11 +72,6 @@ pub fn filled(said: &TextFact) -> Option<&str> {
 /// The line of a fact, as a range; 0 for one that was not seen.
 pub fn lines<T>(fact: &Option<Fact<T>>) -> Lines {
     fact.as_ref().map_or((0, 0), |fact| (fact.line, fact.line))
-}
-
-/// Whether shortened access modes allow several nodes.
-pub fn many_nodes(modes: &TextFact) -> bool {
-    text(modes).is_some_and(|modes| modes.split(',').any(|mode| matches!(mode, "RWX" | "ROX")))
 }
 
 /// Makes a fact of a text.
@@ -78,7 +114,7 @@ impl When {
         *self = When { at: later.at.or(self.at), ..if later.ago.is_some() { later } else { *self } };
     }
 
-    pub(super) fn settle(&mut self, now: Option<i64>, blur: Option<u64>) {
+    pub(crate) fn settle(&mut self, now: Option<i64>, blur: Option<u64>) {
         if let (None, Some(at), Some(now)) = (self.ago, self.at, now) {
             (self.ago, self.blur) = (Some(u64::try_from(now - at).unwrap_or(0)), blur);
         }

@@ -1,8 +1,7 @@
 //! Kubernetes events.
 
-use super::fact::When;
-use super::kind::Kind;
 use crate::message::{Message, What};
+use crate::observed::values::{Kind, When};
 use crate::syntax::lines::Lines;
 
 /// An ongoing error is reported again within this many seconds: backoff and event throttling take up to
