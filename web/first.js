@@ -1,18 +1,18 @@
-// Runs before anything is seen: the language and the theme that the address names (`?lang=en&theme=dark`), that the reader
-// chose here before, or that the browser asks for.
+// Runs before the first paint. Takes the language and theme from the URL (`?lang=en&theme=dark`),
+// then from the saved preference, then from the browser settings.
 {
   const root = document.documentElement;
-  const asked = new URLSearchParams(location.search);
-  const chosen = name => {
+  const params = new URLSearchParams(location.search);
+  const saved = name => {
     try {
       return localStorage.getItem(`tsunagu.${name}`);
     } catch {
-      return null; // storage is forbidden
+      return null; // storage is blocked
     }
   };
-  const spoken = navigator.languages.map(tag => tag.slice(0, 2)).find(tag => ['ja', 'en'].includes(tag));
-  root.lang = asked.get('lang') ?? chosen('lang') ?? spoken ?? 'en';
-  root.dataset.theme = asked.get('theme') ?? chosen('theme') ?? 'auto';
-  // The front page stands in the HTML already; it is not what this address leads to.
-  if (location.hash || asked.has('lesson')) root.dataset.elsewhere = '';
+  const browserLang = navigator.languages.map(tag => tag.slice(0, 2)).find(tag => ['ja', 'en'].includes(tag));
+  root.lang = params.get('lang') ?? saved('lang') ?? browserLang ?? 'en';
+  root.dataset.theme = params.get('theme') ?? saved('theme') ?? 'auto';
+  // The HTML contains the prerendered front page, but this URL selects another route.
+  if (location.hash || params.has('lesson')) root.dataset.elsewhere = '';
 }
