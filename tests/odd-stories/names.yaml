@@ -1,5 +1,5 @@
-# Which of two things of one name is meant, and things that nobody has.
-title: {ja: 同じ名前の二つの要求と、どこにもない名前, en: "Two claims of one name, and names that nobody has"}
+# How reused names and unknown names are resolved.
+title: {ja: 同じ名前の 2 つの PVC と存在しない名前, en: "Two PVCs with the same name, and unknown names"}
 model: volume
 given:
   classes: [{name: keep, reclaimPolicy: Retain}]
@@ -10,7 +10,7 @@ steps:
     expect: {actor: attach-detach, claims: {second: absent, data: {}}}
   - delete-claim: {claim: data}
     expect: {outcome: ok, actor: person, claims: {}, volumes: {pv-1: {phase: Released, claim: data}}}
-  # The last that had the name, while nobody has it.
+  # While no PVC has the name, it refers to the last one that did.
   - attach: {claim: data, node: node-a}
     expect: {outcome: unknown-claim}
   - request: *data
@@ -18,7 +18,7 @@ steps:
     expect: {claims: {data: {volume: pv-2}, second: {volume: pv-2}}}
   - request: {name: data, storageClassName: gold, storage: 1Gi, accessModes: [ReadWriteOnce]}
     expect: {outcome: unknown-class}
-  # The living one, by either name.
+  # Both the name and the label refer to the existing PVC.
   - attach: {claim: data, node: node-b}
     expect: {volumes: {pv-1: {attached: [node-a]}, pv-2: {attached: [node-b]}}}
   - mount: {claim: second, node: node-b, pod: web-1}
@@ -29,7 +29,7 @@ steps:
     expect: {outcome: unknown-node}
   - clear-claim-ref: {volume: pv-9}
     expect: {outcome: unknown-volume}
-  # A claim that can still be named after it is gone, because the story calls it something else.
+  # A label can still refer to a PVC after it is deleted.
   - request: {name: logs, storageClassName: keep, storage: 1Gi, accessModes: [ReadWriteMany]}
     as: first-logs
   - attach: {claim: logs, node: node-a}
