@@ -731,6 +731,10 @@ fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
             "kind pdb",
         ),
         ("apiVersion: v1\nitems:\n- apiVersion: policy/v1\n  kind: PodDisruptionBudget\n", "truncated"),
+        ("{\"kind\": \"List\", \"items\": [{\"kind\": \"PodDisruptionBudget\"},\n", "truncated"),
+        ("  spec:\n    minAvailable: 1\nkind: List\n", "truncated"),
+        ("kind: List\nitems:\n- *budget\n", "malformed"),
+        ("kind: PodDisruptionBudget\nmetadata: {name: db}\nspec:\n  selector: {\n", "malformed"),
     ] {
         let input = read(&(dump(&objects(|_| ())) + tail));
         assert_verdict(what_if(&input, &drain_of("a"), Lang::En).unwrap(), Verdict::Unknown, reason);

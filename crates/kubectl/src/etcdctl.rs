@@ -1,87 +1,104 @@
-//! What was said about etcd: its members, who of them answers, and what their logs complain of.
+//! The observed state of an etcd cluster: its members, the health of its endpoints, and the errors in its logs.
+
+pub mod output;
 
 use crate::phrases::Phrases;
-use crate::syntax::json::Json;
+use crate::redact::redact;
 use crate::syntax::lines::Line;
-use std::collections::HashSet;
+use crate::syntax::prompt::command;
+use crate::syntax::tree::Node;
+use crate::syntax::yaml::parse_json;
+use output::{MemberRow, Output, StatusRow};
 use std::sync::LazyLock;
-use tsunagu_model::quorum::paste::{self, Pasted};
 
-/// A member as `etcdctl member list` has it.
+/// A member in `etcdctl member list`.
 #[derive(Clone, Debug)]
 pub struct Member {
-    /// Its name, or its id while it was never started.
+    /// The name or, if the member has never started, its ID.
     pub name: String,
-    /// Where clients reach it.
+    /// The client URLs.
     pub endpoints: Vec<String>,
-    /// Whether it was ever started.
+    /// Whether the member has ever started.
     pub started: bool,
-    /// Whether it has no vote.
+    /// Whether it is a learner (a non-voting member).
     pub learner: bool,
-    /// Where it stands.
+    /// The 1-based input line.
     pub line: u32,
 }
 
-/// An endpoint that was asked.
-#[derive(Clone, Debug)]
+impl From<MemberRow> for Member {
+    fn from(row: MemberRow) -> Member {
+        Member {
+            started: row.has_started(),
+            name: if row.name.is_empty() { format!("{:x}", row.id) } else { row.name },
+            endpoints: row.client_urls,
+            learner: row.is_learner == Some(true),
+            line: row.line,
+        }
+    }
+}
+
+/// An endpoint in `etcdctl endpoint status` or `endpoint health`.
+#[derive(Clone, Debug, Default)]
 pub struct Endpoint {
-    /// Its address.
+    /// The URL, without credentials.
     pub address: String,
-    /// Whether it answered.
+    /// Whether it responded.
     pub up: bool,
-    /// Whether a write through it succeeded, which only a majority can do.
-    pub writes: bool,
-    /// Whether it leads.
-    pub leads: bool,
-    /// Whether it says that nobody leads.
+    /// Whether it passed a health check, which requires quorum.
+    pub healthy: bool,
+    /// Whether it is the leader.
+    pub is_leader: bool,
+    /// Whether it reports that there is no leader.
     pub leaderless: bool,
-    /// Whether it has no vote.
+    /// Whether it is a learner (a non-voting member).
     pub learner: bool,
-    /// Where it stands.
+    /// The 1-based input line.
     pub line: u32,
 }
 
-/// What a log or a refusal says.
+/// A problem that a log line or an error message indicates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Complaint {
+pub enum Symptom {
     /// Two members belong to different clusters.
-    OtherCluster,
-    /// A member is not in the list any more.
-    Removed,
-    /// A member has lost what it had acknowledged.
-    LostLog,
-    /// The list that a member was started with is not that of the cluster.
-    OtherList,
-    /// A change of the members was refused: too few would be left.
-    TooFewStarted,
-    /// Nobody leads, or nobody answers in time.
-    NoAnswer,
+    ClusterIdMismatch,
+    /// A member was removed from the cluster.
+    MemberRemoved,
+    /// A member has lost log entries that it had acknowledged.
+    RaftLogLost,
+    /// A member's `--initial-cluster` does not match the cluster's member list.
+    MemberListMismatch,
+    /// A membership change was rejected because it would lose quorum.
+    ReconfigurationRejected,
+    /// There is no leader, or requests time out.
+    Unavailable,
 }
 
-/// Fixed words of etcd 3.3 to 3.6 (server/etcdserver, rafthttp, membership) and of the API server.
-const COMPLAINTS: &[(Complaint, &str)] = &[
-    (Complaint::OtherCluster, "cluster id mismatch"),
-    (Complaint::OtherCluster, "cluster-id mismatch"),
-    (Complaint::Removed, "the member has been permanently removed from the cluster"),
-    (Complaint::Removed, "member has been removed from the cluster"),
-    (Complaint::LostLog, "was the raft log corrupted, truncated, or lost"),
-    (Complaint::OtherList, "member count is unequal"),
-    (Complaint::OtherList, "has already been bootstrapped"),
-    (Complaint::OtherList, "could not match member"),
-    (Complaint::TooFewStarted, "re-configuration failed due to not enough started members"),
-    (Complaint::TooFewStarted, "etcdserver: unhealthy cluster"),
-    (Complaint::NoAnswer, "etcdserver: no leader"),
-    (Complaint::NoAnswer, "etcdserver: request timed out"),
-    (Complaint::NoAnswer, "error: context deadline exceeded"),
-    (Complaint::NoAnswer, "error: rpc error: code = unknown desc = context deadline exceeded"),
-    (Complaint::NoAnswer, "lost the tcp streaming connection with peer"),
-    (Complaint::NoAnswer, "is starting a new election at term"),
+/// Lowercase messages of etcd 3.3 to 3.6 (server/etcdserver, rafthttp, membership) and of the API server.
+const SYMPTOMS: &[(Symptom, &str)] = &[
+    (Symptom::ClusterIdMismatch, "cluster id mismatch"),
+    (Symptom::ClusterIdMismatch, "cluster-id mismatch"),
+    (Symptom::MemberRemoved, "the member has been permanently removed from the cluster"),
+    (Symptom::MemberRemoved, "member has been removed from the cluster"),
+    (Symptom::RaftLogLost, "was the raft log corrupted, truncated, or lost"),
+    (Symptom::MemberListMismatch, "member count is unequal"),
+    (Symptom::MemberListMismatch, "has already been bootstrapped"),
+    (Symptom::MemberListMismatch, "could not match member"),
+    (Symptom::ReconfigurationRejected, "re-configuration failed due to not enough started members"),
+    (Symptom::ReconfigurationRejected, "etcdserver: unhealthy cluster"),
+    (Symptom::Unavailable, "etcdserver: no leader"),
+    (Symptom::Unavailable, "etcdserver: request timed out"),
+    (Symptom::Unavailable, "error: context deadline exceeded"),
+    (Symptom::Unavailable, "error: rpc error: code = unknown desc = context deadline exceeded"),
+    (Symptom::Unavailable, "lost the tcp streaming connection with peer"),
+    (Symptom::Unavailable, "is starting a new election at term"),
 ];
 
-static WORDS: LazyLock<Phrases> = LazyLock::new(|| Phrases::new(COMPLAINTS.iter().map(|(_, words)| *words)));
+static SYMPTOM_PHRASES: LazyLock<Phrases> =
+    LazyLock::new(|| Phrases::new(SYMPTOMS.iter().map(|(_, text)| *text)));
 
-/// Keys of JSON logs whose values name who is meant, the one that speaks first.
-const WHO: &[&str] = &[
+/// The text that precedes a member's name or ID in a log line, most specific first.
+const MEMBER_PREFIXES: &[&str] = &[
     "{Name:",
     "\"error\":\"member ",
     "\"local-member-name\":\"",
@@ -91,206 +108,156 @@ const WHO: &[&str] = &[
     "\"name\":\"",
 ];
 
-/// Everything about etcd.
+const MAX_MENTIONED_MEMBERS: usize = 20;
+
+/// Everything that the input shows about etcd.
 #[derive(Clone, Debug, Default)]
 pub struct Etcd {
-    /// Its members.
+    /// The last member list.
     pub members: Vec<Member>,
-    /// The endpoints that were asked.
+    /// The last result for each endpoint.
     pub endpoints: Vec<Endpoint>,
-    /// How many endpoints a command asked; 0 when that was not seen.
-    pub asked: usize,
-    /// What was complained of, each once, with where it stands.
-    pub complaints: Vec<(Complaint, u32)>,
-    /// Whom the logs name.
-    pub named: Vec<String>,
+    /// The number of `--endpoints` on the command line, or 0 if the input does not show it.
+    pub requested_endpoints: usize,
+    /// Each symptom, with the line of its first occurrence.
+    pub symptoms: Vec<(Symptom, u32)>,
+    /// The member names and IDs that appear in the logs.
+    pub mentioned_members: Vec<String>,
 }
 
 impl Etcd {
-    /// Whether nothing was said.
+    /// Whether the input shows nothing about etcd.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.members.is_empty() && self.endpoints.is_empty() && self.complaints.is_empty()
+        self.members.is_empty() && self.endpoints.is_empty() && self.symptoms.is_empty()
     }
 
-    /// A check of health does not say who is a learner; the list does.
-    pub(crate) fn settle(&mut self) {
+    /// Marks the endpoints of learners, which only the member list identifies.
+    pub(crate) fn mark_learners(&mut self) {
         for endpoint in &mut self.endpoints {
-            endpoint.learner |=
-                self.members.iter().any(|one| one.learner && one.endpoints.contains(&endpoint.address));
+            endpoint.learner |= self
+                .members
+                .iter()
+                .any(|member| member.learner && member.endpoints.contains(&endpoint.address));
         }
     }
 
-    /// What a command asked for tells how many members there are.
-    pub(crate) fn command(&mut self, command: &str) {
+    /// Counts the `--endpoints` of an etcdctl command line.
+    pub(crate) fn read_command(&mut self, command: &str) {
         let Some((_, rest)) = command.split_once("--endpoints").filter(|_| command.contains("etcdctl"))
         else {
             return;
         };
         let list =
             rest.trim_start_matches(['=', ' ', '"', '\'']).split([' ', '"', '\'']).next().unwrap_or_default();
-        self.asked = list.split(',').filter(|address| !address.is_empty()).count();
+        self.requested_endpoints = list.split(',').filter(|address| !address.is_empty()).count();
     }
 
-    /// Takes a line over, if it is about etcd.
-    pub(crate) fn take(&mut self, line: &str, number: u32) -> bool {
-        let bare = line.trim();
+    /// Reads the [`Output`] at the start of `lines`. Returns its number of lines, or 0 if there is none.
+    pub(crate) fn read_output(&mut self, lines: &[Line<'_>]) -> usize {
+        let Some(first) = lines.first().filter(|line| output::starts_output(&line.text)) else { return 0 };
+        // `-w fields` separates its records by blank lines.
+        let is_field = |line: &Line<'_>| line.bare().starts_with('"');
+        let belongs = |&index: &usize| {
+            !lines[index].text.is_empty() && command(&lines[index].text).is_none()
+                || (is_field(first) && lines.get(index + 1).is_some_and(is_field))
+        };
+        let length = (0..lines.len()).take_while(belongs).count();
+        match output::parse_lines(&lines[..length]) {
+            Ok(Output::Members(rows)) => self.members = rows.into_iter().map(Member::from).collect(),
+            Ok(Output::Status { rows, unreachable }) => {
+                unreachable.iter().for_each(|row| self.add_health(&row.endpoint, false, row.line));
+                self.add_statuses(rows, first.number);
+            }
+            Ok(Output::Health(rows)) => {
+                rows.iter().for_each(|row| self.add_health(&row.endpoint, row.healthy, row.line));
+            }
+            Err(_) => return 0,
+        }
+        length
+    }
+
+    /// Reads a single health result or log line. Returns `false` if the line is not about etcd.
+    pub(crate) fn read_line(&mut self, text: &str, line: u32) -> bool {
+        let text = text.trim();
         // `endpoint health -w json`
-        if bare.starts_with("[{\"endpoint\":") {
-            let lines = [Line { number, text: bare.into() }];
-            for row in Json::new(&lines, (0, 0)).value(0).list() {
-                if let (Some(address), Some(up)) = (row.text_at(&["endpoint"]), row.parsed_at(&["health"])) {
-                    self.endpoint(address, up, number);
-                    self.writes(up);
-                }
+        if text.starts_with("[{\"endpoint\":") {
+            let Ok(rows) = parse_json(text, line) else { return false };
+            let result =
+                |row: &Node<'_>| Some((row.text_at(&["endpoint"])?.to_owned(), row.parsed_at(&["health"])?));
+            for (address, healthy) in rows.list().iter().filter_map(result) {
+                self.add_health(&address, healthy, line);
             }
             return true;
         }
-        let health = |up| bare.split_once(if up { " is healthy: " } else { " is unhealthy: " });
-        for up in [true, false] {
-            if let Some((address, _)) = health(up) {
-                self.endpoint(address.trim_start_matches("member "), up, number);
-                self.writes(up);
+        for (separator, healthy) in [(" is healthy: ", true), (" is unhealthy: ", false)] {
+            if let Some((address, _)) = text.split_once(separator) {
+                self.add_health(address.trim_start_matches("member "), healthy, line);
                 return true;
             }
         }
-        if let Some(rest) = bare.strip_prefix("Failed to get the status of endpoint ") {
-            self.endpoint(rest.split(' ').next().unwrap_or_default(), false, number);
+        if let Some(address) = output::unreachable_endpoint(text) {
+            self.add_health(address, false, line);
             return true;
         }
-        let log = bare.contains("{\"level\"") || bare.contains("etcdserver") || bare.contains("raft");
-        if log {
-            self.name(bare);
+        let is_log = text.contains("{\"level\"") || text.contains("etcdserver") || text.contains("raft");
+        if is_log {
+            self.add_mentioned_members(text);
         }
-        let complaint = WORDS.of(bare).first().and_then(|at| COMPLAINTS.get(*at));
-        let Some((complaint, _)) = complaint else { return log };
-        if !self.complaints.iter().any(|(known, _)| known == complaint) {
-            self.complaints.push((*complaint, number));
+        let symptom = SYMPTOM_PHRASES.of(text).first().and_then(|index| SYMPTOMS.get(*index));
+        let Some((symptom, _)) = symptom else { return is_log };
+        if !self.symptoms.iter().any(|(known, _)| known == symptom) {
+            self.symptoms.push((*symptom, line));
         }
         true
     }
 
-    fn writes(&mut self, writes: bool) {
-        if let Some(last) = self.endpoints.last_mut() {
-            last.writes = writes;
+    fn add_statuses(&mut self, rows: Vec<StatusRow>, first_line: u32) {
+        let leaders = Vec::from_iter(rows.iter().filter(|row| row.is_leader));
+        if leaders.iter().any(|leader| leader.id != leaders[0].id) {
+            self.symptoms.push((Symptom::ClusterIdMismatch, first_line));
+            self.mentioned_members.extend(leaders.iter().map(|leader| leader.endpoint.clone()));
+        }
+        for row in rows {
+            self.add_endpoint(Endpoint {
+                address: row.endpoint,
+                up: true,
+                healthy: false,
+                is_leader: row.is_leader,
+                leaderless: row.errors.contains("no leader"),
+                learner: row.is_learner,
+                line: row.line,
+            });
         }
     }
 
-    fn endpoint(&mut self, address: &str, up: bool, line: u32) {
-        let address = crate::redact::redact(address);
-        self.endpoints.retain(|other| other.address != address);
-        self.endpoints.push(Endpoint {
-            address,
-            up,
-            writes: false,
-            leads: false,
-            leaderless: false,
-            learner: false,
+    fn add_health(&mut self, address: &str, healthy: bool, line: u32) {
+        self.add_endpoint(Endpoint {
+            address: address.into(),
+            up: healthy,
+            healthy,
             line,
+            ..Endpoint::default()
         });
     }
 
-    fn name(&mut self, line: &str) {
-        for key in WHO {
-            let Some((_, rest)) = line.split_once(key) else { continue };
+    fn add_endpoint(&mut self, mut endpoint: Endpoint) {
+        endpoint.address = redact(&endpoint.address);
+        self.endpoints.retain(|earlier| earlier.address != endpoint.address);
+        self.endpoints.push(endpoint);
+    }
+
+    fn add_mentioned_members(&mut self, text: &str) {
+        for prefix in MEMBER_PREFIXES {
+            let Some((_, rest)) = text.split_once(prefix) else { continue };
             let name: String = rest
                 .chars()
-                .take_while(|letter| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '.' | '_'))
+                .take_while(|next| next.is_ascii_alphanumeric() || matches!(next, '-' | '.' | '_'))
                 .collect();
-            if !name.is_empty() && !self.named.contains(&name) && self.named.len() < 20 {
-                self.named.push(name);
+            let known = &mut self.mentioned_members;
+            if !name.is_empty() && !known.contains(&name) && known.len() < MAX_MENTIONED_MEMBERS {
+                known.push(name);
             }
         }
     }
-
-    /// Takes the output of `etcdctl member list`, `endpoint status` or `endpoint health` over that
-    /// begins at a line, and says how many lines it has.
-    pub(crate) fn block(&mut self, lines: &[Line<'_>]) -> usize {
-        let Some(first) = lines.first().filter(|line| begins(&line.text)) else { return 0 };
-        // `-w fields` has blank lines inside.
-        let fields = |line: &Line<'_>| line.text.trim_start().starts_with('"');
-        let inside = |at: usize| {
-            !lines[at].text.is_empty() && crate::syntax::prompt::command(&lines[at].text).is_none()
-                || (fields(first) && lines.get(at + 1).is_some_and(fields))
-        };
-        let length = (0..lines.len()).take_while(|at| inside(*at)).count();
-        let text: Vec<&str> = lines[..length].iter().map(|line| &*line.text).collect();
-        if let Some(rows) = health_table(&text) {
-            for (at, address, up) in rows {
-                self.endpoint(address, up, lines[at].number);
-                self.writes(up);
-            }
-            return length;
-        }
-        let found = |name: &str| {
-            text.iter()
-                .position(|line| !name.is_empty() && line.contains(name))
-                .map_or(first.number, |at| lines[at].number)
-        };
-        match paste::read(&text.join("\n")) {
-            Ok(Pasted::Members(members)) => {
-                self.members = members
-                    .iter()
-                    .map(|member| {
-                        let id = format!("{:x}", member.id);
-                        let name = if member.name.is_empty() { id.clone() } else { member.name.clone() };
-                        let line = if member.name.is_empty() { found(&id) } else { found(&member.name) };
-                        Member {
-                            name,
-                            endpoints: member.client_urls.clone(),
-                            started: member.started(),
-                            learner: member.learner == Some(true),
-                            line,
-                        }
-                    })
-                    .collect();
-            }
-            Ok(Pasted::Status { rows, silent }) => {
-                for address in silent {
-                    self.endpoint(&address, false, found(&address));
-                }
-                if rows.iter().filter(|row| row.leads).map(|row| row.id).collect::<HashSet<_>>().len() > 1 {
-                    self.complaints.push((Complaint::OtherCluster, first.number));
-                    self.named.extend(rows.iter().filter(|row| row.leads).map(|row| row.endpoint.clone()));
-                }
-                for row in rows {
-                    let line = found(&row.endpoint);
-                    self.endpoint(&row.endpoint, true, line);
-                    if let Some(new) = self.endpoints.last_mut() {
-                        (new.leads, new.learner) = (row.leads, row.learner);
-                        new.leaderless = row.errors.contains("no leader");
-                    }
-                }
-            }
-            _ => return 0,
-        }
-        length
-    }
-}
-
-/// Whether a line begins an output of etcdctl in any of its forms.
-pub(crate) fn begins(line: &str) -> bool {
-    let bare = line.trim_start();
-    let cells: Vec<&str> = bare.split(", ").collect();
-    let simple = cells.len() >= 4
-        && (matches!(cells[1], "started" | "unstarted")
-            || (cells.len() >= 9
-                && cells[2].starts_with(|letter: char| letter.is_ascii_digit())
-                && cells[0].contains(':')));
-    simple
-        || bare.starts_with("+--")
-        || ["\"ClusterID\" : ", "\"ID\" : ", "\"MemberID\" : "].iter().any(|key| bare.starts_with(key))
-        || (bare.starts_with(['{', '['])
-            && ["\"cluster_id\"", "\"Endpoint\"", "\"peerURLs\""].iter().any(|key| bare.contains(key)))
-}
-
-/// The rows of `endpoint health -w table`: line, endpoint, and whether it is healthy.
-fn health_table<'t>(lines: &[&'t str]) -> Option<Vec<(usize, &'t str, bool)>> {
-    let cells = |line: &'t str| line.trim().trim_matches('|').split('|').map(str::trim).collect::<Vec<_>>();
-    let head = lines.iter().position(|line| line.contains("ENDPOINT") && line.contains("HEALTH"))?;
-    let rows = lines.iter().enumerate().skip(head + 1).filter(|(_, line)| line.trim_start().starts_with('|'));
-    Some(
-        rows.filter_map(|(at, line)| Some((at, *cells(line).first()?, *cells(line).get(1)? == "true")))
-            .collect(),
-    )
 }

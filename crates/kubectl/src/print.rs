@@ -8,6 +8,7 @@ mod events;
 
 use crate::observed::AccessModes;
 use events::{EventRow, told};
+use jiff::Timestamp;
 use std::fmt::Write;
 use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Node, Pod, Seen, Volume};
 use tsunagu_model::cluster::{
@@ -772,18 +773,8 @@ pub fn age(length: Millis) -> String {
 
 /// A moment as the API server writes it.
 fn date(at: Millis) -> String {
-    let seconds = BEGAN + at.0 / 1000;
-    // Days since 0000-03-01, so that a leap day is the last of its year.
-    let days = seconds / 86400 + 719_468;
-    let (era, day) = (days / 146_097, days % 146_097);
-    let year = (day - day / 1460 + day / 36_524 - day / 146_096) / 365;
-    let day = day - (365 * year + year / 4 - year / 100);
-    let month = (5 * day + 2) / 153;
-    let date = day - (153 * month + 2) / 5 + 1;
-    let (year, month) =
-        (era * 400 + year + u64::from(month > 9), if month > 9 { month - 9 } else { month + 3 });
-    let (hour, minute, second) = (seconds / 3600 % 24, seconds / 60 % 60, seconds % 60);
-    format!("{year:04}-{month:02}-{date:02}T{hour:02}:{minute:02}:{second:02}Z")
+    let seconds = i64::try_from(BEGAN + at.0 / 1000).ok();
+    seconds.and_then(|seconds| Timestamp::from_second(seconds).ok()).unwrap_or(Timestamp::MAX).to_string()
 }
 
 /// Type and message of the condition of a claim that grows.

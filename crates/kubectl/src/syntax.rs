@@ -1,6 +1,6 @@
 //! The text formats of the input. Nothing here knows about Kubernetes objects.
 
-pub(crate) mod json;
+pub(crate) mod document;
 pub(crate) mod lines;
 pub(crate) mod prompt;
 pub(crate) mod time;

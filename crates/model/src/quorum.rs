@@ -37,7 +37,6 @@ mod election;
 mod event;
 mod evolve;
 mod offers;
-pub mod paste;
 mod placement;
 pub mod raft;
 mod reach;

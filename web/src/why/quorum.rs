@@ -38,8 +38,8 @@ pub(super) fn quorum_link(seen: &Situation, answer: &LocalizedAnswer) -> Option<
         let process = if one.started { Process::Started } else { Process::Unstarted };
         members.push(Member { process, ..member(members.len(), &one.name, one.learner) });
     }
-    let whole = !etcd.members.is_empty() || etcd.asked > 0 || count > 2;
-    if !whole || members.len() < count.max(etcd.asked) {
+    let whole = !etcd.members.is_empty() || etcd.requested_endpoints > 0 || count > 2;
+    if !whole || members.len() < count.max(etcd.requested_endpoints) {
         return None;
     }
     let mut domains: Vec<_> =
@@ -60,7 +60,7 @@ pub(super) fn quorum_link(seen: &Situation, answer: &LocalizedAnswer) -> Option<
         domains.push(Domain { name: "network".into(), kind: Kind::Link });
         lost = lost.with(host(count));
     }
-    let leader = etcd.endpoints.iter().position(|one| one.leads).map(id);
+    let leader = etcd.endpoints.iter().position(|one| one.is_leader).map(id);
     let plan = Plan::new(Placement::new(domains, members, links).ok()?, Settings::default(), leader).ok()?;
     let done = (!lost.is_empty()).then_some(Command::Fail(lost));
     let code = plan.link(&done);

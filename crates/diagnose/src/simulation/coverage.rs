@@ -106,7 +106,10 @@ impl Gap {
                 "入力は Namespace {name} だけです。ほかの Namespace の Pod もノードを使うので、-A で取得してください。",
                 "The input covers only namespace {name}. Pods of other namespaces share the nodes, so use -A."
             ),
-            Gap::Truncated => say!("入力の List が途中で切れています。", "A List in the input is truncated."),
+            Gap::Truncated => say!(
+                "入力の YAML または JSON が途中で切れているか、不正な形式です。",
+                "A YAML or JSON document in the input is truncated or malformed."
+            ),
             Gap::NoManifests => say!(
                 "表や describe の出力には Pod の spec がありません。-o yaml を使ってください。",
                 "Tables and descriptions omit the pod spec. Use -o yaml."

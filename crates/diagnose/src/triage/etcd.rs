@@ -4,7 +4,7 @@ use crate::answer::{Answer, Cause};
 use crate::evidence::{Evidence, NodeLife};
 use crate::simulation::Ends;
 use crate::text::say;
-use tsunagu_kubectl::etcdctl::{Complaint, Endpoint, Etcd};
+use tsunagu_kubectl::etcdctl::{Endpoint, Etcd, Symptom};
 use tsunagu_model::quorum::quorum;
 
 pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
@@ -13,13 +13,17 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
         return Vec::new();
     }
     let of = || "etcd".to_owned();
-    let found = |complaint: Complaint| {
-        etcd.complaints.iter().find(|(known, _)| *known == complaint).map(|(_, line)| (*line, *line))
+    let found = |complaint: Symptom| {
+        etcd.symptoms.iter().find(|(known, _)| *known == complaint).map(|(_, line)| (*line, *line))
     };
-    let who = if etcd.named.is_empty() { String::new() } else { format!(" ({})", etcd.named.join(", ")) };
+    let who = if etcd.mentioned_members.is_empty() {
+        String::new()
+    } else {
+        format!(" ({})", etcd.mentioned_members.join(", "))
+    };
     let mismatch = [
         (
-            Complaint::OtherCluster,
+            Symptom::ClusterIdMismatch,
             say!(
                 "etcd のメンバーが、別々のクラスターに属しています{who}。",
                 "Members of etcd belong to different clusters{who}."
@@ -30,7 +34,7 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
             ),
         ),
         (
-            Complaint::Removed,
+            Symptom::MemberRemoved,
             say!(
                 "etcd のメンバーの一覧から外されたものが、まだ動いています{who}。",
                 "A member of etcd runs that was removed from the list{who}."
@@ -41,7 +45,7 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
             ),
         ),
         (
-            Complaint::LostLog,
+            Symptom::RaftLogLost,
             say!(
                 "etcd のメンバーが、書いたはずのデータを失っています{who}。",
                 "A member of etcd has lost data that it had acknowledged{who}."
@@ -52,7 +56,7 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
             ),
         ),
         (
-            Complaint::OtherList,
+            Symptom::MemberListMismatch,
             say!(
                 "etcd の起動時のメンバーの一覧が、実際の一覧と違います{who}。",
                 "A member of etcd was started with a list that is not the cluster's{who}."
@@ -84,12 +88,12 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
     }
     let voters: Vec<&Endpoint> = etcd.endpoints.iter().filter(|endpoint| !endpoint.learner).collect();
     let members = etcd.members.iter().filter(|member| !member.learner).count();
-    let all = members.max(voters.len()).max(etcd.asked);
+    let all = members.max(voters.len()).max(etcd.requested_endpoints);
     let up = voters.iter().filter(|endpoint| endpoint.up).count();
     let needed = quorum(all);
-    let leads = voters.iter().any(|endpoint| endpoint.leads || endpoint.writes);
+    let leads = voters.iter().any(|endpoint| endpoint.is_leader || endpoint.healthy);
     // Without the whole list there may be others that answer.
-    let whole = members > 0 || etcd.asked > 0 || voters.len() > 2;
+    let whole = members > 0 || etcd.requested_endpoints > 0 || voters.len() > 2;
     let leaderless = voters.iter().find(|endpoint| endpoint.leaderless);
     let down: Vec<&str> =
         voters.iter().filter(|endpoint| !endpoint.up).map(|endpoint| endpoint.address.as_str()).collect();
@@ -182,7 +186,7 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
             }];
         }
     }
-    if let Some(at) = found(Complaint::TooFewStarted) {
+    if let Some(at) = found(Symptom::ReconfigurationRejected) {
         let sentence = say!(
             "etcd はメンバーの変更を断りました。起動したことのあるメンバーが、足りなくなるからです。",
             "etcd refused to change its members: too few would be left that have ever started."
@@ -250,7 +254,7 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
             ];
         }
     }
-    if let Some(at) = found(Complaint::NoAnswer) {
+    if let Some(at) = found(Symptom::Unavailable) {
         let sentence = say!("etcd が時間内に答えません。", "etcd does not answer in time.");
         return vec![
             Answer::new(of(), Ends::Unknown, Cause::QuorumLost, sentence)

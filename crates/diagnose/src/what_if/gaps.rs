@@ -30,7 +30,7 @@ pub(super) fn prerequisites(seen: &Situation, action: &Action) -> Vec<Gap> {
     kinds.extend(has_bound_volumes.then_some(Kind::Pvc));
     let mut gaps: Vec<Gap> =
         kinds.into_iter().filter(|kind| !seen.lists(*kind)).map(Gap::MissingKind).collect();
-    gaps.extend(seen.has_truncated_list.then_some(Gap::Truncated));
+    gaps.extend(seen.has_incomplete_document.then_some(Gap::Truncated));
     if seen.pods.iter().any(|pod| pod.status.is_some() && !pod.constraints.from_manifest) {
         gaps.push(Gap::NoManifests);
     }

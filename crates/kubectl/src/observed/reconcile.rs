@@ -34,7 +34,7 @@ impl Situation {
             event.last.settle(now, blur);
             event.first.settle(now, blur);
         }
-        self.etcd.settle();
+        self.etcd.mark_learners();
         self.adopt();
         self.objects_of_events();
         remove_stale_events(self);

@@ -54,8 +54,8 @@ pub struct Situation {
     pub request_known: bool,
     /// The kinds that kubectl was not allowed to list.
     pub forbidden: Vec<Kind>,
-    /// Whether a List in YAML or JSON ends before its last item does.
-    pub has_truncated_list: bool,
+    /// Whether a YAML or JSON document is truncated, malformed or too large to be read completely.
+    pub has_incomplete_document: bool,
     /// When the last pod with a volume left a node, by both names. No object says that: only who
     /// watched knows it.
     pub released: HashMap<(String, String), When>,

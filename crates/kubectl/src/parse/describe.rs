@@ -2,7 +2,7 @@
 //! a key is known by its name and by what stands before it.
 
 use crate::observed::{Fact, Kind, NodeStatus, Owner, Places, PodStatus, Situation, When, fact, parsed};
-use crate::syntax::time::{age, written_out};
+use crate::syntax::time::{parse_age, parse_rfc2822};
 
 /// A line of the description.
 #[derive(Clone, Debug)]
@@ -120,7 +120,8 @@ pub(crate) fn take(
     };
     let lasts = top("Status").filter(|entry| entry.value.starts_with("Terminating"));
     let deleted = lasts.map(|entry| {
-        let since = entry.value.split_once("lasts ").and_then(|(_, time)| age(time.trim_end_matches(')')));
+        let since =
+            entry.value.split_once("lasts ").and_then(|(_, time)| parse_age(time.trim_end_matches(')')));
         // kubectl counts from the end of the grace period, and has no word for a time before that.
         Fact { value: When::ago(since.or(entry.value.contains("<invalid>").then_some(0))), line: entry.line }
     });
@@ -226,7 +227,7 @@ pub(crate) fn take(
                 detach_error: within("Detach Error"),
             );
             if let Some(since) = top("Deletion Timestamp") {
-                let when = When::at(crate::syntax::time::date(since.value));
+                let when = When::at(crate::syntax::time::parse_timestamp(since.value));
                 seen.attachments.entry("", name, line).meta.deleted =
                     Some(Fact { value: when, line: since.line });
             }
@@ -246,7 +247,7 @@ fn pod(
     let line = entries.first().map_or(0, |entry| entry.line);
     let started = entries.iter().filter(|entry| matches!(entry.key, "Start Time" | "Started"));
     for entry in started {
-        seen.saw_date(written_out(entry.value));
+        seen.saw_date(parse_rfc2822(entry.value));
     }
     let top = |key: &str| entries.iter().find(|entry| entry.key == key);
     let pod = seen.pods.entry(namespace, name, line);
@@ -281,7 +282,9 @@ fn pod(
     }
     pod.meta.described |= top("Events").is_some() && top("Status").is_some();
     pod.meta.deleted = deleted.or(pod.meta.deleted.take());
-    if let Some(grace) = top("Termination Grace Period").and_then(|entry| age(entry.value)?.try_into().ok()) {
+    if let Some(grace) =
+        top("Termination Grace Period").and_then(|entry| parse_age(entry.value)?.try_into().ok())
+    {
         pod.constraints.grace = grace;
     }
     if let Some(gates) = top("Scheduling Gates").or(top("SchedulingGates")) {

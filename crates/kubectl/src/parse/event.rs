@@ -3,7 +3,7 @@
 use crate::message::{Message, What};
 use crate::observed::{Event, Kind, When};
 use crate::syntax::lines::Lines;
-use crate::syntax::time::age;
+use crate::syntax::time::parse_age;
 
 /// An event about an object, still without its message.
 pub(crate) fn about(kind: Kind, namespace: &str, name: &str, lines: Lines) -> Event {
@@ -26,13 +26,13 @@ pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
     let mut ages: Vec<u64> = Vec::new();
     for (index, word) in words[..at].iter().enumerate() {
         let word = word.trim_matches(['|', '-', '*', ')']);
-        if let Some(age) = age(word) {
+        if let Some(age) = parse_age(word) {
             ages.push(age);
         } else if let (Some((kind, name)), true) = (word.split_once('/'), index > 0) {
             (event.kind, event.name) = (Kind::named(kind), name.into());
         } else if Kind::named(word) != Kind::Other && index > 0 {
             (event.kind, event.name) = (Kind::named(word), words[index - 1].into());
-        } else if index == 0 && words.get(1).is_some_and(|next| self::age(next).is_some()) {
+        } else if index == 0 && words.get(1).is_some_and(|next| parse_age(next).is_some()) {
             event.namespace = word.into();
         }
     }
@@ -45,12 +45,12 @@ pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
     {
         (event.kind, event.name) = (Kind::named(kind), name.into());
         rest = after(rest, first).unwrap_or_default();
-    } else if age(first).is_some() || first == "<unknown>" {
-        ages.extend(age(first));
+    } else if parse_age(first).is_some() || first == "<unknown>" {
+        ages.extend(parse_age(first));
         event.count = Some(1);
         rest = after(rest, first).unwrap_or_default().trim_start();
         if let Some((seen, behind)) = rest.strip_prefix("(x").and_then(|rest| rest.split_once(')')) {
-            ages.extend(seen.split_ascii_whitespace().last().and_then(age));
+            ages.extend(seen.split_ascii_whitespace().last().and_then(parse_age));
             event.count = seen.split(' ').next().and_then(|count| count.parse().ok());
             rest = behind;
         }
@@ -99,7 +99,7 @@ pub(crate) fn logged(line: &str, number: u32) -> Option<Event> {
     // The backoff doubles on each failure, so the failures have lasted about as long as the next delay.
     let backoff = line.split_once("(durationBeforeRetry ").and_then(|(_, rest)| rest.split(')').next());
     event.first =
-        When::ago(backoff.and_then(|delay| if delay.ends_with("ms") { Some(0) } else { age(delay) }));
+        When::ago(backoff.and_then(|delay| if delay.ends_with("ms") { Some(0) } else { parse_age(delay) }));
     let message = line
         .split_once("message=\"")
         .or_else(|| line.split_once("Note:\""))

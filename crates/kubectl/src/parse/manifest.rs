@@ -14,7 +14,7 @@ use crate::observed::{
     Observation, Owner, Parsed, Pod, PodStatus, REVISION_LABEL, Situation, Table, TextFact, VolumeStatus,
     When, Workload, fact, filled, parsed,
 };
-use crate::syntax::time::date;
+use crate::syntax::time::parse_timestamp;
 use crate::syntax::tree::Node;
 use allowlist::unmodelled;
 use resources::resource_list;
@@ -22,20 +22,16 @@ use selector::{labels, selector, terms};
 use tsunagu_model::cluster::{Label, ResourceList, StatefulSetPolicy, WorkloadKind};
 use tsunagu_model::volume::Binding;
 
-/// Takes one object over and says its kind: `List` for one whose beginning and end were seen.
+/// Adds an object to the observed state. Returns its `kind` field, which is empty if missing.
 pub(crate) fn take<'n>(node: &'n Node<'_>, seen: &mut Situation) -> &'n str {
-    let Some(word) = node.text_at(&["kind"]) else {
-        // kubectl prints the kind of a List after its items.
-        seen.has_truncated_list |= node.at(&["items"]).is_some();
-        return "";
-    };
+    let Some(kind) = node.text_at(&["kind"]) else { return "" };
     object(node, built_in_kind(node), seen);
-    if word.ends_with("List") && node.at(&["items"]).is_none() { "" } else { word }
+    kind
 }
 
 fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
-    seen.saw_clock(node.text_at(&["spec", "renewTime"]).and_then(date));
-    seen.saw_date(node.text_at(&["metadata", "creationTimestamp"]).and_then(date));
+    seen.saw_clock(node.text_at(&["spec", "renewTime"]).and_then(parse_timestamp));
+    seen.saw_date(node.text_at(&["metadata", "creationTimestamp"]).and_then(parse_timestamp));
     let name = node.text_at(&["metadata", "name"]).unwrap_or_default();
     let namespace = node.text_at(&["metadata", "namespace"]).unwrap_or_default();
     if kind != Kind::Event && (name.is_empty() || kind == Kind::Other) {
@@ -48,7 +44,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
             pod_spec(node, found, None);
             pod_status(node, found);
             for one in containers(node) {
-                seen.saw_date(one.text_at(&["state", "running", "startedAt"]).and_then(date));
+                seen.saw_date(one.text_at(&["state", "running", "startedAt"]).and_then(parse_timestamp));
             }
         }
         Kind::Pvc => claim(node, seen.claims.entry(namespace, name, line)),
@@ -94,7 +90,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
             one.attach_error = said(node, &["status", "attachError", "message"]);
             one.detach_error = said(node, &["status", "detachError", "message"]);
             for error in ["attachError", "detachError"] {
-                let when = node.text_at(&["status", error, "time"]).and_then(date);
+                let when = node.text_at(&["status", error, "time"]).and_then(parse_timestamp);
                 seen.saw_clock(when);
             }
         }
@@ -133,7 +129,7 @@ fn said(node: &Node<'_>, keys: &[&str]) -> TextFact {
 }
 
 fn meta(node: &Node<'_>, meta: &mut Meta) {
-    let when = |key| node.at(&["metadata", key]).and_then(|at| Some((date(at.text()?)?, at.line)));
+    let when = |key| node.at(&["metadata", key]).and_then(|at| Some((parse_timestamp(at.text()?)?, at.line)));
     if let Some((made, _)) = when("creationTimestamp") {
         meta.made.update(When::at(Some(made)));
         meta.dumped = true;
@@ -357,13 +353,14 @@ fn volume(node: &Node<'_>, seen: &mut Situation, name: &str) {
 fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
     let conditions = node.list_at(&["status", "conditions"]);
     for condition in conditions {
-        let heard = condition.text_at(&["lastHeartbeatTime"]).and_then(date);
+        let heard = condition.text_at(&["lastHeartbeatTime"]).and_then(parse_timestamp);
         seen.saw_clock(heard);
     }
     let machine = seen.nodes.entry("", name, node.line);
     meta(node, &mut machine.meta);
     let ready = conditions.iter().find(|one| one.text_at(&["type"]) == Some("Ready"));
-    machine.since = When::at(ready.and_then(|one| one.text_at(&["lastTransitionTime"])).and_then(date));
+    machine.since =
+        When::at(ready.and_then(|one| one.text_at(&["lastTransitionTime"])).and_then(parse_timestamp));
     machine.allocatable = node.at(&["status", "allocatable"]).map(|list| {
         let mut allocatable = resource_list(Some(list));
         // The kubelet's default `maxPods`, for input that was trimmed.
@@ -490,8 +487,8 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
     pod.runs =
         node.at(&["status"]).map(|_| containers(node).any(|one| one.at(&["state", "running"]).is_some()));
     pod.nominated = said(node, &["status", "nominatedNodeName"]);
-    let finished =
-        containers(node).filter_map(|one| one.text_at(&["state", "terminated", "finishedAt"]).and_then(date));
+    let finished = containers(node)
+        .filter_map(|one| one.text_at(&["state", "terminated", "finishedAt"]).and_then(parse_timestamp));
     pod.ended = finished.max().filter(|_| pod.runs == Some(false)).map(|at| When::at(Some(at)));
 }
 
@@ -499,7 +496,7 @@ fn event(node: &Node<'_>, seen: &mut Situation) {
     let object = node.at(&["involvedObject"]).or_else(|| node.at(&["regarding"]));
     let part = |key| object.and_then(|object| object.text_at(&[key])).unwrap_or_default();
     let message = node.at(&["message"]).or_else(|| node.at(&["note"]));
-    let when = |keys: &[&[&str]]| keys.iter().find_map(|keys| node.text_at(keys).and_then(date));
+    let when = |keys: &[&[&str]]| keys.iter().find_map(|keys| node.text_at(keys).and_then(parse_timestamp));
     let last = when(&[
         &["series", "lastObservedTime"],
         &["lastTimestamp"],

@@ -5,14 +5,14 @@ use super::describe::{self, Entry};
 use super::event::{self, subject};
 use super::manifest;
 use super::table::{self, Header, Row};
-use crate::etcdctl;
+use crate::etcdctl::output::starts_output;
 use crate::message::{Fault, Message, What};
 use crate::observed::{BLUR, Event, Fact, Kind, Situation};
 use crate::phrases::Phrases;
-use crate::syntax::json::Json;
+use crate::syntax::document::{self, Document, starts_document};
 use crate::syntax::lines::{Line, clean, ranges};
 use crate::syntax::prompt::{PROMPTS, command};
-use crate::syntax::yaml::{self, Yaml};
+use crate::syntax::yaml::Loader;
 use std::collections::{BTreeMap, HashSet};
 use std::sync::LazyLock;
 
@@ -43,6 +43,7 @@ pub fn read(text: &str) -> Situation {
         tables: BTreeMap::new(),
         seen: Situation::default(),
         unread: Vec::new(),
+        loader: Loader::default(),
     };
     reader.all();
     let Reader { mut seen, unread, .. } = reader;
@@ -70,6 +71,7 @@ struct Reader<'t> {
     tables: BTreeMap<(Kind, String), HashSet<String>>,
     seen: Situation,
     unread: Vec<u32>,
+    loader: Loader,
 }
 
 impl<'t> Reader<'t> {
@@ -84,25 +86,10 @@ impl<'t> Reader<'t> {
                 self.at += 1;
             } else if PROMPTS.contains(&text.trim()) {
                 self.at += 1;
-            } else if let count @ 1.. = self.seen.etcd.block(&self.lines[self.at..]) {
+            } else if let count @ 1.. = self.seen.etcd.read_output(&self.lines[self.at..]) {
                 self.at += count;
-            } else if yaml::begins(line) {
-                let end = if self.open && self.at + 1 < self.lines.len() {
-                    self.lines.len() - 1
-                } else {
-                    self.lines.len()
-                };
-                let mut yaml = Yaml::new(&self.lines[..end], self.at);
-                let mut list = List::default();
-                yaml.objects(&mut |node| list.take(manifest::take(&node, &mut self.seen)));
-                self.at = yaml.at;
-                list.whole(self);
-            } else if text.trim_start().starts_with('{') && self.json() {
-                let mut json = Json::new(self.lines, (self.at, 0));
-                let mut list = List::default();
-                json.objects(&mut |node| list.take(manifest::take(&node, &mut self.seen)));
-                self.at = json.at.0 + 1;
-                list.whole(self);
+            } else if self.at_document() {
+                self.read_documents();
             } else if text.starts_with("No resources found") {
                 self.seen.listed.append(&mut self.asked);
                 self.at += 1;
@@ -120,20 +107,44 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Whether an object of Kubernetes begins here, and no line of a log.
-    fn json(&self) -> bool {
-        let next = self.lines[self.at..].iter().take(4);
-        next.into_iter().any(|line| {
-            ["\"apiVersion\"", "\"kind\"", "\"items\"", "\"metadata\""]
-                .iter()
-                .any(|key| line.text.contains(key))
-        })
+    /// Whether a YAML or JSON document starts at the current line.
+    fn at_document(&self) -> bool {
+        starts_document(&self.lines[self.at..])
+    }
+
+    fn read_documents(&mut self) {
+        let lines = &self.lines[self.at..];
+        let mut loader = std::mem::take(&mut self.loader);
+        self.at +=
+            document::read_stream(lines, self.open, &mut loader, |document| self.add_document(document));
+        self.loader = loader;
+    }
+
+    fn add_document(&mut self, document: &Document<'_>) {
+        let mut kinds = Vec::new();
+        for object in document.objects() {
+            let kind = Kind::named(manifest::take(object, &mut self.seen));
+            if !kinds.contains(&kind) {
+                kinds.push(kind);
+            }
+        }
+        self.unread.extend(&document.skipped_lines);
+        if !document.is_complete() {
+            self.seen.has_incomplete_document = true;
+        } else if document.is_list() && !self.filtered {
+            // Only a complete, unfiltered List proves that no other objects of its kinds exist.
+            kinds.extend(&self.asked);
+            self.seen.request_known |= !self.asked.is_empty();
+            self.seen.all_followed |= kinds.contains(&Kind::Event);
+            self.seen.listed.retain(|kind| !kinds.contains(kind));
+            self.seen.listed.extend(kinds);
+        }
     }
 
     /// What a command asked for tells how to read its answer.
     fn command(&mut self, command: &str) {
         let get = Get::read(command);
-        self.seen.etcd.command(command);
+        self.seen.etcd.read_command(command);
         self.namespace = get.namespace.into();
         if !get.context.is_empty() {
             self.seen.context = Some(get.context.trim_matches(['"', '\'']).into());
@@ -220,7 +231,7 @@ impl<'t> Reader<'t> {
             if new
                 || apart
                 || Header::read(text).is_some()
-                || (yaml::begins(line) && !text.starts_with(' '))
+                || (!text.starts_with(' ') && self.at_document())
                 || command(text).is_some()
                 || PROMPTS.contains(&text.trim())
             {
@@ -282,7 +293,7 @@ impl<'t> Reader<'t> {
                 || event::row(&line.text, line.number).is_some()
                 || Header::read(&line.text).is_some()
                 || describe::begins(&line.text, line.number)
-                || yaml::begins(line)
+                || self.at_document()
                 || command(&line.text).is_some()
                 || table::headless(&line.text).is_some()
                 || text.len() > 4000;
@@ -320,8 +331,8 @@ impl<'t> Reader<'t> {
         while let Some(line) = self.lines.get(self.at).filter(|line| !line.text.is_empty()) {
             let text: &'t str = &line.text;
             if self.at > 0
-                && (etcdctl::begins(text)
-                    || yaml::begins(line)
+                && (starts_output(text)
+                    || self.at_document()
                     || Header::read(text).is_some()
                     || describe::begins(text, line.number)
                     || command(text).is_some())
@@ -338,7 +349,7 @@ impl<'t> Reader<'t> {
                 self.push(event);
             } else if let Some(header) = table::headless(text) {
                 table::take(&header, text, line.number, &self.namespace, &mut self.seen);
-            } else if self.seen.etcd.take(text, line.number) {
+            } else if self.seen.etcd.read_line(text, line.number) {
             } else {
                 self.message(text, line.number);
             }
@@ -439,32 +450,4 @@ fn heads(line: &str) -> bool {
     ["Namespace:", "Labels:", "Roles:", "IsDefaultClass:", "Priority:"]
         .iter()
         .any(|key| line.starts_with(key))
-}
-
-/// The kinds in a document. Only one that was seen to its end, and is a list, says that what is
-/// not in it does not exist.
-#[derive(Default)]
-struct List {
-    kinds: Vec<Kind>,
-    list: bool,
-}
-
-impl List {
-    fn take(&mut self, kind: &str) {
-        self.list |= kind.ends_with("List");
-        let kind = Kind::named(kind);
-        if !self.kinds.contains(&kind) {
-            self.kinds.push(kind);
-        }
-    }
-
-    fn whole(self, reader: &mut Reader<'_>) {
-        if self.list && !reader.filtered {
-            let kinds: Vec<Kind> = self.kinds.into_iter().chain(reader.asked.iter().copied()).collect();
-            reader.seen.request_known |= !reader.asked.is_empty();
-            reader.seen.all_followed |= kinds.contains(&Kind::Event);
-            reader.seen.listed.retain(|kind| !kinds.contains(kind));
-            reader.seen.listed.extend(kinds);
-        }
-    }
 }

@@ -6,8 +6,7 @@ use crate::observed::{
     Attachment, Claim, Class, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Observation, Pod,
     ResourceQuota, Situation, Volume, VolumeStatus, When, Workload, text,
 };
-use crate::syntax::json::Json;
-use crate::syntax::lines::Line;
+use crate::syntax::yaml::parse_json;
 
 /// One object that was read, so that whoever follows a cluster reads only what has changed.
 #[derive(Clone, Debug)]
@@ -34,9 +33,11 @@ impl Resource {
     /// Reads an object in JSON; `None` if no answer can rest on it.
     #[must_use]
     pub fn read(json: &str) -> Option<Resource> {
+        // JSON strings may contain a few characters that YAML forbids. This also joins all lines into one.
+        let json =
+            json.replace(|next: char| next.is_control() || matches!(next, '\u{fffe}' | '\u{ffff}'), " ");
         // Line 0 is no line: nobody has a text to look it up in.
-        let lines = [Line { number: 0, text: json.into() }];
-        let node = Json::new(&lines, (0, 0)).value(0);
+        let node = parse_json(&json, 0).ok()?;
         let mut seen = Situation::default();
         Some(Resource(match Kind::named(manifest::take(&node, &mut seen)) {
             Kind::Pod => Facts::Pod(seen.pods.into_last()?.into()),
@@ -130,5 +131,17 @@ impl Situation {
         }
         seen.settle(1);
         seen
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Resource;
+
+    #[test]
+    fn an_object_with_unprintable_characters_is_not_dropped() {
+        let note = "\u{7f}\u{85}\u{9f}\u{2028}\u{feff}\u{ffff}\\u0000";
+        let json = format!(r#"{{"kind":"Pod","metadata":{{"name":"a","annotations":{{"note":"{note}"}}}}}}"#);
+        assert!(Resource::read(&json).is_some());
     }
 }

@@ -3,7 +3,7 @@
 use super::event;
 use crate::message::Message;
 use crate::observed::{Event, Fact, Kind, Situation, When, Workload, fact, parsed};
-use crate::syntax::time::age;
+use crate::syntax::time::parse_age;
 
 /// The names of the columns, and where each begins.
 #[derive(Clone, Debug)]
@@ -193,7 +193,7 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
         let there = header.columns.iter().any(|(_, name)| name == column);
         said(column).or_else(|| there.then(|| fact("", number))?)
     };
-    let made = When::ago(get("AGE").and_then(age));
+    let made = When::ago(get("AGE").and_then(parse_age));
     macro_rules! into {
         ($object:expr, $($field:ident: $value:expr),* $(,)?) => {{
             let object = $object;
@@ -301,7 +301,7 @@ pub(crate) fn headless(line: &str) -> Option<Header> {
         {
             "NAME STATUS VOLUME CAPACITY ACCESSMODES STORAGECLASS AGE"
         }
-        [name, "Pending", class, time] if named(name) && named(class) && age(time).is_some() => {
+        [name, "Pending", class, time] if named(name) && named(class) && parse_age(time).is_some() => {
             "NAME STATUS VOLUME STORAGECLASS AGE"
         }
         _ => return None,

@@ -12,6 +12,8 @@ pub(crate) struct Line<'t> {
     pub(crate) number: u32,
     /// Its text, with its indentation and without blanks at the end.
     pub(crate) text: Cow<'t, str>,
+    /// The line before cleaning, without trailing whitespace.
+    pub(crate) raw: &'t str,
 }
 
 impl Line<'_> {
@@ -30,8 +32,10 @@ impl Line<'_> {
 /// what stands on its two sides was copied apart.
 pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    let mut lines: Vec<Line<'_>> =
-        (1..).zip(text.split('\n')).map(|(number, line)| Line { number, text: plain(line) }).collect();
+    let mut lines: Vec<Line<'_>> = (1..)
+        .zip(text.split('\n'))
+        .map(|(number, line)| Line { number, text: plain(line), raw: line.trim_end() })
+        .collect();
     let stamped = lines.iter().filter(|line| stamp(&line.text) > 0).count();
     // Log lines have their time in front, too, and keep it: only a paste in which nearly every
     // line has one came through a tool that put it there.
@@ -65,7 +69,8 @@ fn plain(line: &str) -> Cow<'_, str> {
     if let Some(code) =
         bare.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).filter(|code| !code.contains('`'))
     {
-        return Cow::Owned(code.into());
+        // The indentation is kept, because the line may be part of a block scalar in YAML.
+        return Cow::Owned([&text[..text.len() - bare.len()], code].concat());
     }
     text
 }

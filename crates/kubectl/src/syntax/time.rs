@@ -1,84 +1,86 @@
-//! Ages and dates as kubectl, components and logs write them.
+//! Parses the durations and timestamps that kubectl and the Kubernetes components print.
 
-/// `5m38s`, `2d`, `4d15h`, `90s`: seconds.
-pub(crate) fn age(text: &str) -> Option<u64> {
-    let mut seconds = 0_u64;
-    let mut number = None;
-    for byte in text.bytes() {
-        match byte {
-            b'0'..=b'9' => {
-                number =
-                    Some(number.unwrap_or(0_u64).saturating_mul(10).saturating_add(u64::from(byte - b'0')))
-            }
-            _ => {
-                let unit = match byte {
-                    b's' => 1,
-                    b'm' => 60,
-                    b'h' => 3600,
-                    b'd' => 86_400,
-                    b'y' => 31_536_000,
-                    _ => return None,
-                };
-                seconds = seconds.saturating_add(number.take()?.saturating_mul(unit));
-            }
+use jiff::Timestamp;
+use jiff::civil::DateTime;
+use jiff::fmt::rfc2822::DateTimeParser;
+use jiff::tz::Offset;
+
+/// Parses a value of kubectl's `AGE` column, such as `5m38s` or `4d15h`, into seconds.
+pub(crate) fn parse_age(text: &str) -> Option<u64> {
+    let mut seconds = None;
+    for part in text.split_inclusive(|next: char| !next.is_ascii_digit()) {
+        let (count, unit) = part.split_at_checked(part.len() - 1)?;
+        let unit = match unit {
+            "s" => 1,
+            "m" => 60,
+            "h" => 3600,
+            "d" => 86_400,
+            // As in `HumanDuration` (k8s.io/apimachinery), a year is 365 days.
+            "y" => 365 * 86_400,
+            _ => return None,
+        };
+        seconds = Some(count.parse::<u64>().ok()?.saturating_mul(unit).saturating_add(seconds.unwrap_or(0)));
+    }
+    seconds
+}
+
+/// Parses `2026-12-24T17:57:21Z`, or Go's default format `2026-12-24 17:57:21 +0900 JST`, into Unix seconds.
+/// A timestamp without an offset is taken to be in UTC.
+pub(crate) fn parse_timestamp(text: &str) -> Option<i64> {
+    let mut words = text.split(' ');
+    match (words.next()?, words.next(), words.next()) {
+        (date, Some(time), Some(offset)) if offset.starts_with(['+', '-']) => {
+            parse_rfc3339(&format!("{date}T{time}{offset}"))
         }
+        (date, Some(time), _) if !date.contains('T') => parse_rfc3339(&format!("{date}T{time}")),
+        (timestamp, ..) => parse_rfc3339(timestamp),
     }
-    (number.is_none() && !text.is_empty()).then_some(seconds)
 }
 
-/// `2026-12-24T17:57:21Z`, with or without parts of a second: seconds since 1970.
-pub(crate) fn date(text: &str) -> Option<i64> {
-    let number = |from: usize, to: usize| text.get(from..to)?.parse::<i64>().ok();
-    let marks = text.as_bytes();
-    if marks.get(4) != Some(&b'-') || !matches!(marks.get(10), Some(b'T' | b' ')) {
+fn parse_rfc3339(text: &str) -> Option<i64> {
+    // Rejects a truncated timestamp, which jiff would complete with zeros.
+    if text.len() < "2026-12-24T17:57:21".len() {
         return None;
     }
-    let (year, month, day) = (number(0, 4)?, number(5, 7)?, number(8, 10)?);
-    let seconds = number(11, 13)? * 3600 + number(14, 16)? * 60 + number(17, 19)?;
-    Some(days(year, month, day)? * 86_400 + seconds)
+    let in_utc = || Offset::UTC.to_timestamp(text.parse::<DateTime>().ok()?).ok();
+    text.parse().ok().or_else(in_utc).map(Timestamp::as_second)
 }
 
-/// `Thu, 24 Dec 2026 17:57:21 +0000`, as `kubectl describe` writes it: seconds since 1970.
-pub(crate) fn written_out(text: &str) -> Option<i64> {
-    let mut words = text.split_whitespace().skip(1);
-    let day = words.next()?.parse().ok()?;
-    let names = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
-    let month = words.next()?;
-    let month = (1..).zip(names).find(|(_, name)| *name == month)?.0;
-    let year = words.next()?.parse().ok()?;
-    let mut clock = words.next()?.split(':').map(|part| part.parse::<i64>().ok());
-    let seconds = clock.next()?? * 3600 + clock.next()?? * 60 + clock.next()??;
-    let zone: i64 = words.next().and_then(|zone| zone.parse().ok()).unwrap_or(0);
-    Some(days(year, month, day)? * 86_400 + seconds - (zone / 100 * 3600 + zone % 100 * 60))
-}
-
-/// Days since 1970 in the Gregorian calendar.
-fn days(year: i64, month: i64, day: i64) -> Option<i64> {
-    if !(1970..=9999).contains(&year) || !(1..=12).contains(&month) || !(1..=31).contains(&day) {
-        return None;
-    }
-    // The year begins in March, so that a leap day is its last.
-    let year = if month <= 2 { year - 1 } else { year };
-    let of_year = (153 * ((month + 9) % 12) + 2) / 5 + day - 1;
-    Some(year * 365 + year / 4 - year / 100 + year / 400 + of_year - 719_468)
+/// Parses `Thu, 24 Dec 2026 17:57:21 +0000`, the format of `kubectl describe`, into Unix seconds.
+pub(crate) fn parse_rfc2822(text: &str) -> Option<i64> {
+    // Hand-edited input often has the wrong weekday, and a table row has further columns.
+    let date = Vec::from_iter(text.split_whitespace().take(6)).join(" ");
+    DateTimeParser::new().relaxed_weekday(true).parse_timestamp(date).ok().map(Timestamp::as_second)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{age, date, written_out};
+    use super::{parse_age, parse_rfc2822, parse_timestamp};
 
     #[test]
-    fn ages() {
+    fn ages_are_parsed_into_seconds() {
         assert_eq!(
-            ["5m38s", "4d15h", "0s", "<unknown>", "", "12"].map(age),
-            [Some(338), Some(399_600), Some(0), None, None, None]
+            ["5m38s", "4d15h", "0s", "<unknown>", "", "12", "5分"].map(parse_age),
+            [Some(338), Some(399_600), Some(0), None, None, None, None]
         );
     }
 
     #[test]
-    fn dates() {
-        assert_eq!(date("1970-01-01T00:00:00Z"), Some(0));
-        assert_eq!(date("2024-02-29T00:00:01.5Z"), Some(1_709_164_801));
-        assert_eq!(written_out("Thu, 29 Feb 2024 01:00:01 +0100"), Some(1_709_164_801));
+    fn utc_offsets_are_honored() {
+        assert_eq!(parse_timestamp("1970-01-01T00:00:00Z"), Some(0));
+        for text in [
+            "2024-02-29T00:00:01.5Z",
+            "2024-02-29T09:00:01+09:00",
+            "2024-02-28 19:00:01 -0500 EST",
+            "2024-02-29 00:00:01",
+        ] {
+            assert_eq!(parse_timestamp(text), Some(1_709_164_801), "{text}");
+        }
+        assert_eq!(parse_rfc2822("Thu, 29 Feb 2024 01:00:01 +0100"), Some(1_709_164_801));
+    }
+
+    #[test]
+    fn impossible_and_truncated_timestamps_are_rejected() {
+        assert_eq!(["2023-02-29T00:00:00Z", "2024-02-29T10", "2024-02-29"].map(parse_timestamp), [None; 3]);
     }
 }

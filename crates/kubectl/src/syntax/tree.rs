@@ -1,45 +1,44 @@
-//! What YAML and JSON have in common: maps, lists and texts, each with its line.
+//! The tree of a YAML or JSON document, with the input line of every node.
 //!
-//! The types of `k8s-openapi` are not used here: they want a whole object, and keep no lines. A
-//! paste is cut off anywhere, and an answer says on which lines it rests.
+//! The types of `k8s-openapi` do not fit here: they need a complete object and keep no positions, whereas pasted
+//! input may be truncated anywhere and a diagnosis cites the lines that it is based on.
 
 use std::borrow::Cow;
 
-/// A value, and where it begins.
+/// A value and its position.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Node<'t> {
+    /// The 1-based input line. For a value in a mapping, the line of its key.
     pub(crate) line: u32,
     pub(crate) value: Value<'t>,
 }
 
-/// What a value is. Numbers and truths are texts: who asks for them reads them.
+/// A YAML or JSON value. Numbers and booleans are kept as text; see [`Node::parsed_at`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) enum Value<'t> {
-    /// `null`, or cut off.
     #[default]
-    Nothing,
+    Null,
     Text(Cow<'t, str>),
     List(Vec<Node<'t>>),
-    Map(Vec<(Cow<'t, str>, Node<'t>)>),
+    Map(Vec<Entry<'t>>),
 }
 
-/// The deepest nesting that is read; objects of Kubernetes have some 15 levels.
-pub(crate) const DEEPEST: usize = 60;
+/// A key of a mapping and its value.
+pub(crate) type Entry<'t> = (Cow<'t, str>, Node<'t>);
 
 impl<'t> Node<'t> {
     pub(crate) fn new(line: u32, value: Value<'t>) -> Node<'t> {
         Node { line, value }
     }
 
-    /// The value below these keys, such as `["metadata", "name"]`.
-    pub(crate) fn at(&self, keys: &[&str]) -> Option<&Node<'t>> {
-        keys.iter().try_fold(self, |node, key| match &node.value {
-            Value::Map(pairs) => pairs.iter().find(|(name, _)| name == key).map(|(_, node)| node),
-            _ => None,
+    /// The node at a path, such as `["metadata", "name"]`.
+    pub(crate) fn at(&self, path: &[&str]) -> Option<&Node<'t>> {
+        path.iter().try_fold(self, |node, wanted| {
+            node.pairs().iter().find(|(key, _)| key == wanted).map(|(_, value)| value)
         })
     }
 
-    /// Its text, if it is one and not empty.
+    /// The text of a non-empty scalar.
     pub(crate) fn text(&self) -> Option<&str> {
         match &self.value {
             Value::Text(text) if !text.is_empty() => Some(text),
@@ -47,17 +46,17 @@ impl<'t> Node<'t> {
         }
     }
 
-    /// The text below these keys.
-    pub(crate) fn text_at(&self, keys: &[&str]) -> Option<&str> {
-        self.at(keys)?.text()
+    /// The text of the non-empty scalar at a path.
+    pub(crate) fn text_at(&self, path: &[&str]) -> Option<&str> {
+        self.at(path)?.text()
     }
 
-    /// The number or truth below these keys.
-    pub(crate) fn parsed_at<N: std::str::FromStr>(&self, keys: &[&str]) -> Option<N> {
-        self.text_at(keys)?.parse().ok()
+    /// The scalar at a path, parsed as a `T`.
+    pub(crate) fn parsed_at<T: std::str::FromStr>(&self, path: &[&str]) -> Option<T> {
+        self.text_at(path)?.parse().ok()
     }
 
-    /// Its items, none if it is no list.
+    /// The items of a sequence. Empty for any other value.
     pub(crate) fn list(&self) -> &[Node<'t>] {
         match &self.value {
             Value::List(items) => items,
@@ -65,19 +64,16 @@ impl<'t> Node<'t> {
         }
     }
 
-    /// The items below these keys.
-    pub(crate) fn list_at(&self, keys: &[&str]) -> &[Node<'t>] {
-        self.at(keys).map_or(&[], Node::list)
+    /// The items of the sequence at a path.
+    pub(crate) fn list_at(&self, path: &[&str]) -> &[Node<'t>] {
+        self.at(path).map_or(&[], Node::list)
     }
 
-    /// Its keys with their values, none if it is no map.
-    pub(crate) fn pairs(&self) -> &[(Cow<'t, str>, Node<'t>)] {
+    /// The entries of a mapping. Empty for any other value.
+    pub(crate) fn pairs(&self) -> &[Entry<'t>] {
         match &self.value {
-            Value::Map(pairs) => pairs,
+            Value::Map(entries) => entries,
             _ => &[],
         }
     }
 }
-
-/// Takes the objects of a document one by one, so that a list of thousands is never held whole.
-pub(crate) type Take<'f, 't> = &'f mut dyn FnMut(Node<'t>);

@@ -1,325 +1,284 @@
-//! YAML as people paste it: objects as kubectl prints them and as they were written by hand, cut
-//! off at both ends. Anchors and tags are not followed.
+//! Builds a [`Node`] tree from one YAML document, using `granit-parser`. JSON is a subset of YAML and takes the
+//! same path.
+//!
+//! Aliases and merge keys are resolved, and tags are ignored.
 
-use super::json::Json;
-use super::lines::Line;
-use super::tree::{DEEPEST, Node, Take, Value};
+use crate::syntax::tree::{Entry, Node, Value};
+use granit_parser::{Event, Marker, Parser, ScalarStyle, StrInput};
 use std::borrow::Cow;
+use std::collections::{HashMap, HashSet};
 
-/// Reads blocks by their indentation.
-pub(crate) struct Yaml<'t> {
-    lines: &'t [Line<'t>],
-    /// The next line, as an index.
-    pub(crate) at: usize,
-    /// Where in that line to go on, behind a dash.
-    column: Option<usize>,
+/// The maximum nesting of collections. Kubernetes objects have about 15 levels.
+const MAX_DEPTH: usize = 64;
+
+/// The memory that anchors and aliases may copy, which stops a "billion laughs" attack.
+const MAX_ALIAS_BYTES: usize = 32 << 20;
+
+/// The result of parsing a document.
+pub(crate) struct Parsed<'t> {
+    /// The root node. After a syntax error, the part that was parsed before it.
+    pub(crate) root: Node<'t>,
+    /// The line at which parsing stopped, because of a syntax error or [`MAX_DEPTH`].
+    pub(crate) error_line: Option<u32>,
+    /// The lines of values that are missing from `root`: unknown or oversized aliases, duplicate keys, and keys
+    /// that are not strings.
+    pub(crate) skipped_lines: Vec<u32>,
 }
 
-/// What stands on a line.
-struct Next<'t> {
-    indent: usize,
-    text: &'t str,
-    number: u32,
+/// Parses the documents of one input, which share a budget for alias expansion.
+#[derive(Default)]
+pub(crate) struct Loader {
+    alias_bytes: usize,
 }
 
-impl<'t> Next<'t> {
-    fn dash(&self) -> bool {
-        self.text == "-" || self.text.starts_with("- ")
-    }
-}
-
-/// Whether a line begins a document of Kubernetes.
-pub(crate) fn begins(line: &Line<'_>) -> bool {
-    let bare = line.bare();
-    let bare = bare.strip_prefix("- ").unwrap_or(bare).trim_start();
-    let Some((key, rest)) = bare.split_once(':') else { return false };
-    let alone = rest.trim().is_empty();
-    match key {
-        "apiVersion" | "kind" => rest.starts_with(' ') && !rest.trim().contains(' '),
-        "metadata" | "spec" | "status" | "items" => alone || rest.trim() == "[]",
-        _ => false,
-    }
-}
-
-/// The key of a line and what stands behind its colon.
-fn key(text: &str) -> Option<(Cow<'_, str>, usize)> {
-    let quote = text.chars().next().filter(|letter| matches!(letter, '"' | '\''));
-    if let Some(quote) = quote {
-        let end = text[1..].find(quote)? + 1;
-        let rest = &text[end + 1..];
-        return rest.starts_with(':').then(|| (text[1..end].into(), end + 2));
-    }
-    let mut from = 0;
-    loop {
-        let at = from + text[from..].find(':')?;
-        match text.as_bytes().get(at + 1) {
-            None | Some(b' ') => return Some((text[..at].into(), at + 1)),
-            _ => from = at + 1,
-        }
-    }
-}
-
-impl<'t> Yaml<'t> {
-    pub(crate) fn new(lines: &'t [Line<'t>], at: usize) -> Yaml<'t> {
-        Yaml { lines, at, column: None }
-    }
-
-    fn peek(&mut self) -> Option<Next<'t>> {
-        loop {
-            let line = self.lines.get(self.at)?;
-            let indent = self.column.unwrap_or_else(|| line.indent());
-            let text = line.text.get(indent..).unwrap_or_default();
-            if !text.is_empty() && !text.starts_with('#') {
-                return Some(Next { indent, text, number: line.number });
-            }
-            self.next_line();
-        }
-    }
-
-    fn next_line(&mut self) {
-        (self.at, self.column) = (self.at + 1, None);
-    }
-
-    /// The objects of the document that begins here, up to a line that is no YAML of Kubernetes.
-    pub(crate) fn objects(&mut self, take: Take<'_, 't>) {
-        while let Some(next) = self.peek() {
-            if next.text == "---" || next.text == "..." {
-                self.next_line();
-            } else if next.dash() {
-                self.items(next.indent, 1, take);
-            } else if continues(next.text) {
-                let mut pairs = Vec::new();
-                let line = next.number;
-                self.pairs(next.indent, 0, &mut pairs, Some(take));
-                take(Node::new(line, Value::Map(pairs)));
-            } else {
-                return;
-            }
-        }
-    }
-
-    fn items(&mut self, indent: usize, depth: usize, take: Take<'_, 't>) {
-        while let Some(next) = self.peek().filter(|next| next.indent == indent && next.dash()) {
-            let bare = next.text[1..].trim_start();
-            if bare.is_empty() {
-                self.next_line();
-            } else {
-                self.column = Some(indent + next.text.len() - bare.len());
-            }
-            take(self.block(indent + 1, depth + 1));
-        }
-    }
-
-    /// What is indented at least so far.
-    fn block(&mut self, least: usize, depth: usize) -> Node<'t> {
-        let Some(next) = self.peek().filter(|next| next.indent >= least) else { return Node::default() };
-        let value = if depth > DEEPEST {
-            self.skip(least);
-            Value::Nothing
-        } else if next.dash() {
-            let mut items = Vec::new();
-            self.items(next.indent, depth, &mut |item| items.push(item));
-            Value::List(items)
-        } else if next.text.starts_with(['{', '[']) || key(next.text).is_none() {
-            self.inline(next.indent, next.indent, depth)
-        } else {
-            let mut pairs = Vec::new();
-            self.pairs(next.indent, depth, &mut pairs, None);
-            Value::Map(pairs)
+impl Loader {
+    /// Parses `text`, which starts on line `first_line` of the input.
+    pub(crate) fn parse<'t>(&mut self, text: &'t str, first_line: u32) -> Parsed<'t> {
+        let options = granit_parser::options! {
+            emit_comments: false,
+            emit_unresolved_aliases: true,
+            flow_nesting_limit: MAX_DEPTH,
+            block_nesting_limit: MAX_DEPTH,
         };
-        Node::new(next.number, value)
-    }
-
-    fn skip(&mut self, least: usize) {
-        self.next_line();
-        while self.peek().is_some_and(|next| next.indent >= least) {
-            self.next_line();
+        let mut builder = TreeBuilder {
+            parser: Parser::new_from_str_with_options(text, options),
+            first_line,
+            anchors: HashMap::new(),
+            alias_bytes: &mut self.alias_bytes,
+            error_line: None,
+            skipped_lines: Vec::new(),
+        };
+        let root = builder.next_event().and_then(|(event, line)| builder.node(event, line, 0));
+        let second_root = builder.next_event().map(|(_, line)| line);
+        Parsed {
+            root: root.unwrap_or_default(),
+            error_line: builder.error_line.or(second_root),
+            skipped_lines: builder.skipped_lines,
         }
     }
+}
 
-    /// The pairs of a map. `items` of a document are given away one by one.
-    fn pairs(
-        &mut self,
-        indent: usize,
-        depth: usize,
-        pairs: &mut Vec<(Cow<'t, str>, Node<'t>)>,
-        mut give: Option<Take<'_, 't>>,
-    ) {
-        while let Some(next) = self.peek().filter(|next| next.indent >= indent && !next.dash()) {
-            let top = depth == 0 && next.indent == 0;
-            if top && (!continues(next.text) || again(pairs, next.text)) {
-                return;
-            }
-            let found = if next.indent == indent { key(next.text) } else { None };
-            let Some((name, behind)) = found else {
-                // Damaged: a line that belongs nowhere.
-                self.next_line();
-                continue;
-            };
-            let rest = next.text.get(behind..).unwrap_or_default();
-            let bare = rest.trim_start();
-            if !bare.is_empty() && !bare.starts_with('#') {
-                let column = next.indent + behind + rest.len() - bare.len();
-                let value = self.inline(column, indent + 1, depth);
-                pairs.push((name, Node::new(next.number, value)));
-                continue;
-            }
-            self.next_line();
-            // kubectl does not indent the items of a list.
-            let list = self.peek().is_some_and(|below| below.indent == indent && below.dash());
-            match give.as_deref_mut().filter(|_| name == "items" && (list || self.deeper_dash(indent))) {
-                Some(take) => {
-                    pairs.push((name, Node::new(next.number, Value::Nothing)));
-                    let at = self.peek().map_or(indent, |below| below.indent);
-                    self.items(at, depth + 1, take);
+/// Parses a self-contained JSON value. The error is the line of the first problem.
+pub(crate) fn parse_json(text: &str, first_line: u32) -> Result<Node<'_>, u32> {
+    let parsed = Loader::default().parse(text, first_line);
+    parsed.error_line.or(parsed.skipped_lines.first().copied()).map_or(Ok(parsed.root), Err)
+}
+
+struct TreeBuilder<'l, 't> {
+    parser: Parser<'t, StrInput<'t>>,
+    first_line: u32,
+    anchors: HashMap<usize, (Node<'t>, Size)>,
+    alias_bytes: &'l mut usize,
+    error_line: Option<u32>,
+    skipped_lines: Vec<u32>,
+}
+
+impl<'t> TreeBuilder<'_, 't> {
+    /// The next event that starts or ends a node, and its line. `None` at the end of the text or after an error.
+    fn next_event(&mut self) -> Option<(Event<'t>, u32)> {
+        loop {
+            match self.parser.next()? {
+                Ok((event, span))
+                    if event.is_node() || matches!(event, Event::SequenceEnd | Event::MappingEnd) =>
+                {
+                    return Some((event, self.input_line(&span.start)));
                 }
-                None => {
-                    let mut node = self.block(indent + usize::from(!list), depth + 1);
-                    node.line = next.number;
-                    pairs.push((name, node));
+                Ok(_) => {}
+                Err(error) => {
+                    self.error_line = Some(self.input_line(error.marker()));
+                    return None;
                 }
             }
         }
     }
 
-    fn deeper_dash(&mut self, indent: usize) -> bool {
-        self.peek().is_some_and(|below| below.indent > indent && below.dash())
+    fn input_line(&self, marker: &Marker) -> u32 {
+        let offset = u32::try_from(marker.line().saturating_sub(1)).unwrap_or(u32::MAX);
+        self.first_line.saturating_add(offset)
     }
 
-    /// A value that begins in a line, at a column, with the lines below that belong to it.
-    fn inline(&mut self, column: usize, least: usize, depth: usize) -> Value<'t> {
-        let text = self.lines[self.at].text.get(column..).unwrap_or_default();
-        match text.as_bytes().first() {
-            Some(b'{' | b'[' | b'"' | b'\'') => {
-                let mut json = Json::new(self.lines, (self.at, column));
-                let value = json.value(depth).value;
-                (self.at, self.column) = (json.at.0 + 1, None);
+    /// Builds the node that starts with `event`. Returns `None` for an alias that cannot be expanded.
+    fn node(&mut self, event: Event<'t>, line: u32, depth: usize) -> Option<Node<'t>> {
+        let anchor = event.anchor_id();
+        let value = match event {
+            Event::Scalar(text, style, _, tag) => scalar(text, style == ScalarStyle::Plain && tag.is_none()),
+            Event::SequenceStart(..) => self.sequence(depth + 1),
+            Event::MappingStart(..) => self.mapping(depth + 1),
+            _ => {
+                let Some(value) = event.alias_id().and_then(|id| self.expand(id, depth)) else {
+                    self.skipped_lines.push(line);
+                    return None;
+                };
                 value
             }
-            Some(b'|' | b'>') if text.len() <= 3 => {
-                self.next_line();
-                Value::Text(self.below("", least).into())
-            }
-            _ => {
-                let text = text.split(" #").next().unwrap_or(text).trim_end();
-                self.next_line();
-                let wrapped = self
-                    .lines
-                    .get(self.at)
-                    .is_some_and(|line| line.indent() >= least && !line.text.is_empty());
-                match text {
-                    _ if wrapped => Value::Text(self.below(text, least).into()),
-                    "null" | "~" => Value::Nothing,
-                    _ => Value::Text(text.into()),
-                }
+        };
+        let node = Node::new(line, value);
+        if let Some(id) = anchor {
+            let size = Size::of(&node);
+            if self.reserve(size) {
+                self.anchors.insert(id, (node.clone(), size));
             }
         }
+        Some(node)
     }
 
-    /// A text with the lines that go on with it.
-    fn below(&mut self, begin: &str, least: usize) -> String {
-        let mut text = begin.to_owned();
-        while let Some(line) =
-            self.lines.get(self.at).filter(|line| line.text.is_empty() || line.indent() >= least.max(1))
+    fn sequence(&mut self, depth: usize) -> Value<'t> {
+        let mut items = Vec::new();
+        while let Some((event, line)) = self.next_event()
+            && !matches!(event, Event::SequenceEnd)
         {
-            if !text.is_empty() && !line.text.is_empty() {
-                text.push(' ');
-            }
-            text += line.bare();
-            self.at += 1;
+            items.extend(self.node(event, line, depth));
         }
-        text
+        Value::List(items)
+    }
+
+    fn mapping(&mut self, depth: usize) -> Value<'t> {
+        let mut entries = Vec::new();
+        let mut merged = Vec::new();
+        while let Some((event, line)) = self.next_event()
+            && !matches!(event, Event::MappingEnd)
+        {
+            let is_merge_key = event.scalar() == Some(("<<", ScalarStyle::Plain));
+            let key = self.node(event, line, depth);
+            // A value is cited by the line of its key.
+            let value = self.next_event().and_then(|(event, _)| self.node(event, line, depth));
+            match (key.map(|key| key.value), value) {
+                (_, Some(value)) if is_merge_key => self.merge(value, &mut merged),
+                (Some(Value::Text(key)), Some(value)) => entries.push((key, value)),
+                _ => self.skipped_lines.push(line),
+            }
+        }
+        // kubectl sorts keys, so this check usually avoids the hashing.
+        if !entries.is_sorted_by(|(left, _), (right, _)| left < right) {
+            self.remove_duplicates(&mut entries);
+        }
+        if !merged.is_empty() {
+            let mut keys: HashSet<_> = entries.iter().map(|(key, _)| key.clone()).collect();
+            entries.extend(merged.into_iter().filter(|(key, _)| keys.insert(key.clone())));
+        }
+        Value::Map(entries)
+    }
+
+    /// Keeps the last value of each key, as kubectl does.
+    fn remove_duplicates(&mut self, entries: &mut Vec<Entry<'t>>) {
+        let last_index: HashMap<_, _> = entries.iter().map(|(key, _)| key.clone()).zip(0_usize..).collect();
+        let mut indices = 0..;
+        entries.retain(|(key, value)| {
+            let is_last = last_index.get(key).copied() == indices.next();
+            if !is_last {
+                self.skipped_lines.push(value.line);
+            }
+            is_last
+        });
+    }
+
+    /// Collects the entries under a merge key (<https://yaml.org/type/merge.html>), in order of precedence.
+    fn merge(&mut self, source: Node<'t>, merged: &mut Vec<Entry<'t>>) {
+        match source.value {
+            Value::Map(entries) => merged.extend(entries),
+            Value::List(sources) => sources.into_iter().for_each(|source| self.merge(source, merged)),
+            Value::Null | Value::Text(_) => self.skipped_lines.push(source.line),
+        }
+    }
+
+    /// Copies an anchored value, unless that would exceed a limit.
+    fn expand(&mut self, id: usize, depth: usize) -> Option<Value<'t>> {
+        let size = self.anchors.get(&id)?.1;
+        let allowed = depth + size.depth <= MAX_DEPTH && self.reserve(size);
+        allowed.then(|| self.anchors[&id].0.value.clone())
+    }
+
+    /// Charges a copy to the budget. Returns `false` if it does not fit.
+    fn reserve(&mut self, size: Size) -> bool {
+        let fits = size.bytes <= MAX_ALIAS_BYTES - *self.alias_bytes;
+        if fits {
+            *self.alias_bytes += size.bytes;
+        }
+        fits
     }
 }
 
-/// Whether a line at the left edge can go on with an object: its keys begin small, those of
-/// `kubectl describe` do not.
-fn continues(text: &str) -> bool {
-    let named = |(name, _): (Cow<'_, str>, usize)| {
-        name.starts_with(|letter: char| letter.is_ascii_lowercase())
-            && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
-    };
-    key(text).is_some_and(named)
+/// Converts a scalar. Only one that is `untyped` (neither quoted nor tagged) can be null.
+///
+/// Line breaks and other control characters become spaces, because values are printed on one line of a terminal.
+fn scalar(text: Cow<'_, str>, untyped: bool) -> Value<'_> {
+    if untyped && matches!(&*text, "" | "~" | "null" | "Null" | "NULL") {
+        Value::Null
+    } else if text.contains(char::is_control) {
+        let parts = text.split(char::is_control).map(str::trim).filter(|part| !part.is_empty());
+        Value::Text(Vec::from_iter(parts).join(" ").into())
+    } else {
+        Value::Text(text)
+    }
 }
 
-/// Whether a key comes a second time: another object begins, and the line that keeps them apart
-/// is missing.
-fn again(pairs: &[(Cow<'_, str>, Node<'_>)], text: &str) -> bool {
-    let Some((name, _)) = key(text) else { return false };
-    pairs.iter().any(|(known, _)| *known == name)
+/// The cost of copying a node.
+#[derive(Clone, Copy)]
+struct Size {
+    bytes: usize,
+    depth: usize,
+}
+
+impl Size {
+    fn of(node: &Node<'_>) -> Size {
+        let mut size = Size { bytes: size_of::<Entry<'_>>() + node.text().map_or(0, str::len), depth: 0 };
+        let items = node.list().iter().map(|item| (0, item));
+        let entries = node.pairs().iter().map(|(key, value)| (key.len(), value));
+        for (key_bytes, child) in items.chain(entries) {
+            let child = Size::of(child);
+            size.bytes += key_bytes + child.bytes;
+            size.depth = size.depth.max(child.depth + 1);
+        }
+        size
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Yaml;
-    use crate::syntax::lines::clean;
-    use crate::syntax::tree::Node;
-
-    fn read(text: &str, check: impl Fn(&[Node<'_>], usize)) {
-        let lines = clean(text);
-        let mut all = Vec::new();
-        let mut yaml = Yaml::new(&lines, 0);
-        yaml.objects(&mut |node| all.push(node));
-        check(&all, yaml.at);
-    }
-
-    const LIST: &str = "\
-apiVersion: v1
-items:
-- apiVersion: v1
-  kind: Pod
-  metadata:
-    name: a
-    annotations:
-      big: |
-        {\"x\": 1}
-
-        y: 2
-  spec:
-    volumes:
-    - name: data
-      persistentVolumeClaim: {claimName: \"d\"}
-    modes: [ReadWriteOnce, 'it''s']
-  status:
-    message: 'one: two
-      three'
-    note: four
-      five
-- kind: Node
-kind: List
-";
+    use super::{Loader, parse_json};
 
     #[test]
-    fn a_list_of_kubectl_gives_its_items() {
-        read(LIST, |all, _| {
-            assert_eq!(all.len(), 3);
-            let pod = &all[0];
-            assert_eq!(pod.text_at(&["metadata", "name"]), Some("a"));
-            let volume = &pod.list_at(&["spec", "volumes"])[0];
-            assert_eq!(volume.text_at(&["persistentVolumeClaim", "claimName"]), Some("d"));
-            assert_eq!((volume.line, pod.list_at(&["spec", "modes"])[1].text()), (14, Some("it's")));
-            assert_eq!(pod.text_at(&["status", "message"]), Some("one: two three"));
-            assert_eq!(pod.text_at(&["status", "note"]), Some("four five"));
-            assert_eq!(all[1].text_at(&["kind"]), Some("Node"));
-        });
+    fn json_values_keep_their_lines_and_are_unescaped() {
+        let root = parse_json("{\"a\":1,\n\"b\": [null,\n\"x\\\"\\u0041\\/\\ud83d\\ude00\\n\\u001by\"]}", 7)
+            .unwrap();
+        let items = root.list_at(&["b"]);
+        assert_eq!(root.parsed_at(&["a"]), Some(1));
+        assert_eq!((items[0].text(), items[0].line), (None, 8));
+        assert_eq!((items[1].text(), items[1].line), (Some("x\"A/😀 y"), 9));
     }
 
     #[test]
-    fn it_ends_where_something_else_begins() {
-        read("kind: Pod\nmetadata:\n  name: a\nkind: Pod\nmetadata:\n  name: b\nName:  c\n", |all, at| {
-            let names: Vec<_> = all.iter().map(|node| node.text_at(&["metadata", "name"])).collect();
-            assert_eq!((names, at), (vec![Some("a"), Some("b")], 6));
-        });
+    fn explicit_keys_and_earlier_merges_take_precedence() {
+        let text = "a: &a {x: 1, y: 1}\nb: &b {y: 2, z: 2}\nc:\n  x: 3\n  <<: [*a, *b]\n";
+        let root = Loader::default().parse(text, 1).root;
+        assert_eq!(["x", "y", "z"].map(|key| root.parsed_at(&["c", key])), [Some(3), Some(1), Some(2)]);
+        assert_eq!(root.at(&["c", "z"]).unwrap().line, 2);
     }
 
     #[test]
-    fn any_part_of_it_can_be_read() {
-        for start in 0..LIST.len() {
-            read(&LIST[start..], |_, _| ());
-            read(&LIST[..start], |_, _| ());
+    fn duplicate_keys_and_unknown_or_recursive_aliases_are_reported() {
+        let mut parsed = Loader::default().parse("a: 1\na: 2\nb: *missing\nc: &c [*c]\n", 1);
+        parsed.skipped_lines.sort_unstable();
+        parsed.skipped_lines.dedup();
+        assert_eq!(parsed.root.parsed_at(&["a"]), Some(2));
+        assert_eq!(parsed.skipped_lines, [1, 3, 4]);
+    }
+
+    #[test]
+    fn alias_expansion_is_limited_in_size_and_depth() {
+        for (copies, levels) in [(9, 30), (1, 5000)] {
+            let level = |n: usize| format!("a{n}: &a{n} [{}]\n", format!("*a{},", n - 1).repeat(copies));
+            let text = format!("a0: &a0 lol\n{}name: kept\n", String::from_iter((1..levels).map(level)));
+            let parsed = Loader::default().parse(&text, 1);
+            assert!(!parsed.skipped_lines.is_empty());
+            assert_eq!(parsed.root.text_at(&["name"]), Some("kept"));
         }
-        let deep: String = (0..3000).map(|depth| format!("{}a:\n", " ".repeat(depth))).collect();
-        read(&deep, |_, _| ());
-        read(&"- ".repeat(100_000), |_, _| ());
+    }
+
+    #[test]
+    fn nesting_is_limited() {
+        for opener in ["[", "{\"a\":", "- "] {
+            assert!(Loader::default().parse(&opener.repeat(100_000), 1).error_line.is_some(), "{opener}");
+        }
     }
 }

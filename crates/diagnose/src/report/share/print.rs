@@ -329,10 +329,13 @@ fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Dictionary) -> String {
     for (one, id) in etcd.endpoints.iter().filter(|one| one.up).zip(1..) {
         let (address, error) =
             (names.of(&one.address), if one.leaderless { "etcdserver: no leader" } else { "" });
-        text += &match one.writes {
+        text += &match one.healthy {
             true => format!("{address} is healthy: successfully committed proposal\n"),
             false => {
-                format!("{address}, {id:x}, 0.0.0, 0 B, {}, {}, 0, 0, 0, {error}\n", one.leads, one.learner)
+                format!(
+                    "{address}, {id:x}, 0.0.0, 0 B, {}, {}, 0, 0, 0, {error}\n",
+                    one.is_leader, one.learner
+                )
             }
         };
     }

@@ -133,7 +133,7 @@ fn descend<'n, 't>(object: &'n Node<'t>, path: &str) -> Vec<&'n Node<'t>> {
 fn items<'n, 't>(node: &'n Node<'t>) -> &'n [Node<'t>] {
     match &node.value {
         Value::List(items) => items,
-        Value::Nothing => &[],
+        Value::Null => &[],
         _ => std::slice::from_ref(node),
     }
 }

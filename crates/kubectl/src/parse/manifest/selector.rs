@@ -32,5 +32,5 @@ pub(super) fn requirement(one: &Node<'_>, key_field: &str) -> Option<Requirement
 
 /// Reads a label selector, keeping the difference between `null` (matches nothing) and `{}` (everything).
 pub(super) fn optional_selector(node: Option<&Node<'_>>) -> Option<Vec<Requirement>> {
-    node.filter(|node| node.value != Value::Nothing).map(selector)
+    node.filter(|node| node.value != Value::Null).map(selector)
 }

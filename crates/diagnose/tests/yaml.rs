@@ -1,0 +1,26 @@
+//! The files in `yaml/` are valid spellings of the same manifests: a PVC that names a PV which is too small.
+#![allow(clippy::unwrap_used)]
+
+use std::fs;
+use tsunagu_diagnose::{Cause, Ends, answer};
+use tsunagu_kubectl::read;
+use tsunagu_words::Lang;
+
+#[test]
+fn every_spelling_gives_the_same_diagnosis() {
+    let files = Vec::from_iter(fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/yaml")).unwrap());
+    assert_eq!(files.len(), 25);
+    for file in files {
+        let text = fs::read_to_string(file.unwrap().path()).unwrap();
+        let manifests = text.trim_start_matches('\u{feff}');
+        let surrounded = format!("This is what I applied:\n{manifests}$ kubectl apply -f pvc.yaml\n");
+        for input in [&text, &surrounded] {
+            let observed = read(input);
+            assert!(observed.volumes.get("", "ghost").is_none(), "a string was read as an object:\n{input}");
+            let diagnoses = answer(&observed, Lang::En).answers;
+            let found =
+                diagnoses.iter().any(|one| (one.ends, one.cause) == (Ends::Never, Cause::NoMatchingVolume));
+            assert!(found, "{input}");
+        }
+    }
+}

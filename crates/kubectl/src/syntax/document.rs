@@ -1,0 +1,125 @@
+//! Reads the YAML and JSON documents in an input that may also contain prompts, tables and prose.
+//!
+//! [`boundary`] finds the lines of each document, [`crate::syntax::yaml`] parses them, and [`recovery`] salvages what it can
+//! if they are not well-formed.
+
+mod boundary;
+mod recovery;
+#[cfg(test)]
+mod tests;
+
+pub(crate) use boundary::starts_document;
+
+use crate::syntax::lines::Line;
+use crate::syntax::tree::{Node, Value};
+use crate::syntax::yaml::Loader;
+use boundary::{Extent, Style};
+
+/// One parsed document.
+pub(crate) struct Document<'t> {
+    root: Node<'t>,
+    /// Whether the text ends before the document does.
+    truncated: bool,
+    /// The lines that were left out because they are malformed or exceed a limit.
+    pub(crate) skipped_lines: Vec<u32>,
+}
+
+impl<'t> Document<'t> {
+    /// The items of a List or of a bare sequence, or else the document itself.
+    pub(crate) fn objects(&self) -> &[Node<'t>] {
+        let list = self.root.at(&["items"]).unwrap_or(&self.root);
+        match &list.value {
+            Value::List(items) => items,
+            _ => std::slice::from_ref(&self.root),
+        }
+    }
+
+    /// Whether this is a `List`, or a typed list such as `PodList`.
+    pub(crate) fn is_list(&self) -> bool {
+        self.root.text_at(&["kind"]).is_some_and(|kind| kind.ends_with("List"))
+    }
+
+    /// Whether there is no sign that any part of the document is missing.
+    pub(crate) fn is_complete(&self) -> bool {
+        let has = |key| self.root.at(&[key]).is_some();
+        // kubectl prints the kind of a List after its items, so losing either end separates the two.
+        let is_fragment = if has("kind") {
+            self.is_list() && !has("items")
+        } else {
+            ["items", "metadata", "spec"].into_iter().any(has)
+        };
+        let has_elided_item = self.objects().iter().any(|object| object.text().is_some());
+        !self.truncated && self.skipped_lines.is_empty() && !is_fragment && !has_elided_item
+    }
+}
+
+/// Passes consecutive documents to `visit`, starting where [`starts_document`] is true. Returns the number of lines
+/// that they span.
+///
+/// `unterminated` means that the last line of the input has no line break, so its last word may be cut off.
+pub(crate) fn read_stream(
+    lines: &[Line<'_>],
+    unterminated: bool,
+    loader: &mut Loader,
+    mut visit: impl FnMut(&Document<'_>),
+) -> usize {
+    let mut position = 0;
+    let mut previous = None;
+    while let Some(mut extent) = Extent::find(&lines[position..], previous) {
+        let rest = &lines[position..];
+        let may_be_cut = unterminated
+            && extent.style == Style::Block
+            && extent.end == rest.len()
+            && rest.last().is_some_and(|line| !boundary::has_complete_value(&line.text));
+        extent.end -= usize::from(may_be_cut);
+        read_document(rest, &extent, may_be_cut, loader, &mut visit);
+        position += extent.end;
+        if may_be_cut {
+            return position;
+        }
+        previous = Some(extent.style);
+    }
+    position + boundary::count_separators(&lines[position..])
+}
+
+fn read_document(
+    lines: &[Line<'_>],
+    extent: &Extent,
+    truncated: bool,
+    loader: &mut Loader,
+    visit: &mut impl FnMut(&Document<'_>),
+) {
+    let body = &lines[extent.body..extent.end];
+    let lines = &lines[extent.start..extent.end];
+    let first_line = lines.first().map_or(0, |line| line.number);
+    let mut try_parse = |text: &str, truncated: bool| {
+        let parsed = loader.parse(text, first_line);
+        if parsed.error_line.is_none() {
+            visit(&Document { root: parsed.root, truncated, skipped_lines: parsed.skipped_lines });
+        }
+        parsed.error_line.is_none()
+    };
+
+    let text = join(lines.iter().map(|line| &*line.text));
+    if try_parse(&text, truncated) {
+        return;
+    }
+    // Cleaning replaces typographic quotes, which breaks a string that really contains them.
+    if lines.iter().any(|line| line.raw != line.text)
+        && try_parse(&join(lines.iter().map(|line| line.raw)), truncated)
+    {
+        return;
+    }
+    if extent.style == Style::Flow
+        && recovery::close_brackets(&text).is_some_and(|text| try_parse(&text, true))
+    {
+        return;
+    }
+    let text = join(body.iter().map(|line| &*line.text));
+    let (root, skipped_lines) = recovery::salvage(&text, body.first().map_or(0, |line| line.number), loader);
+    visit(&Document { root, truncated: true, skipped_lines });
+}
+
+fn join<'l>(lines: impl Iterator<Item = &'l str>) -> String {
+    lines.flat_map(|line| [line, "\n"]).collect()
+}
