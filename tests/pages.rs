@@ -5,9 +5,10 @@ mod html;
 
 use html::{count, html, lesson};
 use tsunagu_lessons::permalink;
-use tsunagu_web::lesson::LESSONS;
+use tsunagu_ui::style::PAGE_STYLE;
+use tsunagu_web::lessons::LESSONS;
 use tsunagu_web::page::{Page, PageProps, Route};
-use tsunagu_web::style::{PAGE_STYLE, STYLE};
+use tsunagu_web::style::stylesheet;
 use tsunagu_words::Lang;
 
 #[test]
@@ -102,7 +103,7 @@ fn below_a_lesson_stand_its_rules_with_their_sources() {
     for (at, one) in LESSONS.iter().enumerate() {
         let route = Route::Lesson { lesson: one.slug.to_owned(), state: String::new() };
         let html = html::<Page>(PageProps { lang: Lang::En, theme: "auto", route });
-        for rule in (tsunagu_web::article::ARTICLES[at].rules)(Lang::En) {
+        for rule in (tsunagu_web::lessons::ARTICLES[at].rules)(Lang::En) {
             assert!(html.contains(&format!("<code>{}</code>", rule.slug)), "{}: {}", one.slug, rule.slug);
         }
     }
@@ -111,7 +112,7 @@ fn below_a_lesson_stand_its_rules_with_their_sources() {
 /// A property that nobody sets is no colour at all: a box is black, a badge has no ground.
 #[test]
 fn every_custom_property_that_a_style_sheet_uses_is_set() {
-    let sheet = [STYLE, PAGE_STYLE].concat();
+    let sheet = stylesheet() + PAGE_STYLE;
     for kind in ["own", "tsunagu"] {
         let uses: Vec<&str> = sheet.split(&format!("var(--{kind}-")).skip(1).collect();
         assert!(uses.len() > 10, "{kind}");

@@ -4,7 +4,7 @@
 
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
-use tsunagu_web::lesson::{LessonView, LessonViewProps};
+use tsunagu_web::lessons::{LessonView, LessonViewProps};
 use tsunagu_words::Lang;
 use yew::{BaseComponent, Callback, LocalServerRenderer};
 

@@ -3,9 +3,10 @@
 
 use futures::executor::block_on;
 use std::{env, error::Error, fs, path::Path};
-use tsunagu_web::lesson::{LESSONS, LessonView, LessonViewProps};
+use tsunagu_ui::style::PAGE_STYLE;
+use tsunagu_web::lessons::{LESSONS, LessonView, LessonViewProps};
 use tsunagu_web::page::{Page, PageProps};
-use tsunagu_web::style::{PAGE_STYLE, STYLE};
+use tsunagu_web::style::stylesheet;
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
@@ -31,7 +32,10 @@ fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
         both += &format!(r#"<div lang="{tag}">{page}<p class="page loading">{loading}</p></div>"#);
     }
     let html = [before, place, &notices, &both, after].concat();
-    fs::write(&index, html.replace("</head>", &format!("<style>{STYLE}{PAGE_STYLE}</style></head>")))?;
+    fs::write(
+        &index,
+        html.replace("</head>", &format!("<style>{}{PAGE_STYLE}</style></head>", stylesheet())),
+    )?;
     Ok(())
 }
 
@@ -39,7 +43,7 @@ fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
 fn embed(folder: &Path) -> Result<(), Box<dyn Error>> {
     let snippets = folder.join("snippets");
     fs::create_dir_all(&snippets)?;
-    fs::write(folder.join("tsunagu.css"), STYLE)?;
+    fs::write(folder.join("tsunagu.css"), stylesheet())?;
     let mut pictures = serde_json::Map::new();
     for lesson in LESSONS {
         for lang in Lang::ALL {
@@ -55,7 +59,7 @@ fn embed(folder: &Path) -> Result<(), Box<dyn Error>> {
             pictures.insert(format!("{slug}.{lang}"), picture.into());
         }
     }
-    let style = serde_json::to_string(&bare(STYLE))?;
+    let style = serde_json::to_string(&bare(&stylesheet()))?;
     let pictures = serde_json::to_string_pretty(&pictures)?;
     let module = format!("export const style = {style};\n\nexport const pictures = {pictures};\n");
     fs::write(folder.join("pictures.js"), module)?;

@@ -1,7 +1,6 @@
 //! What stands below a lesson, for the curious: what does not fit on one screen, and the rules with where they are written.
 
 use crate::lesson::Lesson;
-use crate::{blackout, late_binding, node_death, quorum, reclaim, rule_book, volumes};
 use tsunagu_model::Source;
 use tsunagu_words::{Lang, Listing};
 use yew::prelude::*;
@@ -19,17 +18,6 @@ pub struct Article {
     /// What stands below it: what is worth knowing and does not fit on one screen.
     pub more: fn(Lang) -> Html,
 }
-
-/// One for each of [`LESSONS`](crate::lesson::LESSONS), in their order.
-pub const ARTICLES: &[Article] = &[
-    volumes::ARTICLE,
-    node_death::ARTICLE,
-    rule_book::ARTICLE,
-    reclaim::ARTICLE,
-    late_binding::ARTICLE,
-    quorum::ARTICLE,
-    blackout::ARTICLE,
-];
 
 /// A rule and where it is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

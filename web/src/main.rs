@@ -7,7 +7,7 @@ use yew::Renderer;
 
 fn main() {
     let root = document_element();
-    // `first.js` has told the root what the reader prefers, before anything was seen.
+    // `preferences.js` has told the root what the reader prefers, before anything was seen.
     let lang = Lang::from_tag(&root.get_attribute("lang").unwrap_or_default());
     let asked = root.get_attribute("data-theme").unwrap_or_default();
     let theme = THEMES.into_iter().find(|theme| *theme == asked).unwrap_or(THEMES[0]);

@@ -1,13 +1,12 @@
 //! The page around the lessons: where one is, in which language, how bright.
 
-use crate::article::{ARTICLES, Article, article};
-use crate::lesson::{LESSONS, LessonEvent, LessonView};
-use crate::parts::Brand;
-use crate::parts::Terminal;
-use crate::terminal;
+use crate::article::{Article, article};
+use crate::lesson::LessonEvent;
+use crate::lessons::{ARTICLES, LESSONS, LessonView, terminal};
 use crate::why::{Why, linked, preload};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
+use tsunagu_ui::components::{Brand, Terminal};
 use tsunagu_words::{Lang, Listing, bad_link, why};
 use yew::prelude::*;
 

@@ -1,35 +1,32 @@
 //! A field for what `kubectl` or `etcdctl` said, and beside it what waits, for what, and until when.
 
 mod answer;
+mod etcd_members;
 mod evidence;
 mod examples;
 mod field;
-mod happen;
+mod highlights;
 mod input;
-mod judge;
 mod link;
-mod long;
-mod marks;
-mod members;
+mod markdown;
+mod query;
 mod quorum;
-mod ticket;
+mod virtualized_text;
 mod worker;
 
 pub(crate) use answer::AnswerView;
-pub use answer::{headline, instructions, shape, slug};
-pub use happen::Happen;
-pub use judge::respond;
 pub(crate) use link::linked;
+pub use query::respond;
 pub(crate) use worker::preload;
 
 use crate::article::code;
+use etcd_members::Members;
 use evidence::Evidence;
 use examples::Examples;
 use field::Field;
 use input::Input;
-use judge::{Judged, Question};
 use link::Share;
-use members::Members;
+use query::{Judged, Question};
 use std::rc::Rc;
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
@@ -79,7 +76,7 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
             example.set(text);
         });
     let judged = reply.clone().flatten().filter(|_| input.is_some());
-    let marks = judged.as_deref().and_then(Judged::answer).map(marks::Marks::of).unwrap_or_default();
+    let marks = judged.as_deref().and_then(Judged::answer).map(highlights::Marks::of).unwrap_or_default();
     let answered = |input: &Rc<Input>, judged: &Judged| {
         let Some(answer) = judged.answer() else {
             return html! { <p class="nothing">{ code(Label::Nothing.text(lang)) }</p> };

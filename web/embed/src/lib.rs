@@ -3,7 +3,8 @@
 use gloo::utils::window;
 use js_sys::Function;
 use serde::Deserialize;
-use tsunagu_web::lesson::{LessonEvent, LessonView, LessonViewProps};
+use tsunagu_web::lesson::LessonEvent;
+use tsunagu_web::lessons::{LessonView, LessonViewProps};
 use tsunagu_words::Lang;
 use wasm_bindgen::prelude::*;
 use web_sys::{CustomEvent, CustomEventInit, Element};

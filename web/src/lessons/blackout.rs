@@ -1,23 +1,23 @@
 //! Something disappears tonight: who can still write, who is served, and when it is all as before.
 
-mod demo;
+mod hint;
 mod impact;
 mod losses;
-mod next;
 mod plan;
+mod reducer;
 
-pub(crate) use demo::world;
+pub(crate) use reducer::world;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use crate::parts::{Choice, ChoiceOption, Tools, Verdict};
-use demo::{Action, Demo};
+use hint::next;
 use impact::Impact;
 use losses::Losses;
-use next::next;
 use plan::Plan;
+use reducer::{Action, Demo};
 use tsunagu_lessons::blackout::state::{self, Lasts, Press, Saved};
 use tsunagu_lessons::blackout::{Example, Rule};
+use tsunagu_ui::components::{Choice, ChoiceOption, Tools, Verdict};
 use tsunagu_words::blackout::{self as words, Label};
 use tsunagu_words::{Listing, Tone};
 use yew::prelude::*;

@@ -1,19 +1,19 @@
 //! Late binding: a volume that comes into a pod that already runs, and has to leave it before the pod ends.
 
-mod demo;
 mod frame;
 mod notes;
+mod reducer;
 mod volume;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use crate::parts::{Button, Icon, Shape, Tools, Verdict};
-use demo::{Action, Demo};
 use frame::Frame;
 use notes::Notes;
+use reducer::{Action, Demo};
 use std::rc::Rc;
 use tsunagu_lessons::late_binding::{self, Change, Outcome, Step};
 use tsunagu_model::sandbox::Rule;
+use tsunagu_ui::components::{Button, Icon, Shape, Tools, Verdict};
 use tsunagu_words::Listing;
 use tsunagu_words::sandbox::{self as words, Label};
 use yew::prelude::*;

@@ -1,16 +1,15 @@
 //! A node dies. When does its pod run again, what does everything wait for, and what does each way out cost?
 
 mod combinations;
-mod demo;
 mod picture;
+mod reducer;
 mod remedies;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use crate::parts::{Choice, ChoiceOption, Command, Tools, Verdict};
 use combinations::Combinations;
-use demo::{Action, Answer, Demo};
 use picture::Picture;
+use reducer::{Action, Answer, Demo};
 use remedies::Remedies;
 use std::rc::Rc;
 use tsunagu_lessons::node_death::history::WAITS;
@@ -18,6 +17,7 @@ use tsunagu_lessons::node_death::{self, GUESSES, LATEST, Saved};
 use tsunagu_model::cluster::small::{Failure, Outage, Workload};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
+use tsunagu_ui::components::{Choice, ChoiceOption, Command, Tools, Verdict};
 use tsunagu_words::node_death::{self as words, Label};
 use tsunagu_words::{Lang, Listing, cluster};
 use web_sys::HtmlInputElement;

@@ -1,25 +1,25 @@
 //! Where the votes are: which loss stops all writes.
 
 mod article;
-mod demo;
 mod diagram;
-mod next;
+mod hint;
 mod picture;
+mod reducer;
 mod site;
 mod votes;
 
-pub(crate) use demo::toggle;
 pub(crate) use picture::Picture;
+pub(crate) use reducer::toggle;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use crate::parts::{Choice, ChoiceOption, Log, LogLine, Tools, Verdict};
 use article::Background;
-use demo::{Action, Demo, PLACEMENTS};
-use next::Next;
+use hint::Next;
+use reducer::{Action, Demo, PLACEMENTS};
 use std::rc::Rc;
 use tsunagu_lessons::quorum::{LESSON as SLUG, Plan, Text};
 use tsunagu_model::quorum::{Rule, World};
+use tsunagu_ui::components::{Choice, ChoiceOption, Log, LogLine, Tools, Verdict};
 use tsunagu_words::quorum::{self as words, Label};
 use tsunagu_words::{Lang, Listing, volume};
 use yew::prelude::*;

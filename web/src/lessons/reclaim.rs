@@ -1,15 +1,15 @@
 //! A claim is deleted: does its data go with it, and does a new claim of that name get it back?
 
-mod demo;
+mod reducer;
 mod volume;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use crate::parts::{Button, Choice, ChoiceOption, Icon, Shape, Tools, Verdict};
-use demo::{Action, Demo, Next};
+use reducer::{Action, Demo, Next};
 use tsunagu_lessons::reclaim::{self as link, FIRST, Press};
 use tsunagu_model::cluster::{PodPhase, Rule, VolumePhase};
 use tsunagu_model::volume::Reclaim;
+use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape, Tools, Verdict};
 use tsunagu_words::reclaim::{self as words, Label};
 use tsunagu_words::{Listing, Tone};
 use volume::VolumeCard;

@@ -1,17 +1,17 @@
 //! A claim on the left, volumes on the right: which does it get, and why not the others?
 
 mod claim;
-mod demo;
-mod next;
+mod hint;
+mod reducer;
 mod volumes;
 
 use crate::article::{Article, RuleRow, list};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use crate::parts::{Tools, Verdict};
 use claim::ClaimCard;
-use demo::{Action, Demo};
+use reducer::{Action, Demo};
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
 use tsunagu_lessons::rule_book::{self as link, Press};
+use tsunagu_ui::components::{Tools, Verdict};
 use tsunagu_words::rule_book::{self as words, Label, Later};
 use tsunagu_words::{Lang, Listing, cluster};
 use volumes::VolumeList;

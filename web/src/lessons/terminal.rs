@@ -128,7 +128,7 @@ fn reclaim(body: &str) -> Result<Option<String>, LinkError> {
 /// Just before what was lost returns. Without a leader `kubectl` gets no answer, and only etcd can be asked.
 fn blackout(body: &str) -> Result<Option<String>, LinkError> {
     let saved = blackout::state::Saved::read(body)?;
-    let world = crate::blackout::world(saved.asked(saved.presses.len()));
+    let world = crate::lessons::blackout::world(saved.asked(saved.presses.len()));
     let Some(answer) = world.answer() else { return Ok(kubectl(&world.at_work().cluster, &[])) };
     let dark = &answer.dark;
     if dark.quorum.leader().is_none() {

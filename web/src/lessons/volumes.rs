@@ -1,25 +1,25 @@
 //! The chapter's demo: one claim, its disk, and two nodes that want it.
 
-mod demo;
+mod hint;
 mod log;
-mod next;
 mod picture;
+mod reducer;
 mod settings;
 mod story;
 mod verdict;
 
 use crate::article::{Article, list, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use crate::parts::{Log, Tools, Verdict};
-use demo::{Action, Demo};
+use hint::Next;
 use log::use_log;
-use next::Next;
 use picture::Picture;
+use reducer::{Action, Demo};
 use settings::SettingsRows;
 use story::Story;
 use tsunagu_lessons::volumes;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::volume::Rule;
+use tsunagu_ui::components::{Log, Tools, Verdict};
 use tsunagu_words::Listing;
 use tsunagu_words::volume::{self as words, Departure, Label};
 use yew::prelude::*;

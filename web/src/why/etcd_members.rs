@@ -1,4 +1,4 @@
-use crate::quorum::Picture;
+use crate::lessons::quorum::Picture;
 use gloo::utils::window;
 use std::rc::Rc;
 use tsunagu_diagnose::Ends;
@@ -28,7 +28,7 @@ pub(super) fn Members(MembersProps { lang, code, ends }: &MembersProps) -> Html 
     let world = Rc::new(plan.clone().replay(done.clone()).now().clone());
     let failed = world.failed();
     let onpress = move |(domain, needs)| {
-        let press = crate::quorum::toggle(domain, &needs, failed);
+        let press = crate::lessons::quorum::toggle(domain, &needs, failed);
         let _ = window().location().set_hash(&plan.link(done.iter().chain([&press])));
     };
     html! {

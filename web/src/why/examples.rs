@@ -42,5 +42,5 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
 /// No real cluster lost a site for us: this is the one of the lesson `blackout`.
 fn tonight() -> String {
     let code = Saved { example: Example::ThreeSites, presses: vec![Press::Lose("site-a")] }.link(1);
-    crate::terminal::shown(&code).ok().flatten().unwrap_or_default()
+    crate::lessons::terminal::shown(&code).ok().flatten().unwrap_or_default()
 }

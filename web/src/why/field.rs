@@ -1,6 +1,6 @@
+use super::highlights::{LINE, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Editor, Input, Transfer, after_paint, lines};
-use super::long::LongText;
-use super::marks::{LINE, Marks, PADDING, use_scroll};
+use super::virtualized_text::LongText;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
 use std::rc::Rc;

@@ -2,13 +2,13 @@
 
 use super::answer::CopyButton;
 use super::input::Input;
-use super::judge::Question;
+use super::query::Question;
 use super::worker;
-use crate::clipboard;
-use crate::parts::{Icon, Shape};
 use std::cell::Cell;
 use std::rc::Rc;
 use tsunagu_lessons::permalink;
+use tsunagu_ui::clipboard;
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use web_sys::UrlSearchParams;

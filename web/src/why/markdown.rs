@@ -35,7 +35,7 @@ pub(super) fn markdown(answer: &LocalizedAnswer, ask: &[LocalizedAsk], lang: Lan
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::why::judge::{Judged, respond};
+    use crate::why::query::{Judged, respond};
 
     #[test]
     fn tickets_and_quoted_lines_contain_no_credentials() {

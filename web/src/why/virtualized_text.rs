@@ -1,8 +1,8 @@
 //! A browser lays out all of a text field at each key. So a long text is many short fields, one below the other,
 //! of which only those near the window exist.
 
+use super::highlights::{LINE, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Input, lines};
-use super::marks::{LINE, Marks, PADDING, use_scroll};
 use js_sys::JsString;
 use std::rc::Rc;
 use tsunagu_words::{Lang, why as words};

@@ -6,7 +6,7 @@
 
 use super::examples::EXAMPLES;
 use super::input::{Input, after_paint};
-use super::judge::{Judged, Question};
+use super::query::{Judged, Question};
 use gloo::utils::{document, head, window};
 use js_sys::{Array, Promise};
 use serde::de::DeserializeOwned;

@@ -9,7 +9,7 @@ mod icon;
 mod log;
 mod node;
 mod pods;
-mod tools;
+mod toolbar;
 mod verdict;
 mod wire;
 
@@ -22,6 +22,6 @@ pub use icon::{Icon, Shape};
 pub use log::{Log, LogLine};
 pub use node::NodeCard;
 pub use pods::Pods;
-pub use tools::{Terminal, Tools};
+pub use toolbar::{Terminal, Tools};
 pub use verdict::Verdict;
 pub use wire::{Barrier, Wire};

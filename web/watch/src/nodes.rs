@@ -4,7 +4,7 @@ use crate::page::{View, ViewProps};
 use crate::route::Trial;
 use std::collections::BTreeMap;
 use tsunagu_diagnose::{Action, DiskOverview, NodeOverview, NodeState, PodOutcome, Runs};
-use tsunagu_web::parts::{Disk, Icon, Pods, Shape};
+use tsunagu_ui::components::{Disk, Icon, Pods, Shape};
 use tsunagu_words::watch::{self as words, Label};
 use tsunagu_words::{Lang, why};
 use yew::prelude::*;

@@ -7,7 +7,7 @@ use crate::waits::Waits;
 use std::rc::Rc;
 use std::sync::Arc;
 use tsunagu_live::{Connection, Session, Snapshot, Source, Status, Time, Transition};
-use tsunagu_web::parts::Brand;
+use tsunagu_ui::components::Brand;
 use tsunagu_words::Lang;
 use tsunagu_words::watch::{self as words, Label};
 use yew::LocalServerRenderer;

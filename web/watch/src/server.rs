@@ -18,7 +18,7 @@ use tokio::net::TcpListener;
 use tokio::runtime::Handle;
 use tokio::task::{LocalSet, spawn_blocking};
 use tsunagu_live::Session;
-use tsunagu_web::style::{PAGE_STYLE, STYLE};
+use tsunagu_ui::style::{BASE_STYLE, PAGE_STYLE};
 
 /// How long a request for the next change is held.
 const LONG_POLL: Duration = Duration::from_secs(25);
@@ -69,7 +69,7 @@ impl Server {
     /// When the port is lost.
     pub async fn serve(self, session: Arc<Session>) -> io::Result<()> {
         let typed = |kind| [(header::CONTENT_TYPE, kind)];
-        let style = [STYLE, PAGE_STYLE, include_str!("watch.css")].concat();
+        let style = [BASE_STYLE, PAGE_STYLE, include_str!("watch.css")].concat();
         let routes = Router::new()
             .route("/{token}/", get(page))
             .route("/{token}/recording.jsonl", get(recording))

@@ -5,7 +5,7 @@ use crate::route::Route;
 use jiff::{Timestamp, ZonedDateTime, tz::TimeZone};
 use std::collections::BTreeSet;
 use tsunagu_live::{Connection, Step, Time, Transition};
-use tsunagu_web::parts::{Icon, Shape};
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::watch::Label;
 use yew::prelude::*;
 

@@ -2,8 +2,8 @@
 
 use crate::page::{View, ViewProps};
 use tsunagu_diagnose::{Ends, LocalizedAnswer, LocalizedRemedy, Pictures};
-use tsunagu_web::parts::{Icon, Shape};
-use tsunagu_web::why::{Happen, headline, instructions, shape, slug};
+use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::diagnosis::{Happen, headline, instructions, shape, slug};
 use tsunagu_words::watch::{self as words, Label};
 use tsunagu_words::{Lang, why};
 use yew::prelude::*;

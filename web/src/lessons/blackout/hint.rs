@@ -1,6 +1,6 @@
 //! Which press shows the most now.
 
-use super::demo::Demo;
+use super::reducer::Demo;
 use tsunagu_lessons::blackout::Example;
 use tsunagu_lessons::blackout::state::{Lasts, Press};
 
@@ -31,7 +31,7 @@ pub(super) fn next(demo: &Demo) -> Option<Press> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::demo::Action;
+    use super::super::reducer::Action;
     use super::*;
     use std::rc::Rc;
     use tsunagu_words::Lang;

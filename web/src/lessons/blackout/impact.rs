@@ -1,7 +1,7 @@
-use super::demo::Demo;
-use crate::parts::{Icon, Shape};
+use super::reducer::Demo;
 use tsunagu_lessons::blackout::Served;
 use tsunagu_model::quorum::Members;
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::blackout::{self as words, Label};
 use yew::prelude::*;

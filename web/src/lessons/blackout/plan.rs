@@ -1,4 +1,4 @@
-use super::demo::Demo;
+use super::reducer::Demo;
 use tsunagu_lessons::blackout::{Part, Picture};
 use tsunagu_model::quorum::{DomainId, Domains, Kind};
 use tsunagu_words::Lang;

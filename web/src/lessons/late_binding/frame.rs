@@ -1,9 +1,9 @@
 use super::volume::Volume;
-use crate::parts::{Icon, Shape};
 use std::rc::Rc;
 use tsunagu_lessons::late_binding::Run;
 use tsunagu_model::sandbox::board::{POD, VOLUME};
 use tsunagu_model::sandbox::{Agent, Containers, PodId, World};
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::sandbox::{self as words, Label};
 use yew::prelude::*;

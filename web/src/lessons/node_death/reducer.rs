@@ -167,7 +167,7 @@ impl Answer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::terminal;
+    use crate::lessons::terminal;
     use tsunagu_diagnose::Cause;
     use tsunagu_model::cluster::small::Failure::{Network, Power};
     use tsunagu_model::cluster::small::Remedy::{ForceDelete, Wait};

@@ -1,7 +1,7 @@
-use super::demo::Answer;
-use crate::parts::{Icon, Shape};
+use super::reducer::Answer;
 use tsunagu_lessons::node_death::Saved;
 use tsunagu_model::cluster::small::{Outage, Remedy};
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::node_death::{self as words, Label};
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! Which press shows the most now.
 
-use super::demo::Demo;
+use super::reducer::Demo;
 use tsunagu_lessons::quorum::Text;
 use tsunagu_model::quorum::DomainId;
 
@@ -41,9 +41,9 @@ impl Next {
 
 #[cfg(test)]
 mod tests {
-    use super::super::demo::{Action, Demo};
+    use super::super::reducer::{Action, Demo};
     use super::*;
-    use crate::terminal;
+    use crate::lessons::terminal;
     use std::rc::Rc;
     use tsunagu_diagnose::Cause;
     use tsunagu_model::quorum::Needs;

@@ -1,6 +1,6 @@
 //! The state of the lesson: where the votes are, what was lost of it, and what placing them otherwise changed.
 
-use super::next::Next;
+use super::hint::Next;
 use std::rc::Rc;
 use tsunagu_lessons::quorum::{Plan, Text};
 use tsunagu_model::quorum::{Command, DomainId, Domains, Event, Needs, World};

@@ -1,7 +1,7 @@
 use super::diagram::{Group, Place, Thing};
-use crate::parts::{Icon, Shape};
 use std::rc::Rc;
 use tsunagu_model::quorum::{DomainId, MemberId, Process, Role, World};
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::quorum::Label;
 use yew::prelude::*;

@@ -1,5 +1,5 @@
-use crate::parts::{Icon, Shape};
 use tsunagu_model::quorum::Votes;
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::quorum::{self as words, Label};
 use yew::prelude::*;

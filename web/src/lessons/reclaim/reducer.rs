@@ -1,6 +1,6 @@
 //! The state of the lesson: the policy, what was pressed, and the cluster after that.
 
-use crate::presses::Presses;
+use crate::lessons::history::Presses;
 use std::rc::Rc;
 use tsunagu_lessons::reclaim::{self as link, Data, Press};
 use tsunagu_model::cluster::World;
@@ -116,7 +116,7 @@ impl Demo {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::terminal;
+    use crate::lessons::terminal;
     use tsunagu_diagnose::Cause;
 
     #[test]

@@ -1,5 +1,5 @@
-use crate::parts::Disk;
 use tsunagu_model::cluster::VolumePhase;
+use tsunagu_ui::components::Disk;
 use tsunagu_words::Lang;
 use tsunagu_words::reclaim::Label;
 use yew::prelude::*;

@@ -1,7 +1,7 @@
-use crate::parts::{Choice, ChoiceOption, Icon, Shape};
 use tsunagu_lessons::rule_book::Press;
 use tsunagu_lessons::rule_book::static_provisioning::{Answer, Field, Outcome, Request};
 use tsunagu_model::volume::AccessMode;
+use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::rule_book::Label;
 use yew::prelude::*;

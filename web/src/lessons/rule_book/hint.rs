@@ -46,8 +46,8 @@ pub(super) fn next(presses: &[Press]) -> Option<Press> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::demo::{Action, Demo};
-    use crate::terminal;
+    use super::super::reducer::{Action, Demo};
+    use crate::lessons::terminal;
     use std::rc::Rc;
     use tsunagu_diagnose::Cause;
     use tsunagu_lessons::rule_book::link;

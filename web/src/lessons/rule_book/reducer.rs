@@ -1,7 +1,7 @@
 //! The state of the lesson: what was pressed, and what is written after that.
 
-use super::next;
-use crate::presses::Presses;
+use super::hint;
+use crate::lessons::history::Presses;
 use std::rc::Rc;
 use tsunagu_lessons::rule_book::static_provisioning::{Answer, Fit, Outcome, Request};
 use tsunagu_lessons::rule_book::{self as link, Press};
@@ -67,7 +67,7 @@ impl Demo {
     /// The press that shows the most now.
     #[must_use]
     pub(super) fn next(&self) -> Option<Press> {
-        next::next(self.presses())
+        hint::next(self.presses())
     }
 
     /// `ok`, or the rule by which the volume that was asked about, the claim or its pod is refused.

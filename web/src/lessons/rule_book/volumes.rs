@@ -1,9 +1,9 @@
-use crate::parts::{Icon, Shape};
 use tsunagu_lessons::rule_book::Press;
 use tsunagu_lessons::rule_book::static_provisioning::{
     Answer, Field, Fit, Outcome, Request, StaticVolume, VOLUMES,
 };
 use tsunagu_model::cluster::Rule;
+use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::rule_book::{self as words, Label};
 use yew::prelude::*;

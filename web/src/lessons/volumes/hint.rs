@@ -1,6 +1,6 @@
 //! Which press shows the most now.
 
-use super::demo::Demo;
+use super::reducer::Demo;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
 use tsunagu_model::volume::{AccessMode, Binding, Refusal, Rule};
 
@@ -68,9 +68,9 @@ impl Next {
 
 #[cfg(test)]
 mod tests {
-    use super::super::demo::{Action, Demo};
+    use super::super::reducer::{Action, Demo};
     use super::*;
-    use crate::terminal;
+    use crate::lessons::terminal;
     use std::rc::Rc;
     use tsunagu_diagnose::Cause;
     use tsunagu_lessons::permalink;

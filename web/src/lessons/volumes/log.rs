@@ -1,9 +1,9 @@
 //! What happened, in words.
 
-use crate::parts::LogLine;
 use std::collections::VecDeque;
 use tsunagu_model::volume::{Given, World};
 use tsunagu_model::{Step, Timeline};
+use tsunagu_ui::components::LogLine;
 use tsunagu_words::{Lang, volume as words};
 use yew::prelude::*;
 

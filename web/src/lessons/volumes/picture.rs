@@ -1,12 +1,12 @@
 //! The nodes with a claim's disk and pods, and what can be pressed there.
 
-use super::next::Next;
-use crate::parts::{Barrier, Button, NodeCard, Wire};
+use super::hint::Next;
 use tsunagu_diagnose::{PodPicture, PodState};
 use tsunagu_lessons::volumes::Press;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::volume::{ClaimId, Event, Refusal, Volume, World};
 use tsunagu_model::{Start, Step, Timeline};
+use tsunagu_ui::components::{Barrier, Button, NodeCard, Wire};
 use tsunagu_words::Lang;
 use tsunagu_words::volume::{self as words, Label};
 use yew::prelude::*;

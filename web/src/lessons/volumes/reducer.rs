@@ -1,6 +1,6 @@
 //! The state of the lesson: settings, a timeline of presses, and what changing a setting changed.
 
-use super::next::Next;
+use super::hint::Next;
 use std::rc::Rc;
 use tsunagu_lessons::volumes::{self, NODE_A, Press, Settings};
 use tsunagu_model::volume::{ClaimId, Given, Refusal, Volume, World};

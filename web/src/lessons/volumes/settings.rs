@@ -1,5 +1,5 @@
-use crate::parts::{Choice, ChoiceOption};
 use tsunagu_lessons::volumes::Settings;
+use tsunagu_ui::components::{Choice, ChoiceOption};
 use tsunagu_words::Lang;
 use tsunagu_words::volume::Label;
 use yew::prelude::*;

@@ -1,15 +1,15 @@
 //! A story that came with a link: nodes, claims and steps of its own, and what should be seen. It can be gone on with.
 
-use super::LESSON;
 use super::log::use_log;
 use super::picture::Picture;
 use crate::lesson::{LessonEvent, LessonProps, use_change};
-use crate::parts::{Choice, ChoiceOption, Icon, Log, Shape, Tools, Verdict};
 use std::rc::Rc;
+use tsunagu_lessons::volumes::LESSON;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
 use tsunagu_lessons::volumes::{Press, newest};
 use tsunagu_model::volume::{ClaimId, Event, Given, World};
 use tsunagu_model::{Step, Timeline};
+use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Log, Shape, Tools, Verdict};
 use tsunagu_words::volume::{self as words, Label, StoryLabel};
 use tsunagu_words::{Lang, Tone};
 use yew::prelude::*;
@@ -103,7 +103,7 @@ pub(super) fn Story(props: &LessonProps) -> Html {
     let lines = use_log(&story.timeline, lang);
     let outcome = story.timeline.last().map_or("ok", Step::slug);
     use_change((story.timeline.past().len(), outcome), move |&(step, outcome)| {
-        on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
+        on_event.emit(LessonEvent::Step { lesson: LESSON, step, outcome })
     });
     let dispatcher = story.dispatcher();
     let world = story.timeline.now();
@@ -145,7 +145,7 @@ pub(super) fn Story(props: &LessonProps) -> Html {
         <section
             class="lesson volumes"
             aria-label={title.clone()}
-            data-lesson={LESSON.slug}
+            data-lesson={LESSON}
             data-outcome={outcome}
             data-provisioned={volume.is_some().to_string()}
             data-volume-zone={volume.and_then(|volume| volume.zone.as_ref()).map(ToString::to_string)}

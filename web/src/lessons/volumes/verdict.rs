@@ -1,6 +1,6 @@
 //! What the lesson says of the present.
 
-use super::demo::{Change, Demo};
+use super::reducer::{Change, Demo};
 use super::settings::zones;
 use tsunagu_lessons::volumes::{NODE_B, Press, Settings};
 use tsunagu_words::volume::{self as words, Label, Verdict};

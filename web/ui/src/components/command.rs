@@ -1,4 +1,4 @@
-use super::{Icon, Shape};
+use super::icon::{Icon, Shape};
 use crate::clipboard;
 use tsunagu_words::{Label, Lang};
 use yew::platform::spawn_local;

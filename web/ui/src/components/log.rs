@@ -1,4 +1,4 @@
-use super::{Icon, Shape};
+use super::icon::{Icon, Shape};
 use tsunagu_words::{Label, Lang};
 use yew::prelude::*;
 

@@ -1,4 +1,5 @@
-use super::{Disk, Pods};
+use super::disk::Disk;
+use super::pods::Pods;
 use tsunagu_diagnose::PodPicture;
 use tsunagu_words::Lang;
 use tsunagu_words::volume::Label;

@@ -1,4 +1,4 @@
-use super::{Icon, Shape};
+use super::icon::{Icon, Shape};
 use tsunagu_diagnose::{PodPicture, PodState};
 use tsunagu_words::Lang;
 use tsunagu_words::volume::Label;

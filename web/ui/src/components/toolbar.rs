@@ -1,4 +1,4 @@
-use super::{Icon, Shape};
+use super::icon::{Icon, Shape};
 use crate::clipboard;
 use gloo::utils::window;
 use tsunagu_words::{Label, Lang};

@@ -1,4 +1,4 @@
-use super::{Icon, Shape};
+use super::icon::{Icon, Shape};
 use tsunagu_words::Tone;
 use yew::prelude::*;
 

@@ -1,4 +1,4 @@
-use super::{Icon, Shape};
+use super::icon::{Icon, Shape};
 use yew::prelude::*;
 
 /// What keeps a disk from a node.

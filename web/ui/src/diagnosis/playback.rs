@@ -1,4 +1,4 @@
-use crate::parts::{Barrier, NodeCard, Wire};
+use crate::components::{Barrier, NodeCard, Wire};
 use gloo::utils::window;
 use std::time::Duration;
 use tsunagu_diagnose::{Frame, NodePicture, NodeState, Picture, PodPicture, PodState};
