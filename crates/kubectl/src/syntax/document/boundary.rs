@@ -126,7 +126,7 @@ fn starts_flow(lines: &[Line<'_>]) -> bool {
             || (!is_log && first.contains("apiVersion") && first.contains("metadata"));
     }
     let inner = lines[1..].iter().take(MAX_LOOKAHEAD_LINES).take_while(|line| !line.text.is_empty());
-    let is_opening = first.ends_with(['{', '[', ',']) || first.contains(" #");
+    let is_opening = first.starts_with('{') || without_comment(first).ends_with(['{', '[']);
     starts_with_known_key(first) || (is_opening && inner.map(Line::bare).any(starts_with_known_key))
 }
 
