@@ -68,7 +68,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
                     || default("storageclass.beta.kubernetes.io/is-default-class"),
             );
             class.reclaim = parsed(said(node, &["reclaimPolicy"]));
-            class.grows = Some(node.text_at(&["allowVolumeExpansion"]) == Some("true"));
+            class.grows = Some(node.bool_at(&["allowVolumeExpansion"]) == Some(true));
             let terms = node.list_at(&["allowedTopologies"]).iter();
             let places: Vec<_> =
                 terms.clone().flat_map(|term| places(term.list_at(&["matchLabelExpressions"]))).collect();
@@ -86,7 +86,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
             one.volume = said(node, &["spec", "source", "persistentVolumeName"]);
             one.attached = node
                 .at(&["status", "attached"])
-                .map(|at| Fact { value: at.text() == Some("true"), line: at.line });
+                .map(|at| Fact { value: at.bool() == Some(true), line: at.line });
             one.attach_error = said(node, &["status", "attachError", "message"]);
             one.detach_error = said(node, &["status", "detachError", "message"]);
             for error in ["attachError", "detachError"] {
@@ -104,7 +104,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
         }
         Kind::CsiDriver => {
             checked_entry(&mut seen.drivers, node, "", name).attaches =
-                Some(node.text_at(&["spec", "attachRequired"]) != Some("false"));
+                Some(node.bool_at(&["spec", "attachRequired"]) != Some(false));
         }
         Kind::Event => event(node, seen),
         _ => {}
@@ -149,8 +149,7 @@ fn owner(node: &Node<'_>) -> Option<Fact<Owner>> {
 
 /// The owner with `controller: true`. A reference without a `uid` was trimmed, and may have lost that field too.
 fn controller(node: &Node<'_>) -> Option<Fact<Owner>> {
-    let controls =
-        |owner: &&Node<'_>| owner.parsed_at(&["controller"]).unwrap_or(owner.at(&["uid"]).is_none());
+    let controls = |owner: &&Node<'_>| owner.bool_at(&["controller"]).unwrap_or(owner.at(&["uid"]).is_none());
     owner_reference(node.list_at(&["metadata", "ownerReferences"]).iter().find(controls)?)
 }
 
@@ -260,7 +259,7 @@ fn replacement_policy(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
     };
     [workload.current_revision, workload.update_revision] =
         ["currentRevision", "updateRevision"].map(|key| node.text_at(&["status", key]).map(Into::into));
-    workload.paused = node.text_at(&["spec", "paused"]) == Some("true");
+    workload.paused = node.bool_at(&["spec", "paused"]) == Some(true);
     workload.min_ready_seconds = node.parsed_at(&["spec", "minReadySeconds"]).unwrap_or(0);
     workload.job = (kind == Kind::Job).then(|| JobPolicy::read(node));
     workload.meta.unmodelled = unmodelled(kind, node);
@@ -367,7 +366,7 @@ fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
         allocatable.default_to(&ResourceList::from_iter([("pods", 110 * ResourceList::UNIT)]));
         allocatable
     });
-    let closed = node.text_at(&["spec", "unschedulable"]) == Some("true");
+    let closed = node.bool_at(&["spec", "unschedulable"]) == Some(true);
     machine.status = ready
         .map(|one| Fact::new(NodeStatus::new(one.text_at(&["status"]) == Some("True"), closed), one.line));
     let taints = node.list_at(&["spec", "taints"]).iter().filter_map(|taint| {
@@ -467,7 +466,7 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
     });
     let ready = node.list_at(&["status", "containerStatuses"]);
     pod.ready = ready.first().map(|first| Fact {
-        value: ready.iter().all(|one| one.text_at(&["ready"]) == Some("true")),
+        value: ready.iter().all(|one| one.bool_at(&["ready"]) == Some(true)),
         line: first.line,
     });
     // The STATUS column of kubectl, except that kubectl hides the deletion of a pod that has terminated.

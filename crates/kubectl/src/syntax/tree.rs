@@ -56,6 +56,20 @@ impl<'t> Node<'t> {
         self.text_at(path)?.parse().ok()
     }
 
+    /// The scalar as a boolean, in any of the YAML 1.1 spellings that kubectl accepts.
+    pub(crate) fn bool(&self) -> Option<bool> {
+        match self.text()?.to_ascii_lowercase().as_str() {
+            "true" | "yes" | "y" | "on" => Some(true),
+            "false" | "no" | "n" | "off" => Some(false),
+            _ => None,
+        }
+    }
+
+    /// The boolean at a path.
+    pub(crate) fn bool_at(&self, path: &[&str]) -> Option<bool> {
+        self.at(path)?.bool()
+    }
+
     /// The items of a sequence. Empty for any other value.
     pub(crate) fn list(&self) -> &[Node<'t>] {
         match &self.value {

@@ -276,6 +276,13 @@ mod tests {
     }
 
     #[test]
+    fn booleans_have_the_spellings_of_yaml_1_1() {
+        let root = Loader::default().parse("[true, Yes, OFF, maybe]", 1).root;
+        let values = Vec::from_iter(root.list().iter().map(|item| item.bool()));
+        assert_eq!(values, [Some(true), Some(true), Some(false), None]);
+    }
+
+    #[test]
     fn nesting_is_limited() {
         for opener in ["[", "{\"a\":", "- "] {
             assert!(Loader::default().parse(&opener.repeat(100_000), 1).error_line.is_some(), "{opener}");

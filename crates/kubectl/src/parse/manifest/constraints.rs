@@ -49,6 +49,6 @@ fn depends_on_host_path(spec: &Node<'_>, volume: &Node<'_>) -> bool {
     host_path.text_at(&["type"]).is_some_and(|kind| !kind.ends_with("OrCreate"))
         || mounts.any(|mount| {
             mount.text_at(&["name"]) == volume.text_at(&["name"])
-                && mount.text_at(&["readOnly"]) != Some("true")
+                && mount.bool_at(&["readOnly"]) != Some(true)
         })
 }

@@ -119,7 +119,7 @@ fn toleration(node: &Node<'_>) -> Option<Toleration> {
 }
 
 fn host_ports(spec: &Node<'_>) -> Vec<HostPort> {
-    let field = if spec.text_at(&["hostNetwork"]) == Some("true") { "containerPort" } else { "hostPort" };
+    let field = if spec.bool_at(&["hostNetwork"]) == Some(true) { "containerPort" } else { "hostPort" };
     let sidecars = spec
         .list_at(&["initContainers"])
         .iter()
