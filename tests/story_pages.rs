@@ -1,4 +1,4 @@
-//! Every story of `volume` in the page, opened by the link that `tsunagu link` makes.
+//! Every story of `volume` in the page, opened by the link that `cargo xtask story link` makes.
 
 #[path = "support/html.rs"]
 mod html;

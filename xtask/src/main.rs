@@ -4,7 +4,7 @@ mod checks;
 mod tools;
 
 use anyhow::{Context, Result, bail};
-use std::{env, fs, net::TcpListener};
+use std::{env, fs, net::TcpListener, process};
 use tools::{BINDGEN, TRUNK, WASM_PACK, root, run};
 
 const HELP: &str = "\
@@ -12,6 +12,7 @@ cargo xtask serve            build the page, serve it and build it again after e
 cargo xtask build            build the page into dist/page/
 cargo xtask embed            build what goes into other pages into dist/embed/
 cargo xtask test [CHECK…]    run all checks, or those that are named
+cargo xtask story COMMAND    run or explain story files, list rules, create links (--help for options)
 cargo xtask cluster          run a real Kubernetes control plane here, with played nodes and disks
 cargo xtask cluster record   play all stories on it, or those named after, and write docs/on-cluster.md
 cargo xtask cluster diff     test `why` and `what-if` against it on generated clusters (--help for options)
@@ -25,6 +26,7 @@ fn main() -> Result<()> {
         ["build"] => build(),
         ["embed"] => embed(),
         ["test", ref checks @ ..] => checks::run(checks),
+        ["story", ref args @ ..] => story(args),
         ["cluster", ref rest @ ..] => cluster(rest),
         ["bench"] => bench(),
         [] | ["help" | "--help" | "-h"] => {
@@ -65,6 +67,18 @@ fn embed() -> Result<()> {
     }
     println!("\ndist/embed/ is complete; docs/embedding.md says where it goes");
     Ok(())
+}
+
+/// Runs a story command in the caller's working directory and exits with its exit code.
+fn story(args: &[&str]) -> Result<()> {
+    let mut cargo = process::Command::new("cargo");
+    cargo.args(["run", "--package", "tsunagu-story-cli", "--manifest-path"]).arg(root().join("Cargo.toml"));
+    if !args.contains(&"--on-cluster") {
+        // Avoids compiling a Kubernetes client.
+        cargo.arg("--no-default-features");
+    }
+    let status = cargo.arg("--").args(args).status().context("cannot run cargo")?;
+    process::exit(status.code().unwrap_or(2))
 }
 
 fn cluster(words: &[&str]) -> Result<()> {

@@ -5,10 +5,9 @@ use clap::{Args, Parser, Subcommand};
 use clap_complete::Shell;
 use std::path::PathBuf;
 use tsunagu_model::place::Name;
-use tsunagu_story::MODELS;
 use tsunagu_words::Lang;
 
-/// Storage in a cluster on its real rules: why a pod waits, stories, the rules themselves.
+/// Diagnose stuck Kubernetes volumes and predict the effect of a drain or deletion
 #[derive(Debug, Parser)]
 #[command(name = "tsunagu", version, after_help = EXAMPLES)]
 pub(crate) struct Cli {
@@ -38,59 +37,6 @@ pub(crate) enum Command {
     /// data or leaves a pod stuck), 2 usage or input error, 3 cannot tell.
     #[command(after_help = WHAT_IF)]
     WhatIf(WhatIf),
-    /// Run stories and say which expectations do not hold
-    ///
-    /// The exit code is 0 when every expectation holds, 1 when one does not, and 2 when a file
-    /// cannot be read.
-    #[command(after_help = RUN)]
-    Run {
-        /// Story files; a folder stands for every .yaml, .yml and .json file in it, and - for
-        /// standard input
-        #[arg(required = true)]
-        files: Vec<PathBuf>,
-        /// Play them on a real control plane, in real time, and say where it departs from the model.
-        /// It is started on this machine; no cluster of yours is touched
-        #[arg(long)]
-        on_cluster: bool,
-        /// Leave out the stories that take longer there
-        #[arg(long, value_name = "MINUTES", default_value_t = 30, requires = "on_cluster")]
-        longest: u32,
-        /// Print the result as JSON
-        #[arg(long)]
-        json: bool,
-    },
-    /// Tell a story step by step: who acts, what happens or which rule refuses, how things stand
-    #[command(after_help = EXPLAIN)]
-    Explain {
-        /// A story file, or - for standard input
-        file: PathBuf,
-        #[command(flatten)]
-        spoken: Spoken,
-        /// Print the simulated time of each step, where the model has one
-        #[arg(long)]
-        time: bool,
-    },
-    /// List every rule: its name, its place in the order, its reason and where it is written
-    #[command(after_help = RULES)]
-    Rules {
-        /// Only the rules of this model
-        #[arg(long, value_parser = PossibleValuesParser::new(MODELS.iter().map(|entry| entry.name)))]
-        model: Option<String>,
-        /// Print the list as JSON
-        #[arg(long)]
-        json: bool,
-        #[command(flatten)]
-        spoken: Spoken,
-    },
-    /// Make the link that opens a story in the page
-    #[command(after_help = LINK)]
-    Link {
-        /// A story file, or - for standard input
-        file: PathBuf,
-        /// The page's address; without it only the code that belongs after its #
-        #[arg(long, value_name = "URL")]
-        base: Option<String>,
-    },
     /// Print a script that completes commands and options in a shell
     #[command(after_help = COMPLETIONS)]
     Completions {
@@ -248,9 +194,9 @@ impl Spoken {
 const EXAMPLES: &str = "\
 Examples:
   tsunagu why pasted.txt
-  tsunagu run tests/stories
-  tsunagu explain tests/stories/reports/R01-rollout-deadlock.yaml
-  tsunagu help rules";
+  tsunagu what-if drain node-a
+  tsunagu watch -n shop
+  tsunagu help why";
 
 const WHY: &str = "\
 Examples:
@@ -275,30 +221,6 @@ Examples:
 From a dump:
   kubectl get po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,ds,jobs,pdb,quota,limits -A -o yaml > dump.yaml
   tsunagu what-if drain node-a --from dump.yaml";
-
-const RUN: &str = "\
-Examples:
-  tsunagu run tests/stories
-  tsunagu run one.yaml two.json --json
-  tsunagu run --on-cluster one.yaml
-  tsunagu run - < one.yaml";
-
-const EXPLAIN: &str = "\
-Examples:
-  tsunagu explain one.yaml
-  tsunagu explain one.yaml --lang ja
-  tsunagu explain --time - < one.yaml";
-
-const RULES: &str = "\
-Examples:
-  tsunagu rules
-  tsunagu rules --model volume --lang ja
-  tsunagu rules --json";
-
-const LINK: &str = "\
-Examples:
-  tsunagu link one.yaml
-  tsunagu link one.yaml --base http://127.0.0.1:8080/";
 
 const COMPLETIONS: &str = "\
 Examples:

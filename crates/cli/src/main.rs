@@ -1,16 +1,11 @@
-//! `tsunagu`: says why a pod waits, runs stories, lists the rules and makes links to the page.
+//! `tsunagu`: diagnoses stuck volumes, watches a cluster and predicts the effect of an action.
 //!
 //! Each command answers with its [`Output`]; only [`Output::print`] writes.
 
 mod args;
-mod explain;
 mod files;
-mod link;
 mod live;
-mod on_cluster;
 mod output;
-mod rules;
-mod run;
 mod style;
 mod watch;
 mod what_if;
@@ -28,11 +23,6 @@ fn main() -> ExitCode {
         Command::Why(args) => why::why(&args),
         Command::Watch(args) => live::block_on(watch::watch(&args)),
         Command::WhatIf(args) => what_if::what_if(&args),
-        Command::Run { files, json, on_cluster: true, longest } => on_cluster::run(&files, longest, json),
-        Command::Run { files, json, .. } => Ok(run::run(&files, json)),
-        Command::Explain { file, spoken, time } => explain::explain(&file, spoken.lang(), time),
-        Command::Rules { model, json, spoken } => Ok(rules::list(model.as_deref(), spoken.lang(), json)),
-        Command::Link { file, base } => link::link(&file, base.as_deref()),
         Command::Completions { shell } => Ok(completions(shell)),
     };
     said.unwrap_or_else(|unread| Output::unread(&[unread])).print()

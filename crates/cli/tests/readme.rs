@@ -17,6 +17,11 @@ fn every_example_prints_what_stands_below_it() {
         let block = block.split("```").next().unwrap_or_default();
         for example in block.split("$ ").skip(1) {
             let (command, expected) = example.split_once('\n').unwrap_or((example, ""));
+            if command.starts_with("cargo xtask story ") {
+                // Checked by the tests of tsunagu-story-cli.
+                shown += 1;
+                continue;
+            }
             let words: Vec<&str> =
                 command.strip_prefix(PROGRAM).expect("an example of tsunagu").split(' ').collect();
             let output = program(&words).output().expect("it runs");

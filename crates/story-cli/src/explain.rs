@@ -1,51 +1,46 @@
-//! `tsunagu explain`: a story told step by step.
+//! `story explain`: prints what happens at each step of a story.
 
-use crate::files::{self, Unread};
-use crate::output::Output;
-use crate::style::{BAD, BOLD, DIM, GOOD, NAME};
+use crate::input::{self, InputError};
+use crate::output::{BOLD, CYAN, DIM, GREEN, Output, RED};
 use anstyle::Style;
-use std::fmt::Write;
 use std::path::Path;
 use tsunagu_story::{Line, Look};
 use tsunagu_words::Lang;
 use tsunagu_words::explain::Head;
 
-/// Expectations that do not hold are told like the others; to judge is the affair of `run`.
-pub(crate) fn explain(file: &Path, lang: Lang, time: bool) -> Result<Output, Unread> {
-    let report = files::story(file)?.run(lang)?;
-    let mut text = String::new();
-    for line in report.explain(lang).iter().filter(|line| time || line.head != Head::Time.text(lang)) {
-        told(&mut text, line, lang);
-    }
-    Ok(Output::out(text))
+/// Failed expectations are shown, but unlike in `run` they do not affect the exit code.
+pub(crate) fn explain(file: &Path, lang: Lang, show_time: bool) -> Result<Output, InputError> {
+    let report = input::read_story(file)?.run(lang)?;
+    let lines = report.explain(lang);
+    let visible = lines.iter().filter(|line| show_time || line.head != Head::Time.text(lang));
+    Ok(Output::success(visible.map(|line| render(line, lang)).collect()))
 }
 
-fn told(out: &mut String, line: &Line, lang: Lang) {
+fn render(line: &Line, lang: Lang) -> String {
     let text = &line.text;
-    let whole = |style: Style| format!("{style}{text}{style:#}");
-    let begins = |style: Style| match text.split_once(' ') {
+    let styled = |style: Style| format!("{style}{text}{style:#}");
+    let first_word_styled = |style: Style| match text.split_once(' ') {
         Some((first, rest)) => format!("{style}{first}{style:#} {rest}"),
-        None => whole(style),
+        None => styled(style),
     };
-    let told = match line.look {
-        Look::Title => whole(BOLD),
-        Look::About => whole(DIM),
-        Look::Part => format!("\n{}", whole(BOLD)),
-        Look::Held => format!("\n{}", whole(GOOD)),
-        Look::Failed => format!("\n{}", whole(BAD)),
+    let body = match line.look {
+        Look::Title => styled(BOLD),
+        Look::About | Look::Quiet => styled(DIM),
+        Look::Part => format!("\n{}", styled(BOLD)),
+        Look::Held => format!("\n{}", styled(GREEN)),
+        Look::Failed => format!("\n{}", styled(RED)),
         Look::Plain => text.clone(),
-        Look::Quiet => whole(DIM),
-        Look::Named => begins(NAME),
-        Look::Good => begins(GOOD),
-        Look::Bad => whole(BAD),
+        Look::Named => first_word_styled(CYAN),
+        Look::Good => first_word_styled(GREEN),
+        Look::Bad => styled(RED),
     };
-    let _ = match (line.head, line.look) {
-        ("", Look::Plain) => writeln!(out, "   {told}"),
-        ("", _) => writeln!(out, "{told}"),
-        // Heads stand in one width, and a Japanese letter takes two places.
-        (head, _) => {
+    match (line.head, line.look) {
+        ("", Look::Plain) => format!("   {body}\n"),
+        ("", _) => format!("{body}\n"),
+        (label, _) => {
+            // Padding counts characters, and Japanese characters are two columns wide.
             let width = if lang == Lang::Ja { 4 } else { 10 };
-            writeln!(out, "   {DIM}{head:width$}{DIM:#}{told}")
+            format!("   {DIM}{label:width$}{DIM:#}{body}\n")
         }
-    };
+    }
 }

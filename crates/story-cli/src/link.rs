@@ -1,39 +1,35 @@
-//! `tsunagu link`: the address that opens a story in the page.
+//! `story link`: creates a permalink that opens a story in the browser demo.
 
-use crate::files::{self, Unread};
+use crate::input::{self, InputError};
 use crate::output::Output;
 use std::path::Path;
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::volumes::script::Script;
-use tsunagu_story::{Story, volume};
+use tsunagu_story::volume;
 
-/// A story of `volume` opens in its lesson, where it can be played on. Whatever the page cannot open is refused here.
-pub(crate) fn link(file: &Path, base: Option<&str>) -> Result<Output, Unread> {
-    let story = files::story(file)?;
+/// Prints the permalink of a `volume` story. Fails if the demo would not be able to open it.
+pub(crate) fn link(file: &Path, base: Option<&str>) -> Result<Output, InputError> {
+    let story = input::read_story(file)?;
     let Some(script) = volume::script(&story) else {
-        return Err(Unread::new(&story.file, "the page plays stories of `volume` only".to_owned()));
+        return Err(InputError::new(&story.file, "the demo can only open stories of the `volume` model"));
     };
-    let code = played(&story, &script?)?;
-    if permalink::decode(&code) == Err(LinkError::TooLong) {
-        let (long, most) = (code.len(), permalink::MAX_LEN);
-        let why = format!("its link has {long} bytes, and the page reads no more than {most}");
-        return Err(Unread::new(&story.file, why));
-    }
-    // What stands behind a # in the base would come between.
-    let page = base.map(|base| base.split('#').next().unwrap_or_default().to_owned() + "#");
-    Ok(Output::out(page.unwrap_or_default() + &code + "\n"))
+    let fragment = encode(&script?).map_err(|message| InputError::new(&story.file, message))?;
+    // Replace any fragment that the base URL already has.
+    let prefix = base.map(|base| format!("{}#", base.split('#').next().unwrap_or_default()));
+    Ok(Output::success(format!("{}{fragment}\n", prefix.unwrap_or_default())))
 }
 
-fn played(story: &Story, script: &Script) -> Result<String, Unread> {
-    let code = script.link();
-    let why = match permalink::decode(&code).and_then(|(_, body)| Script::read(body)) {
-        Ok(again) if again == *script => return Ok(code),
-        Err(LinkError::TooLong) => return Ok(code),
-        Ok(_) => "its link would open as another story".to_owned(),
-        Err(_) => {
-            let most = Script::MAX_OBJECTS;
-            format!("the page opens stories of at most {most} nodes and {most} classes")
+/// Encodes a script as a URL fragment, and checks that it decodes to the same script.
+fn encode(script: &Script) -> Result<String, String> {
+    let fragment = script.link();
+    match permalink::decode(&fragment).and_then(|(_, body)| Script::read(body)) {
+        Ok(decoded) if decoded == *script => Ok(fragment),
+        Ok(_) => Err("the link would open a different story".to_owned()),
+        Err(LinkError::TooLong) => {
+            Err(format!("the link is {} bytes long, but the limit is {}", fragment.len(), permalink::MAX_LEN))
         }
-    };
-    Err(Unread::new(&story.file, why))
+        Err(_) => {
+            Err(format!("the demo supports at most {0} nodes and {0} StorageClasses", Script::MAX_OBJECTS))
+        }
+    }
 }

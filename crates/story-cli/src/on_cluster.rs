@@ -1,9 +1,7 @@
-//! `tsunagu run --on-cluster`: where a real control plane departs from the model.
+//! `story run --on-cluster`: compares a real control plane with the model.
 
-use crate::files::{self, Unread};
-use crate::output::{FAILED, Output};
-use crate::run::some;
-use crate::style::{BAD, GOOD};
+use crate::input::{self, InputError};
+use crate::output::{GREEN, Output, RED, pluralize};
 use serde_json::json;
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -14,85 +12,93 @@ use tsunagu_lab::Programs;
 use tsunagu_lab::stories::{self, Comparison, Script};
 use tsunagu_words::Lang;
 
-/// Of each file, what came of it.
 type ByFile<T> = BTreeMap<String, T>;
 
-pub(crate) fn run(paths: &[PathBuf], minutes: u32, as_json: bool) -> Result<Output, Unread> {
-    let (mut scripts, mut unplayed) = (Vec::new(), ByFile::new());
-    // A slip in the last file is told now, not after half an hour.
+pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<Output, InputError> {
+    let mut scripts = Vec::new();
+    let mut skipped = ByFile::new();
+    // Validate every file before starting a run that can take half an hour.
     for path in paths {
-        for file in files::meant(path)? {
-            let story = files::story(&file)?;
+        for file in input::expand(path)? {
+            let story = input::read_story(&file)?;
             story.run(Lang::En)?;
-            match Script::of(&story, Duration::from_secs(60) * minutes) {
+            match Script::of(&story, Duration::from_secs(60) * max_minutes) {
                 Ok(script) => scripts.push(script),
-                Err(reason) => drop(unplayed.insert(story.file, reason.to_string())),
+                Err(reason) => {
+                    skipped.insert(story.file, reason.to_string());
+                }
             }
         }
     }
-    let Some(longest) = scripts.iter().map(Script::length).max() else {
-        let reasons =
-            unplayed.iter().map(|(file, reason)| Unread::new(file, format!("not played: {reason}")));
-        return Ok(Output::unread(&reasons.collect::<Vec<_>>()));
+    let Some(duration) = scripts.iter().map(Script::length).max() else {
+        let errors = skipped.iter().map(|(file, reason)| InputError::new(file, format!("skipped: {reason}")));
+        return Ok(Output::from_errors(&errors.collect::<Vec<_>>()));
     };
-    let programs = Programs::find().map_err(|missing| Unread::new("--on-cluster", missing))?;
-    let (version, minutes) = (programs.version(), longest.as_secs() / 60 + 1);
+    let binaries = Programs::find().map_err(|missing| InputError::new("--on-cluster", missing))?;
+    let version = binaries.version();
     anstream::eprintln!(
-        "Playing {} on Kubernetes {version}, for about {minutes} min",
-        some(scripts.len(), "story", "stories")
+        "Running {} on Kubernetes {version}; this takes about {} min",
+        pluralize(scripts.len(), "story", "stories"),
+        duration.as_secs() / 60 + 1,
     );
-    let (done, results) = mpsc::channel();
-    stories::play(&programs, &scripts, |script, recording| {
-        anstream::eprintln!("  over: {}", script.file);
-        let _ = done.send((&script.file, recording.and_then(|recording| script.compare(&recording))));
+
+    let (sender, results) = mpsc::channel();
+    stories::play(&binaries, &scripts, |script, recording| {
+        anstream::eprintln!("  finished: {}", script.file);
+        let _ = sender.send((&script.file, recording.and_then(|recording| script.compare(&recording))));
     });
-    let (mut played, mut broken) = (ByFile::new(), Vec::new());
+    let mut comparisons = ByFile::new();
+    let mut errors = Vec::new();
     for (file, result) in results.try_iter() {
         match result {
-            Ok(comparison) => drop(played.insert(file.clone(), comparison)),
-            Err(error) => broken.push(Unread::new(file, format!("{error:#}"))),
+            Ok(comparison) => {
+                comparisons.insert(file.clone(), comparison);
+            }
+            Err(error) => errors.push(InputError::new(file, format!("{error:#}"))),
         }
     }
-    let mut said = Output::unread(&broken);
-    if said.code == 0 && played.values().any(|one| one.all_departures().next().is_some()) {
-        said.code = FAILED;
-    }
-    said.out = match as_json {
-        true => format!("{:#}\n", json!({"kubernetes": version, "played": played, "unplayed": unplayed})),
-        false => text(version, &played, &unplayed),
+
+    let passed = comparisons.values().all(|comparison| comparison.all_departures().next().is_none());
+    let stdout = if as_json {
+        format!("{:#}\n", json!({"kubernetes": version, "played": comparisons, "unplayed": skipped}))
+    } else {
+        render(version, &comparisons, &skipped)
     };
-    Ok(said)
+    Ok(Output::from_run(stdout, passed, &errors))
 }
 
-fn text(version: &str, played: &ByFile<Comparison>, unplayed: &ByFile<String>) -> String {
+fn render(version: &str, comparisons: &ByFile<Comparison>, skipped: &ByFile<String>) -> String {
     let mut text: String =
-        unplayed.iter().map(|(file, reason)| format!("{file}: not played: {reason}\n")).collect();
-    let (mut facts, mut times, mut departures) = (0, 0, 0);
-    for (file, comparison) in played {
-        let mut rows = vec![["STEP", "WHAT", "MODEL", "CLUSTER"].map(String::from)];
+        skipped.iter().map(|(file, reason)| format!("{file}: skipped: {reason}\n")).collect();
+    let mut discrepancies = 0;
+    for (file, comparison) in comparisons {
+        let mut rows = vec![["STEP", "FACT", "MODEL", "CLUSTER"].map(String::from)];
         rows.extend(
-            comparison.all_departures().map(|one| [one.step.to_string(), one.path, one.model, one.cluster]),
+            comparison.all_departures().map(|row| [row.step.to_string(), row.path, row.model, row.cluster]),
         );
-        facts += comparison.facts;
-        times += comparison.times.len();
-        departures += rows.len() - 1;
+        discrepancies += rows.len() - 1;
         if rows.len() > 1 {
-            let [a, b, c] =
+            let [step_width, fact_width, model_width] =
                 [0, 1, 2].map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0));
             let _ = writeln!(text, "{file}");
-            for [step, what, model, cluster] in rows {
-                let _ = writeln!(text, "  {step:a$}  {what:b$}  {model:c$}  {cluster}");
+            for [step, fact, model, cluster] in rows {
+                let _ = writeln!(
+                    text,
+                    "  {step:step_width$}  {fact:fact_width$}  {model:model_width$}  {cluster}"
+                );
             }
         }
     }
-    let style = if departures == 0 { GOOD } else { BAD };
+    let facts = comparisons.values().map(|comparison| comparison.facts).sum();
+    let timings = comparisons.values().map(|comparison| comparison.times.len()).sum();
+    let style = if discrepancies == 0 { GREEN } else { RED };
     let _ = writeln!(
         text,
         "{style}{} on Kubernetes {version}: {} and {} compared, {}{style:#}",
-        some(played.len(), "story", "stories"),
-        some(facts, "fact", "facts"),
-        some(times, "time", "times"),
-        some(departures, "departure", "departures"),
+        pluralize(comparisons.len(), "story", "stories"),
+        pluralize(facts, "fact", "facts"),
+        pluralize(timings, "timing", "timings"),
+        pluralize(discrepancies, "discrepancy", "discrepancies"),
     );
     text
 }

@@ -1,25 +1,24 @@
-//! `tsunagu rules`: every rule with its place in the order and where it is written.
+//! `story rules`: lists the rules with their precedence and upstream source.
 
-use crate::output::Output;
-use crate::style::{BOLD, DIM, NAME};
+use crate::output::{BOLD, CYAN, DIM, Output};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use tsunagu_story::{Entry, MODELS};
 use tsunagu_words::{Lang, Listing};
 
-/// The rules of one model, or of all.
+/// Lists the rules of `model`, or of all models.
 pub(crate) fn list(model: Option<&str>, lang: Lang, as_json: bool) -> Output {
-    let models = MODELS.iter().filter(|entry| model.is_none_or(|name| name == entry.name));
-    Output::out(if as_json { json(models, lang) } else { text(models, lang) })
+    let models = MODELS.iter().filter(|info| model.is_none_or(|name| name == info.name));
+    Output::success(if as_json { render_json(models, lang) } else { render_text(models, lang) })
 }
 
-fn text<'m>(models: impl Iterator<Item = &'m Entry>, lang: Lang) -> String {
+fn render_text<'m>(models: impl Iterator<Item = &'m Entry>, lang: Lang) -> String {
     let mut text = String::new();
     for model in models {
         let gap = if text.is_empty() { "" } else { "\n" };
         let _ = writeln!(text, "{gap}{BOLD}{}{BOLD:#}  {}", model.name, Listing::RulesLead.text(lang));
         for rule in model.rules(lang) {
-            let _ = writeln!(text, "\n{:>3}. {NAME}{}{NAME:#}", rule.precedence, rule.slug);
+            let _ = writeln!(text, "\n{:>3}. {CYAN}{}{CYAN:#}", rule.precedence, rule.slug);
             let _ = writeln!(text, "     {}", rule.sentence);
             let _ = writeln!(text, "     {DIM}{}, {}{DIM:#}", rule.document, rule.place);
         }
@@ -27,7 +26,7 @@ fn text<'m>(models: impl Iterator<Item = &'m Entry>, lang: Lang) -> String {
     text
 }
 
-fn json<'m>(models: impl Iterator<Item = &'m Entry>, lang: Lang) -> String {
+fn render_json<'m>(models: impl Iterator<Item = &'m Entry>, lang: Lang) -> String {
     let rules = models.flat_map(|model| {
         model.rules(lang).into_iter().map(|rule| {
             json!({

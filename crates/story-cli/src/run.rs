@@ -1,8 +1,7 @@
-//! `tsunagu run`: which expectations do not hold.
+//! `story run`: runs stories on the model and reports failed expectations.
 
-use crate::files::{self, Unread};
-use crate::output::{FAILED, Output};
-use crate::style::{BAD, GOOD};
+use crate::input::{self, InputError};
+use crate::output::{GREEN, Output, RED, pluralize};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use std::path::PathBuf;
@@ -10,69 +9,66 @@ use tsunagu_story::Report;
 use tsunagu_words::Lang;
 
 pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Output {
-    let (mut reports, mut unread) = (Vec::new(), Vec::new());
+    let mut reports = Vec::new();
+    let mut errors = Vec::new();
     for path in paths {
-        let files = files::meant(path).unwrap_or_else(|bad| {
-            unread.push(bad);
+        let files = input::expand(path).unwrap_or_else(|error| {
+            errors.push(error);
             Vec::new()
         });
         for file in files {
-            // Sentences are not printed here, so the language does not matter.
-            match files::story(&file).and_then(|story| Ok(story.run(Lang::En)?)) {
+            // No localized text is printed, so the language does not matter.
+            match input::read_story(&file).and_then(|story| Ok(story.run(Lang::En)?)) {
                 Ok(report) => reports.push(report),
-                Err(bad) => unread.push(bad),
+                Err(error) => errors.push(error),
             }
         }
     }
-    let mut said = Output::unread(&unread);
-    if said.code == 0 && !reports.iter().all(Report::holds) {
-        said.code = FAILED;
-    }
-    said.out = if as_json { json(&reports, &unread) } else { text(&reports, &unread) };
-    said
+    let stdout = if as_json { render_json(&reports, &errors) } else { render_text(&reports, &errors) };
+    Output::from_run(stdout, reports.iter().all(Report::holds), &errors)
 }
 
-/// How many expectations hold, and how many do not.
-fn count(reports: &[Report]) -> (usize, usize) {
+/// Returns the total numbers of passed and failed expectations.
+fn totals(reports: &[Report]) -> (usize, usize) {
     let counts = reports.iter().map(Report::count);
-    counts.fold((0, 0), |(held, failed), (good, bad)| (held + good, failed + bad))
+    counts.fold((0, 0), |total, (passed, failed)| (total.0 + passed, total.1 + failed))
 }
 
-fn text(reports: &[Report], unread: &[Unread]) -> String {
+fn render_text(reports: &[Report], errors: &[InputError]) -> String {
     let mut text: String = reports.iter().flat_map(Report::failures).map(|line| line + "\n").collect();
-    let (held, failed) = count(reports);
-    let style = if failed + unread.len() == 0 { GOOD } else { BAD };
-    let stories = some(reports.len(), "story", "stories");
-    let _ =
-        write!(text, "{style}{stories}, {} held, {failed} failed", some(held, "expectation", "expectations"));
-    if !unread.is_empty() {
-        let _ = write!(text, ", {} not read", some(unread.len(), "file", "files"));
+    let (passed, failed) = totals(reports);
+    let style = if failed == 0 && errors.is_empty() { GREEN } else { RED };
+    let stories = pluralize(reports.len(), "story", "stories");
+    let passed = pluralize(passed, "expectation", "expectations");
+    let _ = write!(text, "{style}{stories}, {passed} passed, {failed} failed");
+    if !errors.is_empty() {
+        let _ = write!(text, ", {}", pluralize(errors.len(), "invalid file", "invalid files"));
     }
     let _ = writeln!(text, "{style:#}");
     text
 }
 
-pub(crate) fn some(count: usize, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
-}
-
-fn json(reports: &[Report], unread: &[Unread]) -> String {
-    let (held, failed) = count(reports);
-    let unread = unread.iter().map(|bad| {
-        let (line, column) = (bad.at.map(|at| at.line), bad.at.map(|at| at.column));
-        json!({ "file": bad.file, "line": line, "column": column, "reason": bad.why })
+fn render_json(reports: &[Report], errors: &[InputError]) -> String {
+    let (passed, failed) = totals(reports);
+    let errors = errors.iter().map(|error| {
+        json!({
+            "file": error.file,
+            "line": error.location.map(|location| location.line),
+            "column": error.location.map(|location| location.column),
+            "reason": error.message,
+        })
     });
-    let whole = json!({
-        "held": held,
+    let summary = json!({
+        "held": passed,
         "failed": failed,
-        "stories": reports.iter().map(story).collect::<Vec<Value>>(),
-        "unread": unread.collect::<Vec<Value>>(),
+        "stories": reports.iter().map(report_json).collect::<Vec<Value>>(),
+        "unread": errors.collect::<Vec<Value>>(),
     });
-    format!("{whole:#}\n")
+    format!("{summary:#}\n")
 }
 
-fn story(report: &Report) -> Value {
-    let (held, failed) = report.count();
+fn report_json(report: &Report) -> Value {
+    let (passed, failed) = report.count();
     let failures = report.checks().filter(|check| !check.holds).map(|check| {
         json!({
             "step": check.step,
@@ -88,7 +84,7 @@ fn story(report: &Report) -> Value {
         "title": { "ja": report.title.ja, "en": report.title.en },
         "model": report.model,
         "steps": report.steps.len(),
-        "held": held,
+        "held": passed,
         "failed": failed,
         "failures": failures.collect::<Vec<Value>>(),
     })

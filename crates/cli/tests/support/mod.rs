@@ -4,27 +4,6 @@ use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
-/// A story in which two expectations hold.
-pub(crate) const GOOD: &str = "\
-title: {ja: 二台目は断られる, en: A second node is refused}
-model: volume
-given:
-  classes: [{name: disk}]
-  nodes: [{name: node-a}, {name: node-b}]
-  claims: [{name: data, storageClassName: disk, storage: 20Gi, accessModes: [ReadWriteOnce]}]
-steps:
-  - attach: {claim: data, node: node-a}
-  - attach: {claim: data, node: node-b}
-    expect: {outcome: attached-elsewhere}
-expect:
-  volumes: {pv-1: {attached: [node-a]}}
-";
-
-/// The same, but the second node is expected to get the volume.
-pub(crate) fn spoiled() -> String {
-    GOOD.replace("outcome: attached-elsewhere", "outcome: ok")
-}
-
 /// The program with nothing around it that could change what it says.
 pub(crate) fn program(words: &[&str]) -> Command {
     let mut program = Command::new(env!("CARGO_BIN_EXE_tsunagu"));
@@ -35,7 +14,7 @@ pub(crate) fn program(words: &[&str]) -> Command {
     program
 }
 
-/// What it answers to a story on standard input.
+/// Runs the command with `input` on standard input.
 pub(crate) fn fed(program: &mut Command, input: &str) -> Output {
     let piped = program.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = piped.spawn().expect("the program starts");

@@ -1,0 +1,33 @@
+//! Tests of `story rules`.
+
+use crate::support::run;
+use serde_json::json;
+use tsunagu_model::volume::Rule;
+use tsunagu_words::Lang;
+
+#[test]
+fn every_rule_is_listed_with_its_source() {
+    let output = run(&["rules"]);
+    output.assert_success();
+    let json = run(&["rules", "--json", "--model", "volume", "--lang", "ja"]).json();
+    let entries = json.as_array().unwrap();
+    assert_eq!(entries.len(), Rule::ALL.len());
+    for ((precedence, rule), entry) in (1..).zip(Rule::ALL).zip(entries) {
+        let source = rule.source();
+        assert!(output.stdout.contains(&format!("\n{precedence:>3}. {}\n", rule.as_str())), "{output:?}");
+        assert!(output.stdout.contains(&format!("\n     {}, {}\n", source.document, source.place)));
+        let expected = json!({
+            "model": "volume",
+            "slug": rule.as_str(),
+            "precedence": precedence,
+            "sentence": tsunagu_words::volume::rule(*rule, Lang::Ja),
+            "source": { "document": source.document, "place": source.place },
+        });
+        assert_eq!(entry, &expected);
+    }
+}
+
+#[test]
+fn unknown_model_is_a_usage_error() {
+    assert_eq!(run(&["rules", "--model", "unknown"]).code, 2);
+}
