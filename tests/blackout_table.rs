@@ -199,7 +199,9 @@ fn the_tables_are_as_they_were_reviewed() {
 fn every_answer_is_told_in_both_languages() {
     for town in Example::ALL {
         let mut world = town.world();
-        for command in world.offers() {
+        for domain in world.layout().domain_ids().iter() {
+            let command =
+                Command::Lose(Question { lost: tsunagu_model::quorum::Domains::one(domain), lasts: None });
             let moments = world.apply(&command).unwrap();
             for lang in Lang::ALL {
                 let answer = world.answer().unwrap();

@@ -4,6 +4,9 @@
 // A world that cannot be built is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
+#[path = "support/fix_search.rs"]
+mod fix_search;
+
 use tsunagu_model::Model;
 use tsunagu_model::cluster::small::{self, ACTS_AFTER, Failure, Outage, Outcome, Remedy, Workload};
 use tsunagu_model::cluster::{ClaimSpec, Command, Ends, Forecast, PodSpec, Rule, When};
@@ -80,7 +83,7 @@ fn what_would_end_it_is_found_by_trying() {
         let (waiting, _) = world.pods().last().unwrap();
         let forecast = Forecast::from(&world);
         assert_eq!(forecast.ready(waiting), When::Never);
-        let found = forecast.ways_out(waiting);
+        let found = fix_search::ways_out(&forecast, waiting);
         for way in [Remedy::ForceDelete, Remedy::Taint, Remedy::DeleteNode, Remedy::Repair] {
             let outage = Outage::new(workload, failure, way);
             let command = outage.commands(&small::world(workload, Pace::Usual)).pop().unwrap();
@@ -119,7 +122,7 @@ fn a_retained_volume_is_given_back_by_hand() {
         world.apply(&command).unwrap();
     }
     let (next, _) = world.pods().last().unwrap();
-    let ways = Forecast::from(&world).ways_out(next);
+    let ways = fix_search::ways_out(&Forecast::from(&world), next);
     assert_eq!(
         ways.iter().map(|way| &way.commands[..]).collect::<Vec<_>>(),
         [[Command::ClearClaimRef(volume, false)]]

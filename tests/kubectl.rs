@@ -2,6 +2,9 @@
 // A file that cannot be read is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
+#[path = "support/fix_search.rs"]
+mod fix_search;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
@@ -125,7 +128,7 @@ fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut us
     }
     if let (Goal::Pod(pod), Ends::Never) = (goal, answer.ends)
         && !answer.ways.iter().any(|way| !way.manual || !way.manual_steps.is_empty())
-        && let Some(way) = forecast.ways_out(pod).first()
+        && let Some(way) = fix_search::ways_out(&forecast, pod).first()
     {
         return Some(format!("no way out, though there is {:?}", way.commands));
     }
@@ -135,7 +138,7 @@ fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut us
         let command = command(world, &Name::new(&answer.namespace).unwrap(), line).filter(|_| !way.manual)?;
         // A fix without a duration still has to work.
         let said = way.after.unwrap_or([0, u64::MAX]);
-        let when = forecast.try_out(goal, vec![command]).map_or(When::Never, |way| way.ready);
+        let when = fix_search::try_out(&forecast, goal, vec![command]).map_or(When::Never, |way| way.ready);
         *ways += 1;
         (!meets(when, said)).then(|| format!("{line}: {when:?}, promised {said:?}"))
     })

@@ -13,6 +13,7 @@ use tsunagu_model::quorum::{
     Command, Domains, Event, Kind, MemberId, Members, Needs, Pause, Placement, Refusal, Rule, Settings, Work,
     World,
 };
+use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
 
 /// A world of so many voters and learners, each of which can be lost by its name, and each way by its pair.

@@ -10,7 +10,6 @@ mod placed;
 use placed::{case, lost, member, mesh, named, numbers, set};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use tsunagu_model::quorum::raft::{Faults, Log, Raft, What};
 use tsunagu_model::quorum::{
     Command, Domains, Event, MemberId, Members, Pause, Placement, Settings, Timers, World,
 };
@@ -157,99 +156,6 @@ fn entry_blocks(placement: &Placement, start: MemberId, failed: Domains) -> bool
     })
 }
 
-/// Numbers that look random and are the same every time.
-struct Dice(u64);
-
-impl Dice {
-    fn next(&mut self) -> u64 {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        self.0 >> 33
-    }
-}
-
-/// What a run of the tick model showed.
-struct Run {
-    ends: Members,
-    outage: Option<Millis>,
-    step_down: Option<Millis>,
-    terms: u32,
-}
-
-/// Lets a leader lead for two seconds and some, breaks things, and looks on for a while.
-fn run(
-    placement: &Placement,
-    start: MemberId,
-    failed: Domains,
-    seed: u64,
-    change: impl FnOnce(&mut Raft),
-) -> Run {
-    let mut dice = Dice(seed);
-    for _ in 0..8 {
-        dice.next();
-    }
-    let phases: Vec<u64> = placement.members().iter().map(|_| dice.next() % 100).collect();
-    let mut raft = Raft::new(placement, Timers::default(), |id| Millis(phases[id.index()]));
-    raft.crown(start);
-    raft.run(Millis(2000 + dice.next() % 1000), |_| dice.next());
-    let reach = placement.reach(failed);
-    let all = Members::first(placement.members().len());
-    let cut = all.iter().flat_map(|a| all.iter().map(move |b| (a, b)));
-    let silent = cut.filter(|&(a, b)| a != b && !reach.of(a).has(b)).collect();
-    raft.fault(Faults { down: all.without(reach.up), silent });
-    let (cut, terms) = (raft.now(), raft.term(start));
-    change(&mut raft);
-    let told = raft.run(Millis::secs(20), |_| dice.next());
-    let leads = reach.leads(start);
-    let commits = told.iter().find(|one| one.what == What::Commits).map(|one| one.at - cut);
-    let down = told.iter().find(|one| one.what == What::SteppedDown && one.member == start);
-    Run {
-        ends: raft.leaders(),
-        outage: if leads { Some(Millis::ZERO) } else { commits },
-        step_down: down.map(|one| one.at - cut),
-        terms: all.iter().map(|id| raft.term(id)).max().unwrap() - terms,
-    }
-}
-
-#[test]
-fn the_tick_model_ends_as_etcds_raft_does_and_within_the_ranges() {
-    let timers = Timers::default();
-    let mut seen: [Option<[Millis; 2]>; 3] = [None; 3];
-    for row in situations() {
-        let id = &row["id"];
-        let (placement, failed) = placed(&row);
-        let possible = placement.possible_leaders(failed);
-        for start in placement.voters().iter() {
-            let pause = placement.pause(start, failed);
-            for seed in 0..4 {
-                let run = run(&placement, start, failed, seed * 97 + start.index() as u64, |_| {});
-                assert!(run.ends.inside(possible), "{id}: {:?} lead, {possible:?} may", run.ends);
-                assert_eq!(run.ends.is_empty(), possible.is_empty(), "{id} from {start:?}, seed {seed}");
-                assert!(run.terms <= 2, "{id}: no flapping");
-                if let Some(pause) = pause {
-                    let outage = run.outage.unwrap();
-                    within(outage, pause.lasts(timers), &format!("{id} {pause:?}, seed {seed}"));
-                    note(&mut seen[pause as usize], outage);
-                }
-                if let Some(at) = run.step_down {
-                    within(at, timers.step_down(), &format!("{id}: step-down, seed {seed}"));
-                }
-            }
-        }
-    }
-    println!("kept, free, lease-blocked: {seen:?}");
-    if std::env::var_os("TSUNAGU_RAFT_VECTORS").is_some() {
-        return;
-    }
-    // A range that is never nearly used would say nothing.
-    let [_, Some([free, _]), Some([blocked, late])] = seen else { panic!("{seen:?}") };
-    assert!(free <= Millis(1000) && blocked <= Millis(2100) && late >= Millis(3500), "{seen:?}");
-}
-
-fn note(seen: &mut Option<[Millis; 2]>, value: Millis) {
-    let [low, high] = seen.unwrap_or([value; 2]);
-    *seen = Some([low.min(value), high.max(value)]);
-}
-
 /// The two situations where the rule for equal logs and the library differ, both under traffic.
 #[test]
 fn unequal_logs_explain_both_disagreements() {
@@ -266,8 +172,6 @@ fn unequal_logs_explain_both_disagreements() {
             "R315" => {
                 world.apply(&Command::Fail(failed)).unwrap();
                 assert_eq!(world.leader(), None);
-                let run = run(&placement, start, failed, 1, |raft| raft.traffic = true);
-                assert!(run.ends.is_empty(), "the tick model is stuck as well");
             }
             // The leader died with an entry on its way, which some have.
             "R564" => {
@@ -295,8 +199,6 @@ fn log_recency_bites_from_four_voters_on() {
     assert!(matches!(events.last(), Some(Event::LogsBlock { possible }) if set(*possible) == [2].into()));
     timeline.apply(Command::Repair(named(&["1-3"])));
     assert_eq!(timeline.now().leader(), Some(member(1)), "only who has the entry can lead");
-    let run = run(&placement, member(4), gone, 3, |raft| raft.give(member(1), Log { term: 1, length: 2 }));
-    assert!(run.ends.is_empty(), "the tick model is stuck as well");
 
     let three = mesh(3, &BTreeSet::new(), 0);
     for start in three.voters().iter() {
@@ -314,62 +216,6 @@ fn log_recency_bites_from_four_voters_on() {
                 }
             }
         }
-    }
-}
-
-/// A ways' ends that carry one direction only (facts 4, D1 and D2), a member that knows less (E4), the
-/// heal, and round trips as long as the patience.
-#[test]
-fn the_tick_model_shows_what_section_4_measured() {
-    let timers = Timers::default();
-    let three = mesh(3, &BTreeSet::new(), 0);
-    let led = |pre_vote: bool, check_quorum: bool| {
-        let mut raft = Raft::new(&three, timers, |id| Millis(31 * id.index() as u64));
-        (raft.pre_vote, raft.check_quorum) = (pre_vote, check_quorum);
-        raft.crown(member(1));
-        raft
-    };
-    let others = [member(2), member(3)];
-    let from = |one: MemberId| others.map(|other| (one, other)).to_vec();
-    let to = |one: MemberId| others.map(|other| (other, one)).to_vec();
-    for (pre, check, silent, elects) in [
-        (true, true, to(member(1)), true),
-        (false, false, to(member(1)), false),
-        (true, false, to(member(1)), false),
-        (true, true, from(member(1)), true),
-        (false, false, from(member(1)), true),
-    ] {
-        let mut raft = led(pre, check);
-        raft.fault(Faults { down: Members::EMPTY, silent: silent.clone() });
-        let told = raft.run(Millis::secs(60), |id| 3 * id.index() as u64);
-        let commits = told.iter().any(|one| one.what == What::Commits && one.member != member(1));
-        assert_eq!(commits, elects, "pre-vote {pre}, CheckQuorum {check}, silent {silent:?}");
-    }
-    // The heal of a cut of 19 s, and of one link of three: only without pre-vote does it change the
-    // leader.
-    for (pre, cut) in [(true, &[1, 2][..]), (false, &[1, 2]), (true, &[1]), (false, &[1])] {
-        let ways = cut.iter().flat_map(|&one| [(member(one), member(3)), (member(3), member(one))]);
-        let silent = ways.collect();
-        let mut raft = led(pre, true);
-        raft.fault(Faults { down: Members::EMPTY, silent });
-        assert!(raft.run(Millis::secs(19), |id| 2 * id.index() as u64).is_empty(), "two of three go on");
-        let grown = raft.term(member(3)) - 1;
-        assert_eq!(grown > 0, !pre, "the cut member's term");
-        raft.fault(Faults::default());
-        let healed = raft.now();
-        let told = raft.run(Millis::secs(10), |id| 2 * id.index() as u64);
-        assert_eq!(told.iter().any(|one| one.what == What::SteppedDown), !pre, "pre-vote {pre}");
-        if let Some(again) = told.iter().find(|one| one.what == What::Commits) {
-            within(again.at - healed, Pause::Disturbed.lasts(timers), "after the heal");
-        }
-        assert_eq!(raft.leaders().len(), 1);
-    }
-    // A vote that takes as long as the patience never ends; a tenth of it is enough.
-    for (round_trip, finds) in [(20, true), (100, true), (400, true), (2000, false)] {
-        let far = mesh(3, &BTreeSet::new(), round_trip);
-        let mut raft = Raft::new(&far, timers, |id| Millis(31 * id.index() as u64));
-        let told = raft.run(Millis::secs(60), |id| 3 * id.index() as u64);
-        assert_eq!(told.iter().any(|one| one.what == What::Commits), finds, "round trip {round_trip} ms");
     }
 }
 

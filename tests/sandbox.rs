@@ -11,6 +11,7 @@ use tsunagu_model::sandbox::{
     About, Access, Actor, ClaimId, ClaimSpec, Command, Event, Mark, Mode, Owner, PodId, Propagation, Refusal,
     Rule, SandboxId, Strategy, Tamper, Target, Template, VolumeId, VolumeSpec, World, board,
 };
+use tsunagu_model::testing::Explorable;
 use tsunagu_model::volume::Binding;
 use tsunagu_words::{Lang, sandbox as words};
 

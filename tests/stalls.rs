@@ -62,7 +62,7 @@ fn each_operation_holds_its_goal_up_until_it_is_repaired() {
         let forecast = Forecast::from(&world);
         assert_eq!(forecast.ready(goal), When::Never, "{operation:?}");
         assert_eq!(world.why_not(goal).last().unwrap().about.operation, Some(operation));
-        let repaired = forecast.try_out(goal, vec![Command::Repair(operation)]).unwrap().ready;
+        let repaired = forecast.with(&Command::Repair(operation)).unwrap().ready(goal);
         assert!(
             matches!(repaired, When::Within(_, to) if (back_off..=back_off + 100).contains(&to.as_secs())),
             "{operation:?}: {repaired:?}"
@@ -85,5 +85,6 @@ fn a_lost_claim_takes_a_new_volume_of_the_old_name() {
         (None, ClaimPhase::Lost, vec![], vec![]);
     let forecast = Forecast::from(&World::resume(seen).unwrap());
     assert_eq!(forecast.ready(Goal::Claim(CLAIM)), When::Never);
-    assert!(forecast.try_out(Goal::Claim(CLAIM), vec![Command::CreateVolume(volume)]).is_some());
+    let recreated = forecast.with(&Command::CreateVolume(volume)).unwrap();
+    assert_ne!(recreated.ready(Goal::Claim(CLAIM)), When::Never);
 }

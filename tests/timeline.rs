@@ -155,22 +155,6 @@ proptest! {
     }
 
     #[test]
-    fn a_branch_has_the_past_and_leaves_the_original(
-        history in history(), step in 0..40usize, next in select(commands()),
-    ) {
-        let mut timeline = Timeline::replay(start(), history);
-        timeline.seek(step);
-        let original = timeline.clone();
-        let mut branch = timeline.branch();
-        prop_assert_eq!(branch.past(), original.past());
-        prop_assert!(branch.future().is_empty());
-        prop_assert_eq!(branch.now(), original.now());
-        branch.apply(next);
-        branch.seek(0);
-        prop_assert_eq!(timeline, original);
-    }
-
-    #[test]
     fn a_refusal_is_a_step_and_changes_nothing(history in history(), next in select(commands())) {
         let mut timeline = Timeline::replay(start(), history);
         let (world, steps) = (timeline.now().clone(), timeline.past().len());

@@ -3,7 +3,10 @@
 // A story that cannot be read is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
-use tsunagu_model::cluster::{Command, Forecast, WayOut, When, World};
+#[path = "support/fix_search.rs"]
+mod fix_search;
+
+use tsunagu_model::cluster::{Command, Forecast, When, World};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
 
@@ -26,7 +29,7 @@ fn asked(given: &str, steps: &str) -> Forecast {
 fn ways(forecast: &Forecast, pod: &str) -> Vec<String> {
     let world = forecast.world();
     let (id, _) = world.pods().filter(|(_, one)| !one.gone && one.name.as_str() == pod).last().unwrap();
-    let told = |way: &WayOut| {
+    let told = |way: &fix_search::WayOut| {
         let commands: Vec<String> = way.commands.iter().map(|command| said(world, command)).collect();
         let seconds = |time: Millis| time.0.div_ceil(1000);
         let ready = match way.ready {
@@ -38,7 +41,7 @@ fn ways(forecast: &Forecast, pod: &str) -> Vec<String> {
         let stopped = way.stops.iter().map(|&pod| format!(", stops {}", world.pod(pod).unwrap().name));
         format!("{}: {ready}{damage}{}", commands.join(" + "), stopped.collect::<String>())
     };
-    forecast.ways_out(id).iter().map(told).collect()
+    fix_search::ways_out(forecast, id).iter().map(told).collect()
 }
 
 fn said(world: &World, command: &Command) -> String {

@@ -4,6 +4,7 @@ use crate::small::existing;
 use std::collections::BTreeSet;
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
+use tsunagu_model::testing::Explorable;
 use tsunagu_model::volume::{
     AccessMode, ClaimId, ClaimPhase, Command, Event, Reclaim, Refusal, Rule, VolumeId, VolumePhase, World,
 };

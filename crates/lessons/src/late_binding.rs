@@ -228,10 +228,6 @@ impl Model for Run {
         Ok(self.moments.iter().flat_map(|moment| &moment.events).cloned().collect())
     }
 
-    fn offers(&self) -> Vec<Change> {
-        Change::all().collect()
-    }
-
     fn broken(&self) -> Option<&'static str> {
         self.moments.iter().find_map(|moment| moment.world.broken())
     }

@@ -37,7 +37,7 @@ mod state;
 
 pub use analysis::chain::{Ends, Link};
 pub use analysis::data_loss::{DataLoss, LossKind};
-pub use analysis::forecast::{Forecast, HORIZON, WayOut, When};
+pub use analysis::forecast::{Forecast, HORIZON, When};
 pub use analysis::goal::Goal;
 pub use analysis::impact::{Disruption, Impact, PodImpact};
 pub use api::access_modes::Modes;

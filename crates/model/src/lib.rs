@@ -32,7 +32,7 @@
 //! - [`cluster`]: the same in motion: controllers, time, and nodes that die.
 //! - [`sandbox`]: late binding: warm sandboxes, and a volume that arrives after the start.
 //! - [`time`]: moments, and the ranges that real systems keep to.
-//! - [`timeline`]: steps, undo, seek, branch, replay: one mechanism for page, stories and permalinks.
+//! - [`timeline`]: steps, undo, seek, replay: one mechanism for page, stories and permalinks.
 //!
 //! There is no clock, no chance, no sentence and no I/O here. `#![no_std]` holds without
 //! exception, so that a use of the operating system has to be asked for in writing.
@@ -45,8 +45,11 @@ mod hash;
 mod id;
 pub mod place;
 pub mod quorum;
+mod rule;
 pub mod sandbox;
 mod source;
+#[cfg(feature = "testing")]
+pub mod testing;
 pub mod time;
 pub mod timeline;
 pub mod volume;
@@ -81,9 +84,6 @@ pub trait Model: Clone + Eq + Debug {
     /// # Errors
     /// As `decide`; the world is then unchanged.
     fn apply(&mut self, command: &Self::Command) -> Result<Vec<Self::Event>, Self::Refusal>;
-
-    /// Every command worth a button now, allowed or not, in a fixed order.
-    fn offers(&self) -> Vec<Self::Command>;
 
     /// The first invariant that does not hold; `None` in every reachable world. It looks at
     /// everything and is meant for tests.

@@ -24,7 +24,7 @@
 //! assert!(world.leader().is_some());
 //! ```
 //!
-//! Left out: ways that carry one direction only, except in [`raft`]; a client's way to a member;
+//! Left out: ways that carry one direction only; a client's way to a member;
 //! disks that lie or are slow; authentication; downgrades; learners' lag (one that is reached has
 //! the log). Member changes are asked of the leader and counted at once. Of several members that
 //! can be elected the first is, since whose timeout ends first is chance: `MoveLeader` shows another.
@@ -36,9 +36,9 @@ mod decide;
 mod election;
 mod event;
 mod evolve;
+#[cfg(feature = "testing")]
 mod offers;
 mod placement;
-pub mod raft;
 mod reach;
 mod rule;
 mod service;
@@ -57,7 +57,7 @@ pub use placement::{
 };
 pub use reach::{Reach, Votes};
 pub use rule::{Refusal, Rule};
-pub use service::{API_RESTART, Api, CACHED_READS, Endpoint, Work};
+pub use service::{Api, CACHED_READS, Endpoint, Work};
 pub use set::{Numbered, Set};
 pub use tally::{Tally, blocking, joint, quorum, tally, tolerance};
 pub use world::{ApiServer, Settings, World};

@@ -58,6 +58,7 @@ mod harm;
 mod invariants;
 mod kubelet;
 mod objects;
+#[cfg(feature = "testing")]
 mod offers;
 mod rule;
 mod session;

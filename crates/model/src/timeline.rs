@@ -1,4 +1,4 @@
-//! Steps, undo, seek, branch and replay: one mechanism for the page, stories and permalinks.
+//! Steps, undo, seek and replay: one mechanism for the page, stories and permalinks.
 
 use crate::Model;
 use alloc::vec::Vec;
@@ -132,15 +132,6 @@ impl<M: Model, S: Start<M>> Timeline<M, S> {
             debug_assert!(again == known.outcome, "a replay answers as the first time");
         }
         self.cursor = step;
-    }
-
-    /// The past of this moment as a timeline of its own, with no future.
-    #[must_use]
-    pub fn branch(&self) -> Timeline<M, S>
-    where
-        S: Clone,
-    {
-        Timeline { steps: self.past().to_vec(), ..self.clone() }
     }
 
     /// The world at this moment.

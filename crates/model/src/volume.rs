@@ -37,6 +37,7 @@ mod event;
 mod evolve;
 mod given;
 mod invariants;
+#[cfg(feature = "testing")]
 mod offers;
 mod persistent;
 mod rule;

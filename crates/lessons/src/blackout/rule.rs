@@ -1,41 +1,12 @@
 //! Why not: what is refused, and why somebody is not served. Reasons of the three models keep their own rules.
 
 use alloc::sync::Arc;
-use tsunagu_model::Source;
-
-macro_rules! rules {
-    ($($(#[$about:meta])* $rule:ident $slug:literal $document:literal $place:literal;)*) => {
-        /// A rule of the joint between the models, by precedence.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum Rule {
-            $($(#[$about])* $rule,)*
-        }
-
-        impl Rule {
-            /// Every rule, by precedence.
-            pub const ALL: &'static [Rule] = &[$(Rule::$rule),*];
-
-            /// The stable name.
-            #[must_use]
-            pub const fn as_str(self) -> &'static str {
-                match self {
-                    $(Rule::$rule => $slug,)*
-                }
-            }
-
-            /// Where it is written down.
-            #[must_use]
-            pub const fn source(self) -> Source {
-                let (document, place) = match self {
-                    $(Rule::$rule => ($document, $place),)*
-                };
-                Source { document, place }
-            }
-        }
-    };
-}
+use tsunagu_model::rules;
 
 rules! {
+    /// A rule of the joint between the models, by precedence.
+    pub enum Rule;
+
     /// There is no such domain.
     UnknownDomain "unknown-domain" "Tsunagu" "a question names domains of the layout";
     /// A question about nothing.

@@ -94,12 +94,6 @@ impl Model for World {
         Ok(moments)
     }
 
-    /// Each domain alone, for good.
-    fn offers(&self) -> Vec<Command> {
-        let alone = |id| Command::Lose(Question { lost: Domains::one(id), lasts: None });
-        self.layout.domain_ids().iter().map(alone).collect()
-    }
-
     fn broken(&self) -> Option<&'static str> {
         let answer = self.answer()?;
         let pictures = [&answer.dark, &answer.end];

@@ -7,5 +7,6 @@ pub(crate) mod export;
 pub(crate) mod import;
 pub(crate) mod initial_state;
 pub(crate) mod invariants;
-pub(crate) mod offers;
+#[cfg(feature = "testing")]
+mod offers;
 pub(crate) mod storage_api;

@@ -3,12 +3,13 @@
 use super::command::Command;
 use super::placement::{Domains, Members, Process};
 use super::world::World;
+use crate::testing::Explorable;
 use alloc::vec::Vec;
 
-impl World {
+impl Explorable for World {
     /// For each domain: lose it, or bring it back; for each member: write through it, and what can
     /// be done with it; at last what is left when nothing else is.
-    pub(super) fn moves(&self) -> Vec<Command> {
+    fn offers(&self) -> Vec<Command> {
         let mut moves = Vec::new();
         for domain in self.placement.domain_ids().iter() {
             let one = Domains::one(domain);

@@ -7,7 +7,7 @@ use super::world::World;
 /// A placement at one moment: who lives and who reaches whom, directly and both ways. Nobody
 /// relays, as in Raft.
 ///
-/// Left out: ways that carry only one direction (see [`Faults`](super::raft::Faults) for those).
+/// Left out: ways that carry only one direction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reach {
     /// The members that live.

@@ -1,43 +1,46 @@
 //! Why a move is refused: each rule with its slug, its place in the order and its source.
 
 use super::placement::{MemberId, Members};
-use crate::Source;
+use crate::rules;
 use alloc::sync::Arc;
 
-/// A rule that can refuse. The order is the precedence: where several forbid a move, the first
-/// is told.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Rule {
+rules! {
+    /// A rule that can refuse. The order is the precedence: where several forbid a move, the first
+    /// is told.
+    ///
+    /// Source paths refer to etcd v3.5.
+    pub enum Rule;
+
     /// There is no such domain.
-    UnknownDomain,
+    UnknownDomain "unknown-domain" "Tsunagu" "the placement as it was given";
     /// There is no such member, or no longer.
-    UnknownMember,
+    UnknownMember "unknown-member" "etcd" "server/etcdserver/api/membership/errors.go, ErrIDNotFound";
     /// A member of this name is there.
-    MemberExists,
+    MemberExists "member-exists" "etcd" "server/etcdserver/api/membership/errors.go, ErrIDExists";
     /// More members than a world can number.
-    TooManyMembers,
+    TooManyMembers "too-many-members" "Tsunagu" "64 members in the life of a world; etcd advises at most 7";
     /// The member that is asked is down, was never started or has no data.
-    MemberDown,
+    MemberDown "member-down" "etcd" "client/v3: connection refused, context deadline exceeded";
     /// A learner serves serializable reads and nothing else.
-    LearnerOnlyReads,
+    LearnerOnlyReads "learner-only-reads" "etcd" "server/etcdserver/api/v3rpc/util.go, isRPCSupportedForLearner";
     /// Nobody leads.
-    NoLeader,
+    NoLeader "no-leader" "etcd" "server/etcdserver/errors.go, ErrNoLeader and ErrTimeout";
     /// The member that is asked does not reach the leader, or the leader not it.
-    LeaderNotReached,
+    LeaderNotReached "leader-not-reached" "etcd" "docs: failure modes, network partition";
     /// Only a learner can be promoted.
-    NotALearner,
+    NotALearner "not-a-learner" "etcd" "server/etcdserver/api/membership/errors.go, ErrMemberNotLearner";
     /// Only a voter can lead or survive.
-    NotAVoter,
+    NotAVoter "not-a-voter" "etcd" "server/etcdserver/errors.go, ErrBadLeaderTransferee";
     /// There is a learner already.
-    TooManyLearners,
+    TooManyLearners "too-many-learners" "etcd" "server/etcdserver/api/membership/errors.go, ErrTooManyLearners";
     /// The learner does not have the leader's log yet.
-    LearnerNotReady,
+    LearnerNotReady "learner-not-ready" "etcd" "server/etcdserver/server.go, isLearnerReady";
     /// Fewer members would be started than decide.
-    NotEnoughStarted,
+    NotEnoughStarted "not-enough-started" "etcd" "server/etcdserver/api/membership/cluster.go, IsReadyTo… under --strict-reconfig-check";
     /// A member does not answer, and the change would cost the quorum.
-    UnhealthyCluster,
+    UnhealthyCluster "unhealthy-cluster" "etcd" "server/etcdserver/server.go, mayAddMember and mayRemoveMember";
     /// There is no snapshot.
-    NoSnapshot,
+    NoSnapshot "no-snapshot" "etcd" "docs: disaster recovery";
 }
 
 /// A refusal: the rule, with the facts that made it speak.
@@ -118,81 +121,6 @@ pub enum Refusal {
     },
     /// See [`Rule::NoSnapshot`].
     NoSnapshot,
-}
-
-impl Rule {
-    /// Every rule, by precedence.
-    pub const ALL: &'static [Rule] = &[
-        Rule::UnknownDomain,
-        Rule::UnknownMember,
-        Rule::MemberExists,
-        Rule::TooManyMembers,
-        Rule::MemberDown,
-        Rule::LearnerOnlyReads,
-        Rule::NoLeader,
-        Rule::LeaderNotReached,
-        Rule::NotALearner,
-        Rule::NotAVoter,
-        Rule::TooManyLearners,
-        Rule::LearnerNotReady,
-        Rule::NotEnoughStarted,
-        Rule::UnhealthyCluster,
-        Rule::NoSnapshot,
-    ];
-
-    /// The stable name, for tests, anchors and styles.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Rule::UnknownDomain => "unknown-domain",
-            Rule::UnknownMember => "unknown-member",
-            Rule::MemberExists => "member-exists",
-            Rule::TooManyMembers => "too-many-members",
-            Rule::MemberDown => "member-down",
-            Rule::LearnerOnlyReads => "learner-only-reads",
-            Rule::NoLeader => "no-leader",
-            Rule::LeaderNotReached => "leader-not-reached",
-            Rule::NotALearner => "not-a-learner",
-            Rule::NotAVoter => "not-a-voter",
-            Rule::TooManyLearners => "too-many-learners",
-            Rule::LearnerNotReady => "learner-not-ready",
-            Rule::NotEnoughStarted => "not-enough-started",
-            Rule::UnhealthyCluster => "unhealthy-cluster",
-            Rule::NoSnapshot => "no-snapshot",
-        }
-    }
-
-    /// Where the rule is written down. Files are those of etcd v3.5.
-    #[must_use]
-    pub const fn source(self) -> Source {
-        let (document, place) = match self {
-            Rule::UnknownDomain => ("Tsunagu", "the placement as it was given"),
-            Rule::UnknownMember => ("etcd", "server/etcdserver/api/membership/errors.go, ErrIDNotFound"),
-            Rule::MemberExists => ("etcd", "server/etcdserver/api/membership/errors.go, ErrIDExists"),
-            Rule::TooManyMembers => ("Tsunagu", "64 members in the life of a world; etcd advises at most 7"),
-            Rule::MemberDown => ("etcd", "client/v3: connection refused, context deadline exceeded"),
-            Rule::LearnerOnlyReads => {
-                ("etcd", "server/etcdserver/api/v3rpc/util.go, isRPCSupportedForLearner")
-            }
-            Rule::NoLeader => ("etcd", "server/etcdserver/errors.go, ErrNoLeader and ErrTimeout"),
-            Rule::LeaderNotReached => ("etcd", "docs: failure modes, network partition"),
-            Rule::NotALearner => ("etcd", "server/etcdserver/api/membership/errors.go, ErrMemberNotLearner"),
-            Rule::NotAVoter => ("etcd", "server/etcdserver/errors.go, ErrBadLeaderTransferee"),
-            Rule::TooManyLearners => {
-                ("etcd", "server/etcdserver/api/membership/errors.go, ErrTooManyLearners")
-            }
-            Rule::LearnerNotReady => ("etcd", "server/etcdserver/server.go, isLearnerReady"),
-            Rule::NotEnoughStarted => (
-                "etcd",
-                "server/etcdserver/api/membership/cluster.go, IsReadyTo… under --strict-reconfig-check",
-            ),
-            Rule::UnhealthyCluster => {
-                ("etcd", "server/etcdserver/server.go, mayAddMember and mayRemoveMember")
-            }
-            Rule::NoSnapshot => ("etcd", "docs: disaster recovery"),
-        };
-        Source { document, place }
-    }
 }
 
 impl Refusal {

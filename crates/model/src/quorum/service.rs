@@ -2,7 +2,7 @@
 
 use super::placement::{MemberId, Role};
 use super::world::World;
-use crate::time::{Millis, Timing};
+use crate::time::Timing;
 
 /// What one member answers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -32,10 +32,6 @@ pub struct Api {
 /// watch after 4 to 5 s, and the cache is tried for 30 s more. It is no mode to rely on. Read from
 /// the code (apiserver `storage/cacher`, client-go `reflector.go`), not measured.
 pub const CACHED_READS: Timing = Timing::secs(30, 35, 40);
-
-/// When the kubelet starts such an API server again, which empties the cache: `/livez` holds a check
-/// of etcd, and eight failures 10 s apart are too many. As kubeadm sets its probes.
-pub const API_RESTART: Millis = Millis::secs(80);
 
 /// What people ask of a cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

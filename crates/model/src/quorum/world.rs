@@ -288,10 +288,6 @@ impl Model for World {
         Ok(events)
     }
 
-    fn offers(&self) -> Vec<Command> {
-        self.moves()
-    }
-
     fn broken(&self) -> Option<&'static str> {
         self.fault()
     }

@@ -4,58 +4,61 @@ use super::command::Command;
 use super::terms::{Cascade, Mark, Mode, PodId, Target};
 use super::things::{Agent, Belongs, Containers, Health, Life, Pod, VolumePhase};
 use super::world::World;
+use crate::testing::Explorable;
 use alloc::vec::Vec;
 
-/// For each claim, pod, sandbox, volume and node what one can do with it, then what is due.
-/// What needs a choice (a name, a template) is the caller's to make.
-pub(super) fn offers(world: &World) -> Vec<Command> {
-    let mut moves = Vec::new();
-    for (claim, known) in world.claim_ids().zip(&world.claims).filter(|(_, claim)| !claim.gone) {
-        for volume in world.volume_ids() {
-            let there = matches!(world.vol(volume).phase, VolumePhase::Pending | VolumePhase::Bound);
-            if there && world.vol(volume).owner.is_none() && known.volume != Some(volume) {
-                moves.push(Command::Select { claim, volume });
+impl Explorable for World {
+    /// For each claim, pod, sandbox, volume and node what one can do with it, then what is due.
+    /// What needs a choice (a name, a template) is the caller's to make.
+    fn offers(&self) -> Vec<Command> {
+        let mut moves = Vec::new();
+        for (claim, known) in self.claim_ids().zip(&self.claims).filter(|(_, claim)| !claim.gone) {
+            for volume in self.volume_ids() {
+                let there = matches!(self.vol(volume).phase, VolumePhase::Pending | VolumePhase::Bound);
+                if there && self.vol(volume).owner.is_none() && known.volume != Some(volume) {
+                    moves.push(Command::Select { claim, volume });
+                }
+            }
+            moves.push(Command::DeleteClaim { claim, cascade: Cascade::Background });
+            moves.push(Command::DeleteClaim { claim, cascade: Cascade::Foreground });
+            moves.push(Command::Release { claim });
+            moves.push(Command::ExpireClaim { claim });
+        }
+        for (id, pod) in self.pod_ids().zip(&self.pods) {
+            self.moves_of_pod(id, pod, &mut moves);
+        }
+        for (sandbox, known) in self.sandbox_ids().zip(&self.sandboxes) {
+            match known.life {
+                Life::Gone => continue,
+                Life::Suspended => moves.push(Command::Resume { sandbox }),
+                Life::Running if known.owner != Belongs::Pool => moves.push(Command::Suspend { sandbox }),
+                Life::Running | Life::Expired => {}
+            }
+            moves.push(Command::DeleteSandbox { sandbox });
+        }
+        for (volume, known) in self.volume_ids().zip(&self.volumes) {
+            if matches!(known.phase, VolumePhase::Pending | VolumePhase::Bound) && known.owner.is_none() {
+                moves.push(Command::DeleteVolume { volume });
             }
         }
-        moves.push(Command::DeleteClaim { claim, cascade: Cascade::Background });
-        moves.push(Command::DeleteClaim { claim, cascade: Cascade::Foreground });
-        moves.push(Command::Release { claim });
-        moves.push(Command::ExpireClaim { claim });
-    }
-    for (id, pod) in world.pod_ids().zip(&world.pods) {
-        world.moves_of_pod(id, pod, &mut moves);
-    }
-    for (sandbox, known) in world.sandbox_ids().zip(&world.sandboxes) {
-        match known.life {
-            Life::Gone => continue,
-            Life::Suspended => moves.push(Command::Resume { sandbox }),
-            Life::Running if known.owner != Belongs::Pool => moves.push(Command::Suspend { sandbox }),
-            Life::Running | Life::Expired => {}
-        }
-        moves.push(Command::DeleteSandbox { sandbox });
-    }
-    for (volume, known) in world.volume_ids().zip(&world.volumes) {
-        if matches!(known.phase, VolumePhase::Pending | VolumePhase::Bound) && known.owner.is_none() {
-            moves.push(Command::DeleteVolume { volume });
-        }
-    }
-    for (node, known) in world.node_ids().zip(&world.nodes) {
-        match known.health {
-            Health::Up => {
-                moves.extend([Command::Kill { node }, Command::CutOff { node }, Command::Drain { node }]);
+        for (node, known) in self.node_ids().zip(&self.nodes) {
+            match known.health {
+                Health::Up => {
+                    moves.extend([Command::Kill { node }, Command::CutOff { node }, Command::Drain { node }]);
+                }
+                Health::Dead | Health::CutOff => {
+                    moves.extend([Command::Revive { node }, Command::Fence { node }]);
+                }
             }
-            Health::Dead | Health::CutOff => {
-                moves.extend([Command::Revive { node }, Command::Fence { node }]);
-            }
+            moves.push(match known.daemon {
+                true => Command::StopDaemon { node },
+                false => Command::StartDaemon { node },
+            });
         }
-        moves.push(match known.daemon {
-            true => Command::StopDaemon { node },
-            false => Command::StartDaemon { node },
-        });
+        moves.push(if self.storage.up { Command::StorageDown } else { Command::StorageUp });
+        moves.extend(self.due());
+        moves
     }
-    moves.push(if world.storage.up { Command::StorageDown } else { Command::StorageUp });
-    moves.extend(world.due());
-    moves
 }
 
 impl World {

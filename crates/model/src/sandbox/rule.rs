@@ -3,89 +3,91 @@
 use super::terms::{ClaimId, PodId, SandboxId, VolumeId};
 pub use crate::Source;
 use crate::place::{Name, NodeId};
+use crate::rules;
 
-/// A rule, by precedence: where several forbid a move, the first is told.
-///
-/// The first are facts of the machine. From [`ClaimFinalizer`](Rule::ClaimFinalizer) on they are
-/// *guards*: nothing but the orchestrator's own care keeps one from going past them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Rule {
+rules! {
+    /// A rule, by precedence: where several forbid a move, the first is told.
+    ///
+    /// The first are facts of the machine. From [`ClaimFinalizer`](Rule::ClaimFinalizer) on they are
+    /// *guards*: nothing but the orchestrator's own care keeps one from going past them.
+    pub enum Rule;
+
     /// There is no such claim, or no longer.
-    UnknownClaim,
+    UnknownClaim "unknown-claim" "kubernetes" "API: 404 NotFound";
     /// There is no such sandbox, or no longer.
-    UnknownSandbox,
+    UnknownSandbox "unknown-sandbox" "kubernetes" "API: 404 NotFound";
     /// There is no such pod, or no longer.
-    UnknownPod,
+    UnknownPod "unknown-pod" "kubernetes" "API: 404 NotFound; a pod is its UID, never its name";
     /// There is no such volume, or no longer.
-    UnknownVolume,
+    UnknownVolume "unknown-volume" "kubernetes" "API: 404 NotFound";
     /// There is no such node.
-    UnknownNode,
+    UnknownNode "unknown-node" "kubernetes" "API: 404 NotFound";
     /// A claim of this name lives already.
-    ClaimExists,
+    ClaimExists "claim-exists" "kubernetes" "API: 409 AlreadyExists";
     /// A volume of this name exists already.
-    VolumeExists,
+    VolumeExists "volume-exists" "kubernetes" "API: 409 AlreadyExists";
     /// gVisor takes no Bidirectional mount.
-    NoBidirectional,
+    NoBidirectional "no-bidirectional" "gvisor" "issue 9324; openkruise/agents issue 698";
     /// The claim's pool does not exist.
-    PoolMissing,
+    PoolMissing "pool-missing" "agent-sandbox" "sandboxclaim_controller.go, WarmPoolNotFound";
     /// The move is not due: whoever makes it has no reason to.
-    NotDue,
+    NotDue "not-due" "agent-sandbox" "controllers act on what they see";
     /// The pool waits for a pod that cannot be scheduled, and does not replace it.
-    PoolNotProgressing,
+    PoolNotProgressing "pool-not-progressing" "agent-sandbox" "sandboxwarmpool_controller.go, WarmPoolNotProgressing";
     /// No finalizer can be added to an object that is being deleted.
-    PodDeleting,
+    PodDeleting "pod-deleting" "kubernetes" "API validation: no new finalizers on an object that is being deleted";
     /// The PersistentVolumeClaim is Pending: there is no address to mount.
-    PvcNotBound,
+    PvcNotBound "pvc-not-bound" "kubernetes" "Storage Classes, volumeBindingMode";
     /// The node does not answer.
-    NodeSilent,
+    NodeSilent "node-silent" "kubernetes" "Nodes, node status: Ready is Unknown";
     /// Only a node that does not answer is fenced.
-    NodeAnswers,
+    NodeAnswers "node-answers" "kubernetes" "Node Shutdowns, non-graceful node shutdown";
     /// No daemon runs on the pod's node.
-    NoDaemonOnNode,
+    NoDaemonOnNode "no-daemon-on-node" "agent-sandbox" "examples/latebind-storage-gke-sandbox: a daemon on every node";
     /// The file server does not answer.
-    StorageUnreachable,
+    StorageUnreachable "storage-unreachable" "Linux" "nfs(5), hard mounts; measured, NFS*-DOWN";
     /// The agent does not run, or still waits for `.ready`.
-    AgentNotRunning,
+    AgentNotRunning "agent-not-running" "agent-sandbox" "examples/latebind-storage-gke-sandbox: the agent polls .ready";
     /// The volume was deleted on the server (`ESTALE`).
-    StaleHandle,
+    StaleHandle "stale-handle" "Linux" "ESTALE; measured, NFS*-GONE";
     /// The volume is mounted read-only (`EROFS`).
-    ReadOnly,
+    ReadOnly "read-only" "Linux" "mount(2), EROFS";
     /// uid 1000 may not (`EACCES`, `EPERM`).
-    PermissionDenied,
+    PermissionDenied "permission-denied" "Linux" "path_resolution(7); measured, PERM and PRIV-rmdir-sticky";
     /// Somebody uses the mount (`EBUSY`).
-    Busy,
+    Busy "busy" "Linux" "umount2(2), EBUSY; measured, BUSY-*";
     /// Inside the sandbox the volume is not to be seen.
-    NotVisible,
+    NotVisible "not-visible" "Linux" "mount_namespaces(7); measured, PROP-*";
     /// A claim is made with the finalizer, not given one later.
-    ClaimFinalizer,
+    ClaimFinalizer "claim-finalizer" "GKE, agent-sandbox-latebind" "step 2; kubernetes, Finalizers: the owner stays, so nothing is collected";
     /// No mount before the sandbox is the claim's, and only the claim's own volume.
-    MountBeforeOwnership,
+    MountBeforeOwnership "mount-before-ownership" "agent-sandbox" "sandboxclaim_controller.go: the sandbox's ownerReference";
     /// No mount into a pod that does not have the finalizer, or is on its way out.
-    PodUnprotected,
+    PodUnprotected "pod-unprotected" "GKE, agent-sandbox-latebind" "step 4: the pod's object tells where the mount is";
     /// Mount on a subdirectory, not over the emptyDir.
-    MountOnRoot,
+    MountOnRoot "mount-on-root" "gvisor" "issue 14854; agent-sandbox issue 1607";
     /// The mount point is a directory that the daemon made, inside the emptyDir.
-    MountPointOutside,
+    MountPointOutside "mount-point-outside" "agent-sandbox" "the daemon's path check; measured, SYMLINK-target";
     /// No mount into a pod that cannot see it.
-    UnfitTemplate,
+    UnfitTemplate "unfit-template" "GKE, agent-sandbox-latebind" "template; gvisor containerd/configuration.md; kubernetes, mount propagation";
     /// One mount at a time.
-    AlreadyMounted,
+    AlreadyMounted "already-mounted" "Linux" "umount(2): only the topmost; measured, STACK-bind2";
     /// No second writer.
-    VolumeHasLiveWriter,
+    VolumeHasLiveWriter "volume-has-live-writer" "agent-sandbox" "examples/latebind-storage-gke-sandbox: private mode";
     /// `.ready` comes last.
-    SignalBeforeMount,
+    SignalBeforeMount "signal-before-mount" "GKE, agent-sandbox-latebind" "step 5: mkdir, mount, chown, and then .ready";
     /// `.ready` is a local file.
-    ReadyOnVolume,
+    ReadyOnVolume "ready-on-volume" "agent-sandbox" "the daemon's comment on caches; measured, NFS-CACHE";
     /// Writers stop before the volume is unmounted.
-    StopWritersFirst,
+    StopWritersFirst "stop-writers-first" "Linux" "umount2(2), MNT_DETACH; measured, LAZY-* and BUSY-privatecopy";
     /// Finalizers go when nothing is mounted.
-    FinalizerBeforeUnmount,
+    FinalizerBeforeUnmount "finalizer-before-unmount" "GKE, agent-sandbox-latebind" "unbinding; agent-sandbox PR 1023: the order of steps";
     /// Unmount before anything that ends the pod.
-    UnmountFirst,
+    UnmountFirst "unmount-first" "kubernetes" "pkg/volume/emptydir, TearDownAt: os.RemoveAll goes into mounts";
     /// A silent node is fenced before anybody takes over.
-    NodeNotFenced,
+    NodeNotFenced "node-not-fenced" "kubernetes" "Node Shutdowns, node.kubernetes.io/out-of-service";
     /// A volume is deleted when nobody has it mounted.
-    VolumeInUse,
+    VolumeInUse "volume-in-use" "kubernetes" "Storage Object in Use Protection looks at pods that name the claim";
 }
 
 /// What a refusal or an event speaks of. What it does not speak of is absent.
@@ -144,103 +146,7 @@ pub struct Refusal {
     pub about: About,
 }
 
-/// Each rule with its slug and its source, in the order of [`Rule`].
-const RULES: [(&str, &str, &str); Rule::ALL.len()] = [
-    ("unknown-claim", "kubernetes", "API: 404 NotFound"),
-    ("unknown-sandbox", "kubernetes", "API: 404 NotFound"),
-    ("unknown-pod", "kubernetes", "API: 404 NotFound; a pod is its UID, never its name"),
-    ("unknown-volume", "kubernetes", "API: 404 NotFound"),
-    ("unknown-node", "kubernetes", "API: 404 NotFound"),
-    ("claim-exists", "kubernetes", "API: 409 AlreadyExists"),
-    ("volume-exists", "kubernetes", "API: 409 AlreadyExists"),
-    ("no-bidirectional", "gvisor", "issue 9324; openkruise/agents issue 698"),
-    ("pool-missing", "agent-sandbox", "sandboxclaim_controller.go, WarmPoolNotFound"),
-    ("not-due", "agent-sandbox", "controllers act on what they see"),
-    ("pool-not-progressing", "agent-sandbox", "sandboxwarmpool_controller.go, WarmPoolNotProgressing"),
-    ("pod-deleting", "kubernetes", "API validation: no new finalizers on an object that is being deleted"),
-    ("pvc-not-bound", "kubernetes", "Storage Classes, volumeBindingMode"),
-    ("node-silent", "kubernetes", "Nodes, node status: Ready is Unknown"),
-    ("node-answers", "kubernetes", "Node Shutdowns, non-graceful node shutdown"),
-    ("no-daemon-on-node", "agent-sandbox", "examples/latebind-storage-gke-sandbox: a daemon on every node"),
-    ("storage-unreachable", "Linux", "nfs(5), hard mounts; measured, NFS*-DOWN"),
-    ("agent-not-running", "agent-sandbox", "examples/latebind-storage-gke-sandbox: the agent polls .ready"),
-    ("stale-handle", "Linux", "ESTALE; measured, NFS*-GONE"),
-    ("read-only", "Linux", "mount(2), EROFS"),
-    ("permission-denied", "Linux", "path_resolution(7); measured, PERM and PRIV-rmdir-sticky"),
-    ("busy", "Linux", "umount2(2), EBUSY; measured, BUSY-*"),
-    ("not-visible", "Linux", "mount_namespaces(7); measured, PROP-*"),
-    (
-        "claim-finalizer",
-        "GKE, agent-sandbox-latebind",
-        "step 2; kubernetes, Finalizers: the owner stays, so nothing is collected",
-    ),
-    ("mount-before-ownership", "agent-sandbox", "sandboxclaim_controller.go: the sandbox's ownerReference"),
-    ("pod-unprotected", "GKE, agent-sandbox-latebind", "step 4: the pod's object tells where the mount is"),
-    ("mount-on-root", "gvisor", "issue 14854; agent-sandbox issue 1607"),
-    ("mount-point-outside", "agent-sandbox", "the daemon's path check; measured, SYMLINK-target"),
-    (
-        "unfit-template",
-        "GKE, agent-sandbox-latebind",
-        "template; gvisor containerd/configuration.md; kubernetes, mount propagation",
-    ),
-    ("already-mounted", "Linux", "umount(2): only the topmost; measured, STACK-bind2"),
-    ("volume-has-live-writer", "agent-sandbox", "examples/latebind-storage-gke-sandbox: private mode"),
-    ("signal-before-mount", "GKE, agent-sandbox-latebind", "step 5: mkdir, mount, chown, and then .ready"),
-    ("ready-on-volume", "agent-sandbox", "the daemon's comment on caches; measured, NFS-CACHE"),
-    ("stop-writers-first", "Linux", "umount2(2), MNT_DETACH; measured, LAZY-* and BUSY-privatecopy"),
-    (
-        "finalizer-before-unmount",
-        "GKE, agent-sandbox-latebind",
-        "unbinding; agent-sandbox PR 1023: the order of steps",
-    ),
-    ("unmount-first", "kubernetes", "pkg/volume/emptydir, TearDownAt: os.RemoveAll goes into mounts"),
-    ("node-not-fenced", "kubernetes", "Node Shutdowns, node.kubernetes.io/out-of-service"),
-    ("volume-in-use", "kubernetes", "Storage Object in Use Protection looks at pods that name the claim"),
-];
-
 impl Rule {
-    /// All, by precedence.
-    pub const ALL: &'static [Rule] = &[
-        Rule::UnknownClaim,
-        Rule::UnknownSandbox,
-        Rule::UnknownPod,
-        Rule::UnknownVolume,
-        Rule::UnknownNode,
-        Rule::ClaimExists,
-        Rule::VolumeExists,
-        Rule::NoBidirectional,
-        Rule::PoolMissing,
-        Rule::NotDue,
-        Rule::PoolNotProgressing,
-        Rule::PodDeleting,
-        Rule::PvcNotBound,
-        Rule::NodeSilent,
-        Rule::NodeAnswers,
-        Rule::NoDaemonOnNode,
-        Rule::StorageUnreachable,
-        Rule::AgentNotRunning,
-        Rule::StaleHandle,
-        Rule::ReadOnly,
-        Rule::PermissionDenied,
-        Rule::Busy,
-        Rule::NotVisible,
-        Rule::ClaimFinalizer,
-        Rule::MountBeforeOwnership,
-        Rule::PodUnprotected,
-        Rule::MountOnRoot,
-        Rule::MountPointOutside,
-        Rule::UnfitTemplate,
-        Rule::AlreadyMounted,
-        Rule::VolumeHasLiveWriter,
-        Rule::SignalBeforeMount,
-        Rule::ReadyOnVolume,
-        Rule::StopWritersFirst,
-        Rule::FinalizerBeforeUnmount,
-        Rule::UnmountFirst,
-        Rule::NodeNotFenced,
-        Rule::VolumeInUse,
-    ];
-
     /// Those that one can go past.
     pub const GUARDS: &'static [Rule] = Rule::ALL.split_at(Rule::ClaimFinalizer as usize).1;
 
@@ -248,18 +154,5 @@ impl Rule {
     #[must_use]
     pub const fn guards(self) -> bool {
         self as usize >= Rule::ClaimFinalizer as usize
-    }
-
-    /// The stable name, as stories and pages know it.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        RULES[self as usize].0
-    }
-
-    /// Where it is written down, or was measured.
-    #[must_use]
-    pub const fn source(self) -> Source {
-        let (_, document, place) = RULES[self as usize];
-        Source { document, place }
     }
 }

@@ -4,7 +4,6 @@ use super::command::Command;
 use super::decide::decide;
 use super::event::Event;
 use super::invariants::broken;
-use super::offers::offers;
 use super::rule::{About, Refusal, Rule};
 use super::terms::{ClaimId, PodId, SandboxId, Template, VolumeId};
 use super::things::{Belongs, Claim, Health, Life, Node, Pod, Pool, Sandbox, Storage, Volume, VolumePhase};
@@ -266,10 +265,6 @@ impl Model for World {
             self.evolve(event);
         }
         Ok(events)
-    }
-
-    fn offers(&self) -> Vec<Command> {
-        offers(self)
     }
 
     fn broken(&self) -> Option<&'static str> {

@@ -2,31 +2,34 @@
 
 use super::command::Command;
 use super::world::World;
+use crate::testing::Explorable;
 use alloc::vec::Vec;
 
-/// For each claim: request it again if it is gone, else attach, mount, unmount, detach and
-/// delete; then each volume that was kept after its claim.
-pub(super) fn offers(world: &World) -> Vec<Command> {
-    let mut moves = Vec::new();
-    for (claim, found) in world.claim_ids().zip(&world.claims) {
-        let lives = found.phase.lives();
-        if !lives {
-            let again = Command::Request(found.spec.clone());
-            if world.living(&found.spec.name).is_none() && !moves.contains(&again) {
-                moves.push(again);
+impl Explorable for World {
+    /// For each claim: request it again if it is gone, else attach, mount, unmount, detach and
+    /// delete; then each volume that was kept after its claim.
+    fn offers(&self) -> Vec<Command> {
+        let mut moves = Vec::new();
+        for (claim, found) in self.claim_ids().zip(&self.claims) {
+            let lives = found.phase.lives();
+            if !lives {
+                let again = Command::Request(found.spec.clone());
+                if self.living(&found.spec.name).is_none() && !moves.contains(&again) {
+                    moves.push(again);
+                }
+            } else {
+                moves.extend(self.node_ids().map(|node| Command::Attach { claim, node }));
+                moves.extend(self.node_ids().map(|node| self.next_mount(claim, node)));
+                moves.push(Command::UnmountAll { claim });
+                moves.push(Command::DeleteClaim { claim });
             }
-        } else {
-            moves.extend(world.node_ids().map(|node| Command::Attach { claim, node }));
-            moves.extend(world.node_ids().map(|node| world.next_mount(claim, node)));
-            moves.push(Command::UnmountAll { claim });
-            moves.push(Command::DeleteClaim { claim });
+            if lives || self.left_on_a_node(claim).is_some() {
+                moves.push(Command::Detach { claim, node: None });
+                moves.push(Command::ForceDetach { claim, node: None });
+            }
         }
-        if lives || world.left_on_a_node(claim).is_some() {
-            moves.push(Command::Detach { claim, node: None });
-            moves.push(Command::ForceDetach { claim, node: None });
-        }
+        let kept = self.volume_ids().filter(|&id| self.at(id).kept());
+        moves.extend(kept.map(|volume| Command::ClearClaimRef { volume }));
+        moves
     }
-    let kept = world.volume_ids().filter(|&id| world.at(id).kept());
-    moves.extend(kept.map(|volume| Command::ClearClaimRef { volume }));
-    moves
 }

@@ -2,41 +2,44 @@
 
 use super::persistent::VolumeId;
 use super::terms::ClaimId;
-use crate::Source;
 use crate::place::{Name, NodeId, Zone};
+use crate::rules;
 
-/// A rule that can refuse. The order is the precedence: where several forbid a move, the first
-/// is told.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Rule {
+rules! {
+    /// A rule that can refuse. The order is the precedence: where several forbid a move, the first
+    /// is told.
+    ///
+    /// Source paths refer to Kubernetes v1.36.
+    pub enum Rule;
+
     /// A claim asks for a class that nobody provides.
-    UnknownClass,
+    UnknownClass "unknown-class" "kubernetes" "PersistentVolumeClaim spec.storageClassName";
     /// A claim asks for no space at all.
-    InvalidSize,
+    InvalidSize "invalid-size" "kubernetes" "pkg/apis/core/validation/validation.go, storage request";
     /// A claim of this name lives already.
-    ClaimExists,
+    ClaimExists "claim-exists" "kubernetes API conventions" "409 AlreadyExists";
     /// There is no such claim, or no longer.
-    UnknownClaim,
+    UnknownClaim "unknown-claim" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
     /// There is no such node.
-    UnknownNode,
+    UnknownNode "unknown-node" "CSI" "ControllerPublishVolume, NOT_FOUND";
     /// There is no such volume, or no longer.
-    UnknownVolume,
+    UnknownVolume "unknown-volume" "kubernetes API conventions" "404 NotFound";
     /// The claim is being deleted; no new consumer may begin.
-    ClaimTerminating,
+    ClaimTerminating "claim-terminating" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
     /// The claim has no volume yet.
-    NotProvisioned,
+    NotProvisioned "not-provisioned" "CSI" "volume lifecycle: CREATED comes first";
     /// The volume is in another zone than the node.
-    ZoneMismatch,
+    ZoneMismatch "zone-mismatch" "kubernetes" "PersistentVolume spec.nodeAffinity";
     /// The mode allows one node, and another node has the volume.
-    AttachedElsewhere,
+    AttachedElsewhere "attached-elsewhere" "kubernetes" "pkg/volume/util/util.go, IsMultiAttachAllowed";
     /// A pod can see only what its own node has.
-    NotAttachedHere,
+    NotAttachedHere "not-attached-here" "CSI" "volume lifecycle: NODE_READY comes before PUBLISHED";
     /// `ReadWriteOncePod`: another pod uses the claim.
-    SinglePodOnly,
+    SinglePodOnly "single-pod-only" "kubernetes" "pkg/scheduler/framework/plugins/volumerestrictions, and the kubelet's operation_generator.go";
     /// Pods still see the volume.
-    StillMounted,
+    StillMounted "still-mounted" "CSI" "ControllerUnpublishVolume, after all NodeUnpublishVolume and NodeUnstageVolume";
     /// Only a released volume can be given free.
-    NotReleased,
+    NotReleased "not-released" "kubernetes" "Persistent Volumes, Reclaiming, Retain";
 }
 
 /// A refusal: the rule, with the facts that made it speak.
@@ -132,76 +135,6 @@ pub enum Refusal {
         /// The volume.
         volume: VolumeId,
     },
-}
-
-impl Rule {
-    /// Every rule, by precedence.
-    pub const ALL: &'static [Rule] = &[
-        Rule::UnknownClass,
-        Rule::InvalidSize,
-        Rule::ClaimExists,
-        Rule::UnknownClaim,
-        Rule::UnknownNode,
-        Rule::UnknownVolume,
-        Rule::ClaimTerminating,
-        Rule::NotProvisioned,
-        Rule::ZoneMismatch,
-        Rule::AttachedElsewhere,
-        Rule::NotAttachedHere,
-        Rule::SinglePodOnly,
-        Rule::StillMounted,
-        Rule::NotReleased,
-    ];
-
-    /// The stable name, for tests, anchors and styles.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Rule::UnknownClass => "unknown-class",
-            Rule::InvalidSize => "invalid-size",
-            Rule::ClaimExists => "claim-exists",
-            Rule::UnknownClaim => "unknown-claim",
-            Rule::UnknownNode => "unknown-node",
-            Rule::UnknownVolume => "unknown-volume",
-            Rule::ClaimTerminating => "claim-terminating",
-            Rule::NotProvisioned => "not-provisioned",
-            Rule::ZoneMismatch => "zone-mismatch",
-            Rule::AttachedElsewhere => "attached-elsewhere",
-            Rule::NotAttachedHere => "not-attached-here",
-            Rule::SinglePodOnly => "single-pod-only",
-            Rule::StillMounted => "still-mounted",
-            Rule::NotReleased => "not-released",
-        }
-    }
-
-    /// Where the rule is written down. Files are those of Kubernetes v1.36.
-    #[must_use]
-    pub const fn source(self) -> Source {
-        let (document, place) = match self {
-            Rule::UnknownClass => ("kubernetes", "PersistentVolumeClaim spec.storageClassName"),
-            Rule::InvalidSize => ("kubernetes", "pkg/apis/core/validation/validation.go, storage request"),
-            Rule::ClaimExists => ("kubernetes API conventions", "409 AlreadyExists"),
-            Rule::UnknownClaim => ("kubernetes", "pkg/scheduler/framework/plugins/volumebinding, PreFilter"),
-            Rule::UnknownNode => ("CSI", "ControllerPublishVolume, NOT_FOUND"),
-            Rule::UnknownVolume => ("kubernetes API conventions", "404 NotFound"),
-            Rule::ClaimTerminating => {
-                ("kubernetes", "pkg/scheduler/framework/plugins/volumebinding, PreFilter")
-            }
-            Rule::NotProvisioned => ("CSI", "volume lifecycle: CREATED comes first"),
-            Rule::ZoneMismatch => ("kubernetes", "PersistentVolume spec.nodeAffinity"),
-            Rule::AttachedElsewhere => ("kubernetes", "pkg/volume/util/util.go, IsMultiAttachAllowed"),
-            Rule::NotAttachedHere => ("CSI", "volume lifecycle: NODE_READY comes before PUBLISHED"),
-            Rule::SinglePodOnly => (
-                "kubernetes",
-                "pkg/scheduler/framework/plugins/volumerestrictions, and the kubelet's operation_generator.go",
-            ),
-            Rule::StillMounted => {
-                ("CSI", "ControllerUnpublishVolume, after all NodeUnpublishVolume and NodeUnstageVolume")
-            }
-            Rule::NotReleased => ("kubernetes", "Persistent Volumes, Reclaiming, Retain"),
-        };
-        Source { document, place }
-    }
 }
 
 impl Refusal {

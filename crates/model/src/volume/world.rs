@@ -4,7 +4,6 @@ use super::command::Command;
 use super::decide::decide;
 use super::event::Event;
 use super::invariants::broken;
-use super::offers::offers;
 use super::persistent::{Volume, VolumeId};
 use super::rule::Refusal;
 use super::terms::{Claim, ClaimId, Class, ClassId, Node};
@@ -182,10 +181,6 @@ impl Model for World {
             self.evolve(event);
         }
         Ok(events)
-    }
-
-    fn offers(&self) -> Vec<Command> {
-        offers(self)
     }
 
     fn broken(&self) -> Option<&'static str> {

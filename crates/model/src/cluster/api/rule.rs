@@ -1,7 +1,7 @@
 //! Why not: the rules behind refusals, and behind everything that waits.
 
 use super::event::About;
-use crate::Source;
+use crate::rules;
 
 /// A refusal: the rule, with the facts that made it speak.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -12,41 +12,14 @@ pub struct Refusal {
     pub about: About,
 }
 
-macro_rules! rules {
-    ($($(#[$about:meta])* $rule:ident $slug:literal $document:literal $place:literal;)*) => {
-        /// Why something is not done, or not yet. By precedence: first what the API server
-        /// refuses, then what keeps a pod from its node, a volume from being made, attached,
-        /// detached, mounted and deleted, and a workload from having its pod.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum Rule {
-            $($(#[$about])* $rule,)*
-        }
-
-        impl Rule {
-            /// Every rule, by precedence.
-            pub const ALL: &'static [Rule] = &[$(Rule::$rule),*];
-
-            /// The stable name, for tests, anchors and styles.
-            #[must_use]
-            pub const fn as_str(self) -> &'static str {
-                match self {
-                    $(Rule::$rule => $slug,)*
-                }
-            }
-
-            /// Where the rule is written down. Files are those of Kubernetes v1.36.
-            #[must_use]
-            pub const fn source(self) -> Source {
-                let (document, place) = match self {
-                    $(Rule::$rule => ($document, $place),)*
-                };
-                Source { document, place }
-            }
-        }
-    };
-}
-
 rules! {
+    /// Why something is not done, or not yet. By precedence: first what the API server
+    /// refuses, then what keeps a pod from its node, a volume from being made, attached,
+    /// detached, mounted and deleted, and a workload from having its pod.
+    ///
+    /// Source paths refer to Kubernetes v1.36.
+    pub enum Rule;
+
     /// Nothing is written without etcd.
     NoWrites "no-writes" "kubernetes" "staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go: each write is a transaction of etcd";
     /// No node of that name, or it is gone.

@@ -10,7 +10,6 @@
 
 pub(crate) mod access_mode;
 
-use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{About, Event, What};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::rule::Rule;
@@ -131,18 +130,6 @@ impl Rpc {
             Rpc::NodeExpandVolume => "NodeExpandVolume",
             Rpc::CreateSnapshot => "CreateSnapshot",
             Rpc::DeleteSnapshot => "DeleteSnapshot",
-        }
-    }
-
-    /// Who makes it.
-    #[must_use]
-    pub const fn caller(self) -> Actor {
-        match self {
-            Rpc::CreateVolume | Rpc::DeleteVolume => Actor::Provisioner,
-            Rpc::ControllerPublishVolume | Rpc::ControllerUnpublishVolume => Actor::Attacher,
-            Rpc::ControllerExpandVolume => Actor::Resizer,
-            Rpc::CreateSnapshot | Rpc::DeleteSnapshot => Actor::Snapshotter,
-            _ => Actor::Kubelet,
         }
     }
 

@@ -196,10 +196,6 @@ impl Model for World {
         Ok(log)
     }
 
-    fn offers(&self) -> Vec<Command> {
-        self.moves()
-    }
-
     fn broken(&self) -> Option<&'static str> {
         self.fault()
     }

@@ -3,13 +3,14 @@
 use crate::cluster::api::command::Command;
 use crate::cluster::api::object::{Effect, VolumePhase};
 use crate::cluster::state::world::World;
+use crate::testing::Explorable;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-impl World {
+impl Explorable for World {
     /// For each node its power, network, taint and end; for each pod its two ends; for
     /// each volume whose claim is gone, giving it free; then time.
-    pub(crate) fn moves(&self) -> Vec<Command> {
+    fn offers(&self) -> Vec<Command> {
         let mut moves = Vec::new();
         for (id, node) in self.nodes() {
             moves.push(if node.powered { Command::PowerOff(id) } else { Command::PowerOn(id) });
