@@ -9,7 +9,7 @@ mod fix_search;
 
 use tsunagu_model::Model;
 use tsunagu_model::cluster::small::{self, ACTS_AFTER, Failure, Outage, Outcome, Remedy, Workload};
-use tsunagu_model::cluster::{ClaimSpec, Command, Ends, Forecast, PodSpec, Rule, When};
+use tsunagu_model::cluster::{ClaimSpec, Command, Ends, Forecast, PodSpec, Rule, When, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::Reclaim;
@@ -156,11 +156,11 @@ fn what_is_told_of_a_wait_comes_true() {
     assert!(ended > 1000 && never > 100);
 }
 
-fn check(world: &small::World, ended: &mut u32, never: &mut u32) {
+fn check(world: &World, ended: &mut u32, never: &mut u32) {
     for (id, _) in world.pods() {
         let why = world.why(id);
         let Some(last) = why.last() else { continue };
-        let rule = |world: &small::World| world.why(id).last().map(|link| (link.rule, link.about.clone()));
+        let rule = |world: &World| world.why(id).last().map(|link| (link.rule, link.about.clone()));
         let still = |until: Millis| {
             let mut later = world.clone();
             later.apply(&Command::Advance(until - world.now())).unwrap();

@@ -8,10 +8,10 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 use tsunagu_model::Model;
-use tsunagu_model::cluster::small::{self, Failure, Outage, Remedy, Workload, World};
+use tsunagu_model::cluster::small::{self, Failure, Outage, Remedy, Workload};
 use tsunagu_model::cluster::{
     Actor, Command, Event, HostPort, Operation, PodAffinityTerm, PodId, PodSelector, ResourceQuota, Rule,
-    Scheduling, SpreadConstraint, What,
+    Scheduling, SpreadConstraint, What, World,
 };
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::Story;

@@ -9,8 +9,8 @@ mod cluster;
 
 use cluster::{Found, Moves, Search, counts, explore};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::small::{self, Workload, World};
-use tsunagu_model::cluster::{Command, Damage, Effect, PodId, What};
+use tsunagu_model::cluster::small::{self, Workload};
+use tsunagu_model::cluster::{Command, Damage, Effect, PodId, What, World};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 

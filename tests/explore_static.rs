@@ -8,9 +8,9 @@
 mod cluster;
 
 use cluster::{Search, counts, explore};
-use tsunagu_model::cluster::small::World;
 use tsunagu_model::cluster::{
     Claim, ClaimSpec, Command, Driver, Given, NodeSpec, PodSpec, Quantity, VolumePhase, VolumeSpec, What,
+    World,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::volume::{AccessMode, Reclaim};

@@ -10,8 +10,7 @@ use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::hash::{Hash, Hasher};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::csi::{Call, Code, Rpc, State};
-use tsunagu_model::cluster::small::World;
-use tsunagu_model::cluster::{Command, Damage, Event, Move, What};
+use tsunagu_model::cluster::{Command, Damage, Event, Move, What, World};
 use tsunagu_model::time::Millis;
 
 pub(crate) const HORIZON: Millis = Millis::minutes(20);
