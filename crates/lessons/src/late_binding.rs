@@ -12,6 +12,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 use core::convert::Infallible;
 use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::board::{self, POD, SESSION, VOLUME};
@@ -19,53 +20,58 @@ use tsunagu_model::sandbox::{
     Agent, Cascade, ClaimId, ClaimSpec, Command, Event, Harm, Mark, Mode, PodId, Rule, Target, VolumeSpec,
     World,
 };
+use tsunagu_model::variants;
 
 /// The lesson's name in links and pages.
 pub const LESSON: &str = "late-binding";
 
 /// A step of the orchestrator's, in its order.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    VariantArray,
+)]
 pub enum Step {
     /// The claim is written with a finalizer.
+    #[strum(serialize = "claim-finalizer")]
     ClaimFinalizer,
     /// The pod gets a finalizer.
+    #[strum(serialize = "pod-finalizer")]
     PodFinalizer,
     /// The volume is mounted into the pod, which runs already.
+    #[strum(serialize = "mount")]
     Mount,
     /// `.ready` tells the agent that it may begin.
+    #[strum(serialize = "ready")]
     Ready,
     /// The session ends: the agent is told to. The guide has no such step.
+    #[strum(serialize = "stop-agent")]
     StopAgent,
     /// `umount -l`, as the guide has it.
+    #[strum(serialize = "unmount")]
     Unmount,
     /// The finalizers are cleared, and the pod goes.
+    #[strum(serialize = "release")]
     Release,
 }
 
 impl Step {
     /// All, in their order.
-    pub const ALL: [Step; 7] = [
-        Step::ClaimFinalizer,
-        Step::PodFinalizer,
-        Step::Mount,
-        Step::Ready,
-        Step::StopAgent,
-        Step::Unmount,
-        Step::Release,
-    ];
+    pub const ALL: [Step; 7] = variants();
 
     /// The name in `data-*` attributes.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Step::ClaimFinalizer => "claim-finalizer",
-            Step::PodFinalizer => "pod-finalizer",
-            Step::Mount => "mount",
-            Step::Ready => "ready",
-            Step::StopAgent => "stop-agent",
-            Step::Unmount => "unmount",
-            Step::Release => "release",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
@@ -104,34 +110,33 @@ impl Change {
 }
 
 /// What came of it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum Outcome {
     /// The next session has all files.
+    #[strum(serialize = "ok")]
     Kept,
     /// The kubelet removed the files of the volume.
+    #[strum(serialize = "files-wiped")]
     FilesWiped,
     /// Two pods could write to the volume at once.
+    #[strum(serialize = "two-writers")]
     TwoWriters,
     /// The first session's work was never on the volume.
+    #[strum(serialize = "work-lost")]
     WorkLost,
     /// The first session never began to work.
+    #[strum(serialize = "never-began")]
     NeverBegan,
     /// The first session's claim and pod stay for ever.
+    #[strum(serialize = "never-ends")]
     NeverEnds,
 }
 
 impl Outcome {
     /// Its name; `ok` where nothing went wrong.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Outcome::Kept => "ok",
-            Outcome::FilesWiped => "files-wiped",
-            Outcome::TwoWriters => "two-writers",
-            Outcome::WorkLost => "work-lost",
-            Outcome::NeverBegan => "never-began",
-            Outcome::NeverEnds => "never-ends",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

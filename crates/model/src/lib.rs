@@ -52,10 +52,12 @@ mod source;
 pub mod testing;
 pub mod time;
 pub mod timeline;
+mod variants;
 pub mod volume;
 
 pub use source::Source;
 pub use timeline::{Start, Step, Timeline};
+pub use variants::variants;
 
 use alloc::vec::Vec;
 use core::fmt::Debug;

@@ -4,8 +4,10 @@
 //! leaves open (how old a lease was when the power went) is a [`Timing`], of which a world
 //! takes one value by its [`Pace`]. Asked at all three paces, it answers with a range.
 
+use crate::variants::variants;
 use core::ops::{Add, AddAssign, Sub};
 use serde::{Deserialize, Serialize};
+use strum::VariantArray;
 
 /// A moment since the world began, or a length of time, in milliseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -23,7 +25,7 @@ pub struct Timing {
 }
 
 /// Which value of its timings a world takes.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
 pub enum Pace {
     /// The earliest.
     Earliest,
@@ -121,7 +123,7 @@ impl Timing {
 
 impl Pace {
     /// All three, from early to late.
-    pub const ALL: [Pace; 3] = [Pace::Earliest, Pace::Usual, Pace::Latest];
+    pub const ALL: [Pace; 3] = variants();
 }
 
 #[cfg(test)]

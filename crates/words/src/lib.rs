@@ -17,6 +17,9 @@
 //! );
 //! ```
 
+use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::variants;
+
 pub mod blackout;
 pub mod cluster;
 pub mod explain;
@@ -39,17 +42,19 @@ pub use link::{bad_link, unknown_lesson};
 pub use texts::Labelled;
 
 /// A language.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 pub enum Lang {
     /// Japanese, the language of the book.
+    #[strum(serialize = "ja")]
     Ja,
     /// English.
+    #[strum(serialize = "en")]
     En,
 }
 
 impl Lang {
     /// Both.
-    pub const ALL: [Lang; 2] = [Lang::Ja, Lang::En];
+    pub const ALL: [Lang; 2] = variants();
 
     /// From a BCP 47 tag such as `en-GB`; whatever does not begin with the subtag `en` is Japanese.
     #[must_use]
@@ -65,33 +70,29 @@ impl Lang {
 
     /// The BCP 47 tag.
     #[must_use]
-    pub const fn tag(self) -> &'static str {
-        match self {
-            Lang::Ja => "ja",
-            Lang::En => "en",
-        }
+    pub fn tag(self) -> &'static str {
+        self.into()
     }
 }
 
 /// What a sentence calls for: how strongly it is to be shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 pub enum Tone {
     /// So it stands.
+    #[strum(serialize = "plain")]
     Plain,
     /// A pod sees its volume.
+    #[strum(serialize = "works")]
     Works,
     /// Something is lost or may be destroyed.
+    #[strum(serialize = "danger")]
     Danger,
 }
 
 impl Tone {
     /// As style sheets know it.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Tone::Plain => "plain",
-            Tone::Works => "works",
-            Tone::Danger => "danger",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }

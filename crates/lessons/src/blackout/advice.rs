@@ -4,6 +4,7 @@ use super::answer::{Answer, Risk};
 use super::layout::{Around, Layout, Part};
 use super::sessions::Standing;
 use alloc::vec::Vec;
+use strum::IntoStaticStr;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{self, Command, Effect, VolumeId, WorkloadId};
 use tsunagu_model::place::NodeId;
@@ -11,12 +12,14 @@ use tsunagu_model::quorum::{self, MemberId};
 use tsunagu_model::time::Millis;
 
 /// A step of the runbook.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum Step {
     /// Nothing can be written, and those with the votes come back: wait, and force nothing.
+    #[strum(serialize = "wait-for-quorum")]
     WaitForQuorum,
     /// Nothing can be written, and nobody comes back: make sure that the lost are off, then begin
     /// anew from this member.
+    #[strum(serialize = "restore-quorum")]
     RestoreQuorum {
         /// Who has the data.
         from: MemberId,
@@ -24,8 +27,10 @@ pub enum Step {
         whole: bool,
     },
     /// Every balancer is lost: lead users and kubelets to the API servers and pods another way.
+    #[strum(serialize = "another-door")]
     AnotherDoor,
     /// The node is off: once that is certain, taint it as out of service, and take that back later.
+    #[strum(serialize = "taint")]
     Taint {
         /// Which.
         node: NodeId,
@@ -35,29 +40,24 @@ pub enum Step {
         sessions: Vec<usize>,
     },
     /// The node runs on where nobody hears it: taint it not, force nothing of its pods away.
+    #[strum(serialize = "leave-alone")]
     LeaveAlone(NodeId),
     /// The disks are out of reach and whole: mend the store, attach nothing elsewhere.
+    #[strum(serialize = "mend-store")]
     MendStore {
         /// Its place among the machines.
         machine: usize,
     },
     /// Look into this volume before it is trusted.
+    #[strum(serialize = "check-files")]
     CheckFiles(VolumeId),
 }
 
 impl Step {
     /// The stable name.
     #[must_use]
-    pub const fn as_str(&self) -> &'static str {
-        match self {
-            Step::WaitForQuorum => "wait-for-quorum",
-            Step::RestoreQuorum { .. } => "restore-quorum",
-            Step::AnotherDoor => "another-door",
-            Step::Taint { .. } => "taint",
-            Step::LeaveAlone(_) => "leave-alone",
-            Step::MendStore { .. } => "mend-store",
-            Step::CheckFiles(_) => "check-files",
-        }
+    pub fn as_str(&self) -> &'static str {
+        self.into()
     }
 }
 

@@ -7,6 +7,7 @@ use super::sessions::{Standing, standing};
 use super::simulation::{Course, Run, play};
 use super::world::Question;
 use alloc::vec::Vec;
+use strum::IntoStaticStr;
 use tsunagu_model::cluster::{self, Damage, Link, VolumeId, WorkloadId};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::quorum::{self, Domains};
@@ -107,31 +108,30 @@ pub struct Volume {
 }
 
 /// What a volume risks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Risk {
     /// Nothing.
+    #[strum(serialize = "none")]
     None,
     /// It is at a node that nobody hears: whoever takes it by force may cut a writer off.
+    #[strum(serialize = "held")]
     Held,
     /// Its store is lost: nobody reads or writes it.
+    #[strum(serialize = "store-down")]
     StoreDown,
     /// It was taken from a writer: what was not written out is lost.
+    #[strum(serialize = "cut")]
     Cut,
     /// Two wrote to it at once.
+    #[strum(serialize = "two-writers")]
     TwoWriters,
 }
 
 impl Risk {
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Risk::None => "none",
-            Risk::Held => "held",
-            Risk::StoreDown => "store-down",
-            Risk::Cut => "cut",
-            Risk::TwoWriters => "two-writers",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

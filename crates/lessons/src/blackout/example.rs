@@ -3,16 +3,33 @@
 use super::layout::{Layout, Machine, Part, Work};
 use super::world::World;
 use serde::{Deserialize, Serialize};
+use strum::{VariantArray, VariantNames};
 use tsunagu_model::place::Name;
 use tsunagu_model::quorum::{Domain, DomainId, Domains, Ends, Kind, Link, Needs, Numbered};
 use tsunagu_model::time::Millis;
+use tsunagu_model::variants;
 
 /// A cluster that is there to be asked.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    VariantNames,
+    VariantArray,
+)]
 pub enum Example {
     /// Two sites. In A two voters on one hypervisor and the only balancer, in B one voter.
+    #[strum(serialize = "two-sites")]
     TwoSites,
     /// Three sites with a voter each, and a balancer in A and in B.
+    #[strum(serialize = "three-sites")]
     ThreeSites,
 }
 
@@ -79,15 +96,12 @@ const THREE_LINKS: Lines2 =
 
 impl Example {
     /// Both.
-    pub const ALL: [Example; 2] = [Example::TwoSites, Example::ThreeSites];
+    pub const ALL: [Example; 2] = variants();
 
     /// The stable name.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Example::TwoSites => "two-sites",
-            Example::ThreeSites => "three-sites",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 
     /// The names of its domains, in their order: what can be lost. The machines are the last.

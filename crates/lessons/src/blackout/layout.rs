@@ -1,39 +1,40 @@
 //! A cluster as it stands in the world: machines, what each needs to live, and what runs on them.
 
 use alloc::vec::Vec;
+use strum::{VariantArray, VariantNames};
 use tsunagu_model::cluster::{self, VolumeSpec};
 use tsunagu_model::place::{Name, Zone};
 use tsunagu_model::quorum::{
     BadPlacement, Domain, DomainId, Domains, Kind, Link, Member, MemberId, Members, Needs, Numbered,
     Placement, Reach,
 };
+use tsunagu_model::variants;
 
 /// What a machine is for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
 pub enum Part {
     /// A voter of etcd and the API server that asks only it, as kubeadm stacks them; controllers beside.
+    #[strum(serialize = "control")]
     Control,
     /// A node that runs pods.
+    #[strum(serialize = "node")]
     Node,
     /// A load balancer: users come in by it, and kubelets reach the API servers through it.
+    #[strum(serialize = "balancer")]
     Balancer,
     /// Where the disks of a site are. The first of all is the file server of the sessions as well.
+    #[strum(serialize = "store")]
     Store,
 }
 
 impl Part {
     /// All of them.
-    pub const ALL: [Part; 4] = [Part::Control, Part::Node, Part::Balancer, Part::Store];
+    pub const ALL: [Part; 4] = variants();
 
     /// The stable name.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Part::Control => "control",
-            Part::Node => "node",
-            Part::Balancer => "balancer",
-            Part::Store => "store",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 
     const fn kind(self) -> Kind {

@@ -3,28 +3,29 @@
 use super::answer::{Answer, Balancer, last};
 use super::rule::Rule;
 use super::simulation::Seen;
+use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::time::Millis;
+use tsunagu_model::variants;
 
 /// What users of one work get at one balancer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Served {
     /// Every request is answered.
+    #[strum(serialize = "all")]
     All,
     /// Some are.
+    #[strum(serialize = "some")]
     Some(Rule),
     /// None is.
+    #[strum(serialize = "none")]
     None(Rule),
 }
 
 impl Served {
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Served::All => "all",
-            Served::Some(_) => "some",
-            Served::None(_) => "none",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// Why not all.
@@ -55,39 +56,31 @@ impl Served {
 }
 
 /// Whether anything can be written, and who is served. A cluster can have a quorum and serve nobody, and serve everybody without one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantArray)]
 #[allow(missing_docs, reason = "the names say which of both there is")]
 pub enum Outcome {
+    #[strum(serialize = "ok")]
     QuorumAndService,
+    #[strum(serialize = "service-in-part")]
     QuorumAndSome,
+    #[strum(serialize = "no-service")]
     QuorumAlone,
+    #[strum(serialize = "no-quorum")]
     ServiceAlone,
+    #[strum(serialize = "no-quorum-service-in-part")]
     SomeAlone,
+    #[strum(serialize = "neither")]
     Neither,
 }
 
 impl Outcome {
     /// All of them.
-    pub const ALL: [Outcome; 6] = [
-        Outcome::QuorumAndService,
-        Outcome::QuorumAndSome,
-        Outcome::QuorumAlone,
-        Outcome::ServiceAlone,
-        Outcome::SomeAlone,
-        Outcome::Neither,
-    ];
+    pub const ALL: [Outcome; 6] = variants();
 
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Outcome::QuorumAndService => "ok",
-            Outcome::QuorumAndSome => "service-in-part",
-            Outcome::QuorumAlone => "no-service",
-            Outcome::ServiceAlone => "no-quorum",
-            Outcome::SomeAlone => "no-quorum-service-in-part",
-            Outcome::Neither => "neither",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

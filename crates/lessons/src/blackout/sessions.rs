@@ -1,6 +1,7 @@
 //! The sessions in their sandboxes: at work before, and asked afterwards whether they can go on.
 
 use super::layout::{Layout, Part};
+use strum::IntoStaticStr;
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::{
@@ -8,37 +9,36 @@ use tsunagu_model::sandbox::{
 };
 
 /// How a session stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum Standing {
     /// Its agent works on its volume, whether or not anybody can reach it.
+    #[strum(serialize = "works")]
     Works,
     /// Its agent runs and waits for the file server.
+    #[strum(serialize = "hangs")]
     Hangs,
     /// It stopped. Nothing can be written, so nothing is done about it.
+    #[strum(serialize = "unwritten")]
     Unwritten,
     /// It stopped, and a careful orchestrator brings it back, in its sandbox or another.
+    #[strum(serialize = "resumable")]
     Resumable,
     /// So it does once its silent node is said to be off for certain; before that this guard stands.
+    #[strum(serialize = "after-fencing")]
     AfterFencing(Rule),
     /// It stopped, and this is in the way.
+    #[strum(serialize = "blocked")]
     Blocked(Rule),
     /// Nobody is to be blamed: what it needs is being made.
+    #[strum(serialize = "waits")]
     Waits,
 }
 
 impl Standing {
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Standing::Works => "works",
-            Standing::Hangs => "hangs",
-            Standing::Unwritten => "unwritten",
-            Standing::Resumable => "resumable",
-            Standing::AfterFencing(_) => "after-fencing",
-            Standing::Blocked(_) => "blocked",
-            Standing::Waits => "waits",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// What stands in the way.

@@ -5,34 +5,35 @@ use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Deserializer, Serialize, de};
+use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::time::Millis;
+use tsunagu_model::variants;
 
 /// The lesson's name in links.
 pub const LESSON: &str = "blackout";
 
 /// For how long something disappears.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 pub enum Lasts {
     /// Longer than the grace period of a silent node.
+    #[strum(serialize = "1m")]
     Minute,
     /// Longer than that and the toleration, so that pods are evicted.
+    #[strum(serialize = "15m")]
     Quarter,
     /// It does not return.
+    #[strum(serialize = "good")]
     Good,
 }
 
 impl Lasts {
     /// All of them.
-    pub const ALL: [Lasts; 3] = [Lasts::Minute, Lasts::Quarter, Lasts::Good];
+    pub const ALL: [Lasts; 3] = variants();
 
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Lasts::Minute => "1m",
-            Lasts::Quarter => "15m",
-            Lasts::Good => "good",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// As a question has it.

@@ -1,14 +1,16 @@
 //! Which finalizer helps on which way to the end of a pod: played on the board, not written down.
 
+use strum::VariantArray;
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::{
     Belongs, Cascade, ClaimId, ClaimSpec, Command, Containers, Mark, Mode, PodId, Rule, Shutdown, Target,
     VolumeId, VolumeSpec, Wiped, World, board,
 };
+use tsunagu_model::variants;
 
 /// A way to the end of a pod.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
 pub enum Route {
     /// The claim is deleted in the background, as by default.
     DeleteClaim,
@@ -76,21 +78,7 @@ struct After {
 
 impl Route {
     /// All, in the order of the table.
-    pub const ALL: [Route; 13] = [
-        Route::DeleteClaim,
-        Route::ExpireDelete,
-        Route::DeleteForeground,
-        Route::ExpireForeground,
-        Route::ExpireRetain,
-        Route::ExpireSandbox,
-        Route::Suspend,
-        Route::DeleteSandbox,
-        Route::DeletePod,
-        Route::Drain,
-        Route::Evict,
-        Route::NodeDeath,
-        Route::Restart,
-    ];
+    pub const ALL: [Route; 13] = variants();
 
     /// The row of this route.
     #[must_use]

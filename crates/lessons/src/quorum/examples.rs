@@ -22,50 +22,44 @@
 //! ```
 
 use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::quorum::{
     Domain, DomainId, Ends, Kind, Link, Member, Needs, Numbered, Placement, Settings, World,
 };
 use tsunagu_model::time::Millis;
+use tsunagu_model::variants;
 
 /// A placement that the article draws, or argues from.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 pub enum Text {
     /// Two voters in site A behind one switch and one UPS, one in site B, a VPN between.
+    #[strum(serialize = "two-sites")]
     TwoSites,
     /// The same, with the two of site A on one hypervisor.
+    #[strum(serialize = "shared-hypervisor")]
     SharedHypervisor,
     /// Three machines on one hypervisor behind one switch.
+    #[strum(serialize = "one-hypervisor")]
     OneHypervisor,
     /// One voter in each of three sites, a line between any two.
+    #[strum(serialize = "three-sites")]
     ThreeSites,
     /// One voter in each of three sites, with every line through site A.
+    #[strum(serialize = "hub-and-spoke")]
     HubAndSpoke,
     /// Three sites, with a fourth voter in site A.
+    #[strum(serialize = "four-voters")]
     FourVoters,
 }
 
 impl Text {
     /// All, the article's own first.
-    pub const ALL: [Text; 6] = [
-        Text::TwoSites,
-        Text::SharedHypervisor,
-        Text::OneHypervisor,
-        Text::ThreeSites,
-        Text::HubAndSpoke,
-        Text::FourVoters,
-    ];
+    pub const ALL: [Text; 6] = variants();
 
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Text::TwoSites => "two-sites",
-            Text::SharedHypervisor => "shared-hypervisor",
-            Text::OneHypervisor => "one-hypervisor",
-            Text::ThreeSites => "three-sites",
-            Text::HubAndSpoke => "hub-and-spoke",
-            Text::FourVoters => "four-voters",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// The placement. Voters are m1, m2 and so on. Links name domains by their place: new ones come last.

@@ -4,12 +4,14 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::Source;
 use tsunagu_model::cluster::{
     BadQuantity, ClaimId, ClaimName, ClaimSpec, Class, Driver, Given, HOSTNAME, Label, Modes, NodeSpec,
     PodSpec, Quantity, Requirement, Rule, Seeker, Volume, VolumeId, VolumeSpec, World, one_of,
 };
 use tsunagu_model::place::Name;
+use tsunagu_model::variants;
 use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
 /// A PersistentVolume, as it is written.
@@ -56,39 +58,37 @@ pub const VOLUMES: [StaticVolume; 5] = [
 ];
 
 /// What is written around size and access modes, each with its options.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 pub enum Field {
     /// `metadata.name`
+    #[strum(serialize = "name")]
     Name,
     /// `storageClassName`. The class `standard` is the default and has a driver that makes disks;
     /// of `manual` nobody makes any. The last option: it is not written.
+    #[strum(serialize = "storageClassName")]
     Class,
     /// `volumeMode`
+    #[strum(serialize = "volumeMode")]
     VolumeMode,
     /// `selector`; the first option: none.
+    #[strum(serialize = "selector")]
     Selector,
     /// `volumeBindingMode` of both classes.
+    #[strum(serialize = "volumeBindingMode")]
     Binding,
     /// The node of the pod that uses the claim.
+    #[strum(serialize = "nodeName")]
     Node,
 }
 
 impl Field {
     /// All of them.
-    pub const ALL: [Field; 6] =
-        [Field::Name, Field::Class, Field::VolumeMode, Field::Selector, Field::Binding, Field::Node];
+    pub const ALL: [Field; 6] = variants();
 
     /// What it is called in manifests.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Field::Name => "name",
-            Field::Class => "storageClassName",
-            Field::VolumeMode => "volumeMode",
-            Field::Selector => "selector",
-            Field::Binding => "volumeBindingMode",
-            Field::Node => "nodeName",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// What can be written there; empty: it is left out.
@@ -166,28 +166,27 @@ pub enum Fit {
 }
 
 /// What comes first among the volumes that fit.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 pub enum Preference {
     /// What is reserved for the claim.
+    #[strum(serialize = "reserved-first")]
     Reserved,
     /// What has fewer modes, where no node is looked at.
+    #[strum(serialize = "fewer-modes-first")]
     FewerModes,
     /// What is smaller.
+    #[strum(serialize = "smaller-first")]
     Smaller,
 }
 
 impl Preference {
     /// All of them.
-    pub const ALL: [Preference; 3] = [Preference::Reserved, Preference::FewerModes, Preference::Smaller];
+    pub const ALL: [Preference; 3] = variants();
 
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Preference::Reserved => "reserved-first",
-            Preference::FewerModes => "fewer-modes-first",
-            Preference::Smaller => "smaller-first",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// Where it is written down.

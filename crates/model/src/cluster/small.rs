@@ -12,89 +12,126 @@ use crate::cluster::simulation::initial_state::Given;
 use crate::cluster::state::world::World;
 use crate::place::Name;
 use crate::time::{Millis, Pace};
+use crate::variants::variants;
 use crate::volume::{AccessMode, Binding, Reclaim};
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
+use strum::{IntoStaticStr, VariantArray};
 
 /// What the pod belongs to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    VariantArray,
+)]
 pub enum Workload {
     /// A Deployment, with the default strategy.
+    #[strum(serialize = "Deployment")]
     Deployment,
     /// A StatefulSet.
+    #[strum(serialize = "StatefulSet")]
     StatefulSet,
     /// A pod by itself: nothing makes another.
+    #[strum(serialize = "Pod")]
     Pod,
 }
 
 /// What happens to the node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    VariantArray,
+)]
 pub enum Failure {
     /// It loses power.
+    #[strum(serialize = "power")]
     Power,
     /// It loses only the network to the API server: what runs there runs on.
+    #[strum(serialize = "network")]
     Network,
 }
 
 /// What somebody does about it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    IntoStaticStr,
+    VariantArray,
+)]
 pub enum Remedy {
     /// Nothing.
+    #[strum(serialize = "wait")]
     Wait,
     /// Delete the pod with `--force`.
+    #[strum(serialize = "force delete")]
     ForceDelete,
     /// Taint the node as out of service.
+    #[strum(serialize = "out-of-service")]
     Taint,
     /// Delete the Node.
+    #[strum(serialize = "delete Node")]
     DeleteNode,
     /// Bring the node back.
+    #[strum(serialize = "repair")]
     Repair,
 }
 
 impl Workload {
     /// All of them.
-    pub const ALL: [Workload; 3] = [Workload::Deployment, Workload::StatefulSet, Workload::Pod];
+    pub const ALL: [Workload; 3] = variants();
 
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Workload::Deployment => "Deployment",
-            Workload::StatefulSet => "StatefulSet",
-            Workload::Pod => "Pod",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
 impl Failure {
     /// Both.
-    pub const ALL: [Failure; 2] = [Failure::Power, Failure::Network];
+    pub const ALL: [Failure; 2] = variants();
 
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Failure::Power => "power",
-            Failure::Network => "network",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
 impl Remedy {
     /// All of them.
-    pub const ALL: [Remedy; 5] =
-        [Remedy::Wait, Remedy::ForceDelete, Remedy::Taint, Remedy::DeleteNode, Remedy::Repair];
+    pub const ALL: [Remedy; 5] = variants();
 
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Remedy::Wait => "wait",
-            Remedy::ForceDelete => "force delete",
-            Remedy::Taint => "out-of-service",
-            Remedy::DeleteNode => "delete Node",
-            Remedy::Repair => "repair",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -6,6 +6,7 @@ use super::tally::quorum;
 use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 /// etcd's two intervals, the same on every member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -86,33 +87,32 @@ impl Timers {
 }
 
 /// Why there is a leader again, and so how long nobody could write.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Pause {
     /// The leader still has its quorum: no pause.
+    #[strum(serialize = "kept")]
     Kept,
     /// The old leader is gone for enough voters: they elect as soon as they miss it.
+    #[strum(serialize = "free")]
     Free,
     /// Every quorum has a voter that still hears the old leader, and so refuses its vote until
     /// that one has stepped down. Needs four voters.
+    #[strum(serialize = "lease-blocked")]
     LeaseBlocked,
     /// There was no leader, and enough voters found each other again.
+    #[strum(serialize = "returned")]
     Returned,
     /// A member came back that had campaigned in vain, and its higher term deposed the leader:
     /// only without pre-vote.
+    #[strum(serialize = "disturbed")]
     Disturbed,
 }
 
 impl Pause {
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Pause::Kept => "kept",
-            Pause::Free => "free",
-            Pause::LeaseBlocked => "lease-blocked",
-            Pause::Returned => "returned",
-            Pause::Disturbed => "disturbed",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// How long nobody can write, from the moment that began it. The latest allows for one tied

@@ -2,9 +2,11 @@
 
 use super::set::{Numbered, Set};
 use crate::time::Millis;
+use crate::variants::variants;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde::{Deserialize, Deserializer, Serialize, de};
+use strum::{VariantArray, VariantNames};
 
 /// A domain of one placement: numbers start at 0 in the order in which domains were given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -63,52 +65,55 @@ impl MemberId {
 }
 
 /// What a domain is. The model treats all alike; answers are given by kind.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[derive(
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    VariantNames,
+    VariantArray,
+)]
 pub enum Kind {
     /// A building, a region, a zone.
+    #[strum(serialize = "site")]
     Site,
     /// A machine or a hypervisor.
+    #[strum(serialize = "host")]
     Host,
     /// A rack.
+    #[strum(serialize = "rack")]
     Rack,
     /// A feed, a UPS, a PDU.
+    #[strum(serialize = "power")]
     Power,
     /// A switch or another part of the network inside a site.
+    #[strum(serialize = "switch")]
     Switch,
     /// A storage array.
+    #[strum(serialize = "storage")]
     Storage,
     /// A line, a tunnel or an uplink between sites.
+    #[strum(serialize = "link")]
     Link,
     /// A version, a certificate, a configuration that several run.
+    #[strum(serialize = "software")]
     Software,
 }
 
 impl Kind {
     /// All kinds.
-    pub const ALL: [Kind; 8] = [
-        Kind::Site,
-        Kind::Host,
-        Kind::Rack,
-        Kind::Power,
-        Kind::Switch,
-        Kind::Storage,
-        Kind::Link,
-        Kind::Software,
-    ];
+    pub const ALL: [Kind; 8] = variants();
 
     /// The stable name.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Kind::Site => "site",
-            Kind::Host => "host",
-            Kind::Rack => "rack",
-            Kind::Power => "power",
-            Kind::Switch => "switch",
-            Kind::Storage => "storage",
-            Kind::Link => "link",
-            Kind::Software => "software",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 

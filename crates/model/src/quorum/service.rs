@@ -3,6 +3,8 @@
 use super::placement::{MemberId, Role};
 use super::world::World;
 use crate::time::Timing;
+use crate::variants::variants;
+use strum::{VariantArray, VariantNames};
 
 /// What one member answers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -34,52 +36,42 @@ pub struct Api {
 pub const CACHED_READS: Timing = Timing::secs(30, 35, 40);
 
 /// What people ask of a cluster.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
 pub enum Work {
     /// Pods that run go on running.
+    #[strum(serialize = "running-pods")]
     RunningPods,
     /// A container that crashed is started again on its node.
+    #[strum(serialize = "container-restarts")]
     ContainerRestarts,
     /// Service addresses and cluster DNS answer, as they last stood.
+    #[strum(serialize = "services-as-they-stood")]
     ServicesAsTheyStood,
     /// New pods, scaling, rollouts.
+    #[strum(serialize = "new-pods")]
     NewPods,
     /// Endpoints follow pods that come, go or fail.
+    #[strum(serialize = "endpoint-updates")]
     EndpointUpdates,
     /// A dead node is noticed and its pods are replaced.
+    #[strum(serialize = "node-failures")]
     NodeFailures,
     /// Volumes are attached, detached, provisioned.
+    #[strum(serialize = "volumes")]
     Volumes,
     /// Certificates and tokens are renewed.
+    #[strum(serialize = "credentials")]
     Credentials,
 }
 
 impl Work {
     /// All, from what needs least.
-    pub const ALL: [Work; 8] = [
-        Work::RunningPods,
-        Work::ContainerRestarts,
-        Work::ServicesAsTheyStood,
-        Work::NewPods,
-        Work::EndpointUpdates,
-        Work::NodeFailures,
-        Work::Volumes,
-        Work::Credentials,
-    ];
+    pub const ALL: [Work; 8] = variants();
 
     /// The stable name.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Work::RunningPods => "running-pods",
-            Work::ContainerRestarts => "container-restarts",
-            Work::ServicesAsTheyStood => "services-as-they-stood",
-            Work::NewPods => "new-pods",
-            Work::EndpointUpdates => "endpoint-updates",
-            Work::NodeFailures => "node-failures",
-            Work::Volumes => "volumes",
-            Work::Credentials => "credentials",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 
     /// Whether it goes on while no API server can write. Source: Kubernetes docs, operating etcd

@@ -6,66 +6,54 @@ use super::terms::{PodId, Target, VolumeId};
 use super::things::{Agent, Belongs, Cwd, Removal, Wiped};
 use super::world::World;
 use alloc::vec::Vec;
+use strum::{IntoStaticStr, VariantNames};
 
 /// One thing that has gone wrong.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
 pub enum Harm {
     /// I1: the kubelet removed the files of a volume, or some of them.
+    #[strum(serialize = "files-wiped")]
     FilesWiped(VolumeId),
     /// I8: a volume was deleted while it was mounted.
+    #[strum(serialize = "destroyed")]
     Destroyed(VolumeId),
     /// I6: two pods can write to a volume that was to be one's own.
+    #[strum(serialize = "two-writers")]
     TwoWriters(VolumeId),
     /// I11, I3: a pod sees a volume that is not its session's.
+    #[strum(serialize = "foreign-volume")]
     ForeignVolume(PodId),
     /// I5: a second mount lies over the first.
+    #[strum(serialize = "stacked")]
     Stacked(PodId),
     /// A volume is mounted somewhere else on the node.
+    #[strum(serialize = "astray")]
     Astray(PodId),
     /// I4: the agent was told that its volume is there, and works beside it.
+    #[strum(serialize = "beside-volume")]
     BesideVolume(PodId),
     /// I4: the agent was told, and cannot hear it: it waits for ever.
+    #[strum(serialize = "waits-for-ever")]
     WaitsForEver(PodId),
     /// I4: `.ready` lies in the volume, for the next session as well.
+    #[strum(serialize = "stale-ready")]
     StaleReady(VolumeId),
     /// Work that was done for a session went with the emptyDir.
+    #[strum(serialize = "work-lost")]
     WorkLost(PodId),
     /// I1: the kubelet cannot remove the emptyDir, because of a mount in it.
+    #[strum(serialize = "stuck")]
     Stuck(PodId),
 }
 
 /// Their names, as stories write them.
-pub const HARMS: [&str; 11] = [
-    "files-wiped",
-    "destroyed",
-    "two-writers",
-    "foreign-volume",
-    "stacked",
-    "astray",
-    "beside-volume",
-    "waits-for-ever",
-    "stale-ready",
-    "work-lost",
-    "stuck",
-];
+pub const HARMS: &[&str] = Harm::VARIANTS;
 
 impl Harm {
     /// Its name, as stories write it.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        HARMS[match self {
-            Harm::FilesWiped(_) => 0,
-            Harm::Destroyed(_) => 1,
-            Harm::TwoWriters(_) => 2,
-            Harm::ForeignVolume(_) => 3,
-            Harm::Stacked(_) => 4,
-            Harm::Astray(_) => 5,
-            Harm::BesideVolume(_) => 6,
-            Harm::WaitsForEver(_) => 7,
-            Harm::StaleReady(_) => 8,
-            Harm::WorkLost(_) => 9,
-            Harm::Stuck(_) => 10,
-        }]
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

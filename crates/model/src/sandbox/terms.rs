@@ -2,7 +2,9 @@
 
 use crate::id::ids;
 use crate::place::Name;
+use crate::variants::variants;
 use crate::volume::{Binding, Reclaim};
+use strum::{VariantArray, VariantNames};
 
 ids! {
     /// A Sandbox.
@@ -16,53 +18,50 @@ ids! {
 }
 
 /// `mountPropagation` of the workspace: which mounts pass between the node and the container.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Propagation {
     /// None do (`rprivate`).
+    #[strum(serialize = "None")]
     None,
     /// Those of the node reach the container (`rslave`).
+    #[strum(serialize = "HostToContainer")]
     HostToContainer,
     /// Those of the container reach the node as well (`rshared`). Kubernetes gives it to
     /// privileged containers only, and gVisor to none.
+    #[strum(serialize = "Bidirectional")]
     Bidirectional,
 }
 
 impl Propagation {
     /// All three.
-    pub const ALL: [Propagation; 3] =
-        [Propagation::None, Propagation::HostToContainer, Propagation::Bidirectional];
+    pub const ALL: [Propagation; 3] = variants();
 
     /// As Kubernetes spells it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Propagation::None => "None",
-            Propagation::HostToContainer => "HostToContainer",
-            Propagation::Bidirectional => "Bidirectional",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
 /// What runs the containers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Runtime {
     /// gVisor: a file server outside the sandbox holds the workspace from the start.
+    #[strum(serialize = "gvisor")]
     Gvisor,
     /// Plain Linux.
+    #[strum(serialize = "runc")]
     Runc,
 }
 
 impl Runtime {
     /// All of them.
-    pub const ALL: [Runtime; 2] = [Runtime::Gvisor, Runtime::Runc];
+    pub const ALL: [Runtime; 2] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Runtime::Gvisor => "gvisor",
-            Runtime::Runc => "runc",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
@@ -114,51 +113,49 @@ impl Template {
 }
 
 /// `updateStrategy` of a SandboxWarmPool.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Strategy {
     /// Stale members stay and may be adopted; new ones are made from the new template.
+    #[strum(serialize = "OnReplenish")]
     OnReplenish,
     /// Stale members are replaced, and no claim takes them.
+    #[strum(serialize = "Recreate")]
     Recreate,
 }
 
 impl Strategy {
     /// All of them.
-    pub const ALL: [Strategy; 2] = [Strategy::OnReplenish, Strategy::Recreate];
+    pub const ALL: [Strategy; 2] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Strategy::OnReplenish => "OnReplenish",
-            Strategy::Recreate => "Recreate",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
 /// What becomes of a claim that expires (`shutdownPolicy`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Shutdown {
     /// The claim stays, and the controller deletes its sandbox.
+    #[strum(serialize = "Retain")]
     Retain,
     /// The claim is deleted in the background.
+    #[strum(serialize = "Delete")]
     Delete,
     /// The claim is deleted in the foreground.
+    #[strum(serialize = "DeleteForeground")]
     DeleteForeground,
 }
 
 impl Shutdown {
     /// All of them.
-    pub const ALL: [Shutdown; 3] = [Shutdown::Retain, Shutdown::Delete, Shutdown::DeleteForeground];
+    pub const ALL: [Shutdown; 3] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Shutdown::Retain => "Retain",
-            Shutdown::Delete => "Delete",
-            Shutdown::DeleteForeground => "DeleteForeground",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
@@ -184,25 +181,24 @@ impl ClaimSpec {
 }
 
 /// Who owns the files of a volume.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Owner {
     /// Root: the agent, uid 1000, may not write.
+    #[strum(serialize = "root")]
     Root,
     /// The agent.
+    #[strum(serialize = "agent")]
     Agent,
 }
 
 impl Owner {
     /// All of them.
-    pub const ALL: [Owner; 2] = [Owner::Root, Owner::Agent];
+    pub const ALL: [Owner; 2] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Owner::Root => "root",
-            Owner::Agent => "agent",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
@@ -233,32 +229,31 @@ impl VolumeSpec {
 }
 
 /// How the daemon mounts a volume for a session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Mode {
     /// For this session alone.
+    #[strum(serialize = "rw")]
     ReadWrite,
     /// Beside others that have it `Shared` as well.
+    #[strum(serialize = "shared")]
     Shared,
     /// Read-only: mounted, then mounted again with the flag, as mount(8) does.
+    #[strum(serialize = "ro")]
     ReadOnly,
     /// Read-only in one mount(2) call together with the bind. The kernel ignores the flag, so it
     /// is read-write.
+    #[strum(serialize = "ro-in-one-call")]
     ReadOnlyInOneCall,
 }
 
 impl Mode {
     /// All of them.
-    pub const ALL: [Mode; 4] = [Mode::ReadWrite, Mode::Shared, Mode::ReadOnly, Mode::ReadOnlyInOneCall];
+    pub const ALL: [Mode; 4] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Mode::ReadWrite => "rw",
-            Mode::Shared => "shared",
-            Mode::ReadOnly => "ro",
-            Mode::ReadOnlyInOneCall => "ro-in-one-call",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 
     /// Whether one can write through it.
@@ -275,128 +270,123 @@ impl Mode {
 }
 
 /// Where the daemon is told to mount.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Target {
     /// `user_data` in the emptyDir.
+    #[strum(serialize = "subdirectory")]
     Subdirectory,
     /// The emptyDir itself.
+    #[strum(serialize = "root")]
     Root,
     /// A path that leads out of the emptyDir, with `..` in it.
+    #[strum(serialize = "outside")]
     HostPath,
 }
 
 impl Target {
     /// All of them.
-    pub const ALL: [Target; 3] = [Target::Subdirectory, Target::Root, Target::HostPath];
+    pub const ALL: [Target; 3] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Target::Subdirectory => "subdirectory",
-            Target::Root => "root",
-            Target::HostPath => "outside",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
 /// Where the orchestrator writes `.ready`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Mark {
     /// In the emptyDir, a local file.
+    #[strum(serialize = "directory")]
     Directory,
     /// In the volume, through the node's own mount: seen at once, and there for the next session
     /// as well.
+    #[strum(serialize = "volume")]
     Volume,
     /// In the volume, from another client. The node's cache of missing names hides it, for half a
     /// minute after the agent's first look.
+    #[strum(serialize = "server")]
     Server,
 }
 
 impl Mark {
     /// All of them.
-    pub const ALL: [Mark; 3] = [Mark::Directory, Mark::Volume, Mark::Server];
+    pub const ALL: [Mark; 3] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Mark::Directory => "directory",
-            Mark::Volume => "volume",
-            Mark::Server => "server",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
 /// How claims and sandboxes are deleted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Cascade {
     /// The owner first: its dependents are collected when it is gone.
+    #[strum(serialize = "background")]
     Background,
     /// The dependents first; finalizers of the owner do not hold them.
+    #[strum(serialize = "foreground")]
     Foreground,
 }
 
 impl Cascade {
     /// All of them.
-    pub const ALL: [Cascade; 2] = [Cascade::Background, Cascade::Foreground];
+    pub const ALL: [Cascade; 2] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Cascade::Background => "background",
-            Cascade::Foreground => "foreground",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
 /// What the agent may do to the mount point while it is the agent's to change.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Tamper {
     /// Puts a symbolic link in its place.
+    #[strum(serialize = "link")]
     Link,
     /// Puts a directory of its own in its place.
+    #[strum(serialize = "own")]
     Own,
     /// Removes it.
+    #[strum(serialize = "remove")]
     Remove,
 }
 
 impl Tamper {
     /// All of them.
-    pub const ALL: [Tamper; 3] = [Tamper::Link, Tamper::Own, Tamper::Remove];
+    pub const ALL: [Tamper; 3] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Tamper::Link => "link",
-            Tamper::Own => "own",
-            Tamper::Remove => "remove",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
 /// How the daemon gets at a volume.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Access {
     /// `mount -t nfs`, once for each volume (the text). The same share on the same directory
     /// again is no second mount.
+    #[strum(serialize = "nfs")]
     Nfs,
     /// `mount --bind` of a directory of one share (the reference implementation). It stacks.
+    #[strum(serialize = "bind")]
     Bind,
 }
 
 impl Access {
     /// All of them.
-    pub const ALL: [Access; 2] = [Access::Nfs, Access::Bind];
+    pub const ALL: [Access; 2] = variants();
 
     /// The word for it, as stories write it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Access::Nfs => "nfs",
-            Access::Bind => "bind",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }

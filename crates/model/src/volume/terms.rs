@@ -3,7 +3,9 @@
 use super::persistent::VolumeId;
 use crate::id::ids;
 use crate::place::{Name, Zone};
+use crate::variants::variants;
 use serde::{Deserialize, Serialize};
+use strum::{Display, EnumString, VariantArray, VariantNames};
 
 /// How a volume may be used at one time. The unit is the *node* for all but
 /// [`ReadWriteOncePod`](AccessMode::ReadWriteOncePod).
@@ -11,7 +13,19 @@ use serde::{Deserialize, Serialize};
 /// Kubernetes looks at modes when it attaches and matches; they are no write protection, so
 /// `ReadOnlyMany` keeps nobody from writing unless the driver does.
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, strum::EnumString,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Hash,
+    Serialize,
+    Deserialize,
+    EnumString,
+    VariantNames,
+    VariantArray,
 )]
 pub enum AccessMode {
     /// One node, any number of pods on it.
@@ -26,22 +40,12 @@ pub enum AccessMode {
 
 impl AccessMode {
     /// All four, in the order in which Kubernetes documents them.
-    pub const ALL: [AccessMode; 4] = [
-        AccessMode::ReadWriteOnce,
-        AccessMode::ReadOnlyMany,
-        AccessMode::ReadWriteMany,
-        AccessMode::ReadWriteOncePod,
-    ];
+    pub const ALL: [AccessMode; 4] = variants();
 
     /// The mode as Kubernetes spells it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            AccessMode::ReadWriteOnce => "ReadWriteOnce",
-            AccessMode::ReadOnlyMany => "ReadOnlyMany",
-            AccessMode::ReadWriteMany => "ReadWriteMany",
-            AccessMode::ReadWriteOncePod => "ReadWriteOncePod",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 
     /// Whether several nodes may have the volume attached at once.
@@ -55,7 +59,18 @@ impl AccessMode {
 
 /// When a volume is provisioned (`volumeBindingMode`).
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, strum::Display, strum::EnumString,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    Display,
+    EnumString,
+    VariantNames,
+    VariantArray,
 )]
 pub enum Binding {
     /// As soon as the claim is there.
@@ -66,21 +81,29 @@ pub enum Binding {
 
 impl Binding {
     /// Both.
-    pub const ALL: [Binding; 2] = [Binding::Immediate, Binding::WaitForFirstConsumer];
+    pub const ALL: [Binding; 2] = variants();
 
     /// The binding mode as Kubernetes spells it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Binding::Immediate => "Immediate",
-            Binding::WaitForFirstConsumer => "WaitForFirstConsumer",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
 /// What becomes of a volume whose claim is gone (`persistentVolumeReclaimPolicy`).
 #[derive(
-    Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize, strum::Display, strum::EnumString,
+    Clone,
+    Copy,
+    Debug,
+    PartialEq,
+    Eq,
+    Hash,
+    Serialize,
+    Deserialize,
+    Display,
+    EnumString,
+    VariantNames,
+    VariantArray,
 )]
 pub enum Reclaim {
     /// It is deleted, once no node has it attached.
@@ -91,15 +114,12 @@ pub enum Reclaim {
 
 impl Reclaim {
     /// Both.
-    pub const ALL: [Reclaim; 2] = [Reclaim::Delete, Reclaim::Retain];
+    pub const ALL: [Reclaim; 2] = variants();
 
     /// The policy as Kubernetes spells it.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
-        match self {
-            Reclaim::Delete => "Delete",
-            Reclaim::Retain => "Retain",
-        }
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 

@@ -342,7 +342,7 @@ const FACTS: &[Field] = &[
         "the volumes; a disk of the template is called data-SANDBOX",
     ),
     Field::may("members", Shape::Whole, "how many free members the pool has"),
-    Field::may("harms", Shape::Set(&Shape::Word(&HARMS)), "what has gone wrong"),
+    Field::may("harms", Shape::Set(&Shape::Word(HARMS)), "what has gone wrong"),
 ];
 
 pub(super) const SHAPES: Shapes =

@@ -9,7 +9,9 @@ use super::snapshot::SnapshotSpec;
 use super::spec::{ClaimSpec, Class, NodeSpec, PodSpec, VolumeSpec, WorkloadKind, WorkloadSpec};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
+use crate::variants::variants;
 use crate::volume::Reclaim;
+use strum::VariantArray;
 
 /// One move: what people, machines and chance do, the passing of time, and each single move of a
 /// controller.
@@ -176,7 +178,7 @@ pub enum Move {
 }
 
 /// Who moves.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
 pub enum Actor {
     /// Somebody with `kubectl`.
     Person,
@@ -212,23 +214,7 @@ pub enum Actor {
 
 impl Actor {
     /// All of them.
-    pub const ALL: [Actor; 15] = [
-        Actor::Person,
-        Actor::Nature,
-        Actor::Clock,
-        Actor::Workloads,
-        Actor::Volumes,
-        Actor::Provisioner,
-        Actor::Resizer,
-        Actor::Snapshotter,
-        Actor::Scheduler,
-        Actor::AttachDetach,
-        Actor::Attacher,
-        Actor::Kubelet,
-        Actor::NodeLifecycle,
-        Actor::TaintEviction,
-        Actor::PodGc,
-    ];
+    pub const ALL: [Actor; 15] = variants();
 }
 
 impl Command {

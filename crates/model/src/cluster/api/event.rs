@@ -6,6 +6,7 @@ use super::operation::Operation;
 use super::rule::Rule;
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
+use strum::VariantArray;
 
 /// One thing that happened, when, and by whom.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -102,22 +103,9 @@ impl About {
     }
 }
 
-macro_rules! whats {
-    ($($(#[$about:meta])* $what:ident,)*) => {
-        /// What happened.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum What {
-            $($(#[$about])* $what,)*
-        }
-
-        impl What {
-            /// All of it.
-            pub const ALL: &'static [What] = &[$(What::$what),*];
-        }
-    };
-}
-
-whats! {
+/// What happened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
+pub enum What {
     /// Time passed, and nothing else. Not told when something happened meanwhile.
     TimePassed,
     /// It was so already.
@@ -322,4 +310,9 @@ whats! {
     Stalled,
     /// Its next try will succeed.
     Repaired,
+}
+
+impl What {
+    /// All of it.
+    pub const ALL: &[What] = What::VARIANTS;
 }

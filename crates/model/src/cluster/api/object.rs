@@ -9,6 +9,7 @@ use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use strum::IntoStaticStr;
 
 /// A Node, and the machine behind it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -418,25 +419,24 @@ impl Claim {
 }
 
 /// The condition of a claim that grows, as Kubernetes names it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum Condition {
     /// The driver is asked.
+    #[strum(serialize = "Resizing")]
     Resizing,
     /// It refused.
+    #[strum(serialize = "ControllerResizeError")]
     ControllerResizeError,
     /// The node's part is left.
+    #[strum(serialize = "FileSystemResizePending")]
     FileSystemResizePending,
 }
 
 impl Condition {
     /// The name of its type.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Condition::Resizing => "Resizing",
-            Condition::ControllerResizeError => "ControllerResizeError",
-            Condition::FileSystemResizePending => "FileSystemResizePending",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

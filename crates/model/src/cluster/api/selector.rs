@@ -4,8 +4,10 @@
 //! `scheduling/corev1/nodeaffinity`, `storage/volume/helpers.go` `CheckNodeAffinity`.
 
 use super::spec::Label;
+use crate::variants::variants;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
+use strum::{IntoStaticStr, VariantArray};
 
 /// One condition on labels.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -19,7 +21,7 @@ pub struct Requirement {
 }
 
 /// What is asked of a label.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr, VariantArray)]
 pub enum Operator {
     /// It has one of the values.
     In,
@@ -37,20 +39,12 @@ pub enum Operator {
 
 impl Operator {
     /// All of them.
-    pub const ALL: [Operator; 6] =
-        [Operator::In, Operator::NotIn, Operator::Exists, Operator::DoesNotExist, Operator::Gt, Operator::Lt];
+    pub const ALL: [Operator; 6] = variants();
 
     /// As Kubernetes spells it.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Operator::In => "In",
-            Operator::NotIn => "NotIn",
-            Operator::Exists => "Exists",
-            Operator::DoesNotExist => "DoesNotExist",
-            Operator::Gt => "Gt",
-            Operator::Lt => "Lt",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -15,12 +15,14 @@ use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::state::world::World;
 use crate::place::NodeId;
+use crate::variants::variants;
 use alloc::vec::Vec;
+use strum::{IntoStaticStr, VariantArray};
 
 pub use access_mode::Mode;
 
 /// A call to a driver.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantArray)]
 pub enum Rpc {
     /// Make a disk.
     CreateVolume,
@@ -49,36 +51,48 @@ pub enum Rpc {
 }
 
 /// How a call ended, as gRPC has it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Code {
     /// It did its work, now or before.
+    #[strum(serialize = "OK")]
     Ok = 0,
     /// What is asked for does not exist with this driver.
+    #[strum(serialize = "INVALID_ARGUMENT")]
     InvalidArgument = 3,
     /// No answer in time: nobody knows whether it did its work.
+    #[strum(serialize = "DEADLINE_EXCEEDED")]
     DeadlineExceeded = 4,
     /// The volume, the node or the source does not exist.
+    #[strum(serialize = "NOT_FOUND")]
     NotFound = 5,
     /// There is no room, or not there.
+    #[strum(serialize = "RESOURCE_EXHAUSTED")]
     ResourceExhausted = 8,
     /// The volume is in a state in which this is not done.
+    #[strum(serialize = "FAILED_PRECONDITION")]
     FailedPrecondition = 9,
     /// Not of that size.
+    #[strum(serialize = "OUT_OF_RANGE")]
     OutOfRange = 11,
     /// The driver has no such call.
+    #[strum(serialize = "UNIMPLEMENTED")]
     Unimplemented = 12,
 }
 
 /// Where a volume stands at a node. The names are those of the specification's figures.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum State {
     /// It exists.
+    #[strum(serialize = "CREATED")]
     Created,
     /// It is at the node.
+    #[strum(serialize = "NODE_READY")]
     NodeReady,
     /// It is prepared there.
+    #[strum(serialize = "VOL_READY")]
     VolReady,
     /// A pod sees it.
+    #[strum(serialize = "PUBLISHED")]
     Published,
 }
 
@@ -99,38 +113,12 @@ pub struct Call {
 
 impl Rpc {
     /// All of them.
-    pub const ALL: [Rpc; 12] = [
-        Rpc::CreateVolume,
-        Rpc::DeleteVolume,
-        Rpc::ControllerPublishVolume,
-        Rpc::ControllerUnpublishVolume,
-        Rpc::NodeStageVolume,
-        Rpc::NodeUnstageVolume,
-        Rpc::NodePublishVolume,
-        Rpc::NodeUnpublishVolume,
-        Rpc::ControllerExpandVolume,
-        Rpc::NodeExpandVolume,
-        Rpc::CreateSnapshot,
-        Rpc::DeleteSnapshot,
-    ];
+    pub const ALL: [Rpc; 12] = variants();
 
     /// Its name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Rpc::CreateVolume => "CreateVolume",
-            Rpc::DeleteVolume => "DeleteVolume",
-            Rpc::ControllerPublishVolume => "ControllerPublishVolume",
-            Rpc::ControllerUnpublishVolume => "ControllerUnpublishVolume",
-            Rpc::NodeStageVolume => "NodeStageVolume",
-            Rpc::NodeUnstageVolume => "NodeUnstageVolume",
-            Rpc::NodePublishVolume => "NodePublishVolume",
-            Rpc::NodeUnpublishVolume => "NodeUnpublishVolume",
-            Rpc::ControllerExpandVolume => "ControllerExpandVolume",
-            Rpc::NodeExpandVolume => "NodeExpandVolume",
-            Rpc::CreateSnapshot => "CreateSnapshot",
-            Rpc::DeleteSnapshot => "DeleteSnapshot",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// The arrow of the state diagram: where the volume has to stand at the node, and where it
@@ -197,30 +185,16 @@ impl Rule {
 impl Code {
     /// Its name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Code::Ok => "OK",
-            Code::InvalidArgument => "INVALID_ARGUMENT",
-            Code::DeadlineExceeded => "DEADLINE_EXCEEDED",
-            Code::NotFound => "NOT_FOUND",
-            Code::ResourceExhausted => "RESOURCE_EXHAUSTED",
-            Code::FailedPrecondition => "FAILED_PRECONDITION",
-            Code::OutOfRange => "OUT_OF_RANGE",
-            Code::Unimplemented => "UNIMPLEMENTED",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
 impl State {
     /// Its name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            State::Created => "CREATED",
-            State::NodeReady => "NODE_READY",
-            State::VolReady => "VOL_READY",
-            State::Published => "PUBLISHED",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -6,6 +6,7 @@
 use crate::place::Zone;
 use crate::time::Millis;
 use alloc::vec::Vec;
+use strum::IntoStaticStr;
 
 /// The share of nodes that makes an outage a partial one. The real code counts in 32 bits as
 /// well, which decides 11 of 20.
@@ -15,13 +16,16 @@ const UNHEALTHY: f32 = 0.55;
 const LARGE: u32 = 50;
 
 /// How a zone is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum ZoneState {
     /// At most two nodes are down, or fewer than 55 % of them.
+    #[strum(serialize = "Normal")]
     Normal,
     /// More.
+    #[strum(serialize = "PartialDisruption")]
     PartialDisruption,
     /// All.
+    #[strum(serialize = "FullDisruption")]
     FullDisruption,
 }
 
@@ -40,12 +44,8 @@ impl ZoneState {
 
     /// The state as Kubernetes spells it.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            ZoneState::Normal => "Normal",
-            ZoneState::PartialDisruption => "PartialDisruption",
-            ZoneState::FullDisruption => "FullDisruption",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 

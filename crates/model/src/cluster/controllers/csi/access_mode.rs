@@ -8,34 +8,34 @@
 use crate::cluster::api::access_modes::Modes;
 use crate::cluster::api::rule::Rule;
 use crate::volume::AccessMode;
+use strum::IntoStaticStr;
 
 /// An access mode as CSI has it. SINGLE_NODE_READER_ONLY and MULTI_NODE_SINGLE_WRITER exist too;
 /// Kubernetes never asks for them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Mode {
     /// One node. Of the pods on it the specification allows one, Kubernetes any number.
+    #[strum(serialize = "SINGLE_NODE_WRITER")]
     SingleNodeWriter = 1,
     /// Many nodes that read.
+    #[strum(serialize = "MULTI_NODE_READER_ONLY")]
     MultiNodeReaderOnly = 3,
     /// Many nodes.
+    #[strum(serialize = "MULTI_NODE_MULTI_WRITER")]
     MultiNodeMultiWriter = 5,
     /// One pod.
+    #[strum(serialize = "SINGLE_NODE_SINGLE_WRITER")]
     SingleNodeSingleWriter = 6,
     /// One node, and any number of pods on it.
+    #[strum(serialize = "SINGLE_NODE_MULTI_WRITER")]
     SingleNodeMultiWriter = 7,
 }
 
 impl Mode {
     /// Its name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Mode::SingleNodeWriter => "SINGLE_NODE_WRITER",
-            Mode::MultiNodeReaderOnly => "MULTI_NODE_READER_ONLY",
-            Mode::MultiNodeMultiWriter => "MULTI_NODE_MULTI_WRITER",
-            Mode::SingleNodeSingleWriter => "SINGLE_NODE_SINGLE_WRITER",
-            Mode::SingleNodeMultiWriter => "SINGLE_NODE_MULTI_WRITER",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 
     /// Whether a driver that keeps to the letter shows such a volume to one pod of a node only.

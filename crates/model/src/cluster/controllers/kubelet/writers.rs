@@ -8,24 +8,24 @@ use crate::cluster::api::object::{Session, Volume};
 use crate::cluster::state::world::{Log, World};
 use crate::place::{Name, NodeId};
 use crate::volume::AccessMode;
+use strum::IntoStaticStr;
 
 /// What may have happened to the contents of a volume.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Damage {
     /// Its disk was taken while it was mounted: what was not written out is lost.
+    #[strum(serialize = "cut")]
     Cut,
     /// Two processes wrote at one time, although the mode keeps them apart.
+    #[strum(serialize = "two-writers")]
     TwoWriters,
 }
 
 impl Damage {
     /// The stable name.
     #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Damage::Cut => "cut",
-            Damage::TwoWriters => "two-writers",
-        }
+    pub fn as_str(self) -> &'static str {
+        self.into()
     }
 }
 
