@@ -46,38 +46,22 @@
 //! has removed. An agent holds its volume by its working directory, which stands for open files
 //! as well. Conditions are not spelled out: what they say is in the fields.
 
-mod agent;
+mod api;
 pub mod board;
-mod command;
-mod controllers;
-mod decide;
-mod event;
-mod evolve;
-mod faults;
-mod harm;
-mod invariants;
-mod kubelet;
-mod objects;
-#[cfg(feature = "testing")]
-mod offers;
-mod rule;
-mod session;
-mod sight;
-mod terms;
-mod things;
-mod world;
+mod simulation;
+mod state;
 
-pub use command::{Actor, Command};
-pub use event::Event;
-pub use harm::{HARMS, Harm};
-pub use rule::{About, Refusal, Rule, Source};
-pub use sight::Sight;
-pub use terms::{
-    Access, Cascade, ClaimId, ClaimSpec, Mark, Mode, Owner, PodId, Propagation, Runtime, SandboxId, Shutdown,
-    Strategy, Tamper, Target, Template, VolumeId, VolumeSpec,
-};
-pub use things::{
+pub use api::command::{Actor, Command};
+pub use api::event::Event;
+pub use api::object::{
     Agent, Belongs, Claim, Containers, Cwd, Health, Life, Mount, MountPoint, Node, Pod, Pool, Removal,
     Sandbox, Storage, Volume, VolumePhase, Wiped,
 };
-pub use world::{Setup, World};
+pub use api::rule::{About, Refusal, Rule, Source};
+pub use api::spec::{
+    Access, Cascade, ClaimId, ClaimSpec, Mark, Mode, Owner, PodId, Propagation, Runtime, SandboxId, Shutdown,
+    Strategy, Tamper, Target, Template, VolumeId, VolumeSpec,
+};
+pub use state::harm::{HARMS, Harm};
+pub use state::visibility::Sight;
+pub use state::world::{Setup, World};

@@ -1,6 +1,6 @@
 //! Support for tests that explore a model's state space. Requires the `testing` feature.
 
-use crate::Model;
+use crate::model::Model;
 use alloc::vec::Vec;
 
 /// A model that can list the commands to try next.

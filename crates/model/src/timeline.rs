@@ -1,6 +1,6 @@
 //! Steps, undo, seek and replay: one mechanism for the page, stories and permalinks.
 
-use crate::Model;
+use crate::model::Model;
 use alloc::vec::Vec;
 
 /// One command and what came of it. A refusal is a step too: that is where one learns.

@@ -35,20 +35,20 @@ mod command;
 mod decide;
 mod event;
 mod evolve;
-mod given;
+mod initial_state;
 mod invariants;
 #[cfg(feature = "testing")]
 mod offers;
 mod persistent;
 mod rule;
-mod terms;
+mod spec;
 mod world;
 
 pub use crate::Source;
 pub use command::{Actor, Command};
 pub use event::Event;
-pub use given::Given;
+pub use initial_state::Given;
 pub use persistent::{Attachment, PodAt, Volume, VolumeId, VolumePhase};
 pub use rule::{Refusal, Rule};
-pub use terms::{AccessMode, Binding, Claim, ClaimId, ClaimPhase, ClaimSpec, Class, ClassId, Node, Reclaim};
+pub use spec::{AccessMode, Binding, Claim, ClaimId, ClaimPhase, ClaimSpec, Class, ClassId, Node, Reclaim};
 pub use world::{NameTwice, World};

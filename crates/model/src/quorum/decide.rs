@@ -6,7 +6,7 @@
 use super::command::Command;
 use super::election::Pause;
 use super::event::Event;
-use super::placement::{DomainId, Domains, MemberId, Members, Needs, Process, Role};
+use super::placement::{DomainId, Domains, Member, MemberId, Members, Needs, Process, Role};
 use super::rule::Refusal;
 use super::tally::quorum;
 use super::world::{World, common, writes};
@@ -55,7 +55,7 @@ impl World {
     }
 
     /// The member, unless it is none any more.
-    fn known(&self, id: MemberId) -> Result<&super::Member, Refusal> {
+    fn known(&self, id: MemberId) -> Result<&Member, Refusal> {
         let member = self.placement.member(id).ok_or(Refusal::UnknownMember { name: None })?;
         match member.role {
             Role::Removed => Err(Refusal::UnknownMember { name: Some(member.name.clone()) }),

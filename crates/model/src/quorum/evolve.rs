@@ -2,7 +2,7 @@
 
 use super::election::Pause;
 use super::event::Event;
-use super::placement::{Ends, Link, Member, MemberId, Members, Process, Role};
+use super::placement::{Domains, Ends, Link, Member, MemberId, Members, Process, Role};
 use super::tally::quorum;
 use super::world::{Entry, World, common};
 use alloc::vec;
@@ -13,7 +13,7 @@ impl World {
         match event {
             Event::Failed(domain) => self.failed = self.failed.with(*domain),
             Event::Repaired(domain) => {
-                self.failed = self.failed.without(super::Domains::one(*domain));
+                self.failed = self.failed.without(Domains::one(*domain));
             }
             Event::DiskLost(member) => {
                 self.member(*member).process = Process::DiskLost;

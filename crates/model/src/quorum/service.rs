@@ -1,6 +1,6 @@
 //! What is still served, where; and what of Kubernetes goes on.
 
-use super::placement::{MemberId, Role};
+use super::placement::{MemberId, Needs, Role};
 use super::world::World;
 use crate::time::Timing;
 use crate::variants::variants;
@@ -107,8 +107,7 @@ impl World {
     pub fn api(&self, server: usize) -> Api {
         let Some(server) = self.api.get(server) else { return Api::default() };
         let up = server.needs.met(self.failed);
-        let reaches =
-            |(id, way): &(MemberId, super::Needs)| way.met(self.failed) && self.endpoint(*id).writes;
+        let reaches = |(id, way): &(MemberId, Needs)| way.met(self.failed) && self.endpoint(*id).writes;
         Api { up, serves: up && server.asks.iter().any(reaches) }
     }
 

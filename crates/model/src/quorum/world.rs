@@ -3,7 +3,7 @@
 use super::command::Command;
 use super::election::{Pause, Timers};
 use super::event::Event;
-use super::placement::{Domains, MemberId, Members, Needs, Placement, Process, Role};
+use super::placement::{DomainId, Domains, MemberId, Members, Needs, Placement, Process, Role};
 use super::reach::Reach;
 use super::rule::Refusal;
 use crate::Model;
@@ -216,7 +216,7 @@ impl World {
     ///
     /// # Errors
     /// [`Refusal::UnknownDomain`].
-    pub fn domain_named(&self, name: &str) -> Result<super::DomainId, Refusal> {
+    pub fn domain_named(&self, name: &str) -> Result<DomainId, Refusal> {
         let missing = || Refusal::UnknownDomain { name: Some(name.into()) };
         self.placement.domain_named(name).ok_or_else(missing)
     }

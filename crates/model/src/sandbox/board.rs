@@ -1,13 +1,13 @@
 //! The text's own board: two nodes, a pool of two warm sandboxes, and the volume that lies
 //! outside.
 
-use super::command::Command;
-use super::terms::{
+use super::api::command::Command;
+use super::api::object::{Agent, Containers, Node, Pool, Storage, VolumePhase};
+use super::api::spec::{
     Access, Cascade, ClaimId, ClaimSpec, Mark, Mode, PodId, SandboxId, Strategy, Target, Template, VolumeId,
     VolumeSpec,
 };
-use super::things::{Agent, Containers, Node, Pool, Storage, VolumePhase};
-use super::world::{Setup, World};
+use super::state::world::{Setup, World};
 use crate::Model;
 use crate::place::Name;
 

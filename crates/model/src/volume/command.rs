@@ -1,7 +1,7 @@
 //! What can be asked of the world, and who asks it in a real cluster.
 
 use super::persistent::VolumeId;
-use super::terms::{ClaimId, ClaimSpec};
+use super::spec::{ClaimId, ClaimSpec};
 use crate::place::{Name, NodeId};
 use serde::{Deserialize, Serialize};
 

@@ -2,10 +2,12 @@
 
 use super::command::Command;
 use super::event::Event;
+use super::invariants::broken;
 use super::persistent::{Attachment, PodAt, Volume, VolumeId, VolumePhase};
 use super::rule::Refusal;
-use super::terms::{AccessMode, Binding, ClaimId, ClaimPhase, ClaimSpec, ClassId, Reclaim};
+use super::spec::{AccessMode, Binding, ClaimId, ClaimPhase, ClaimSpec, ClassId, Reclaim};
 use super::world::World;
+use crate::Model;
 use crate::place::{Name, NodeId, Zone};
 use alloc::vec::Vec;
 
@@ -22,7 +24,33 @@ impl Events {
     }
 }
 
-pub(super) fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Refusal> {
+impl Model for World {
+    type Command = Command;
+    type Event = Event;
+    type Refusal = Refusal;
+
+    fn decide(&self, command: &Command) -> Result<Vec<Event>, Refusal> {
+        decide(self, command)
+    }
+
+    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
+        let events = decide(self, command)?;
+        for event in &events {
+            self.evolve(event);
+        }
+        Ok(events)
+    }
+
+    fn broken(&self) -> Option<&'static str> {
+        broken(self)
+    }
+
+    fn slug(refusal: &Refusal) -> &'static str {
+        refusal.rule().as_str()
+    }
+}
+
+fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Refusal> {
     let mut events = Events(Vec::new());
     world.ask(command, &mut events)?;
     Ok(events.0)

@@ -1,8 +1,8 @@
 //! What happened.
 
 use super::persistent::VolumeId;
-use super::terms::ClassId;
-use super::terms::{ClaimId, ClaimSpec};
+use super::spec::ClassId;
+use super::spec::{ClaimId, ClaimSpec};
 use crate::place::{Name, NodeId, Zone};
 
 /// One thing that happened. The names stand in the world, which keeps what is gone.

@@ -2,7 +2,7 @@
 
 use super::event::Event;
 use super::persistent::{Attachment, PodAt, Volume, VolumeId, VolumePhase};
-use super::terms::{Claim, ClaimId, ClaimPhase};
+use super::spec::{Claim, ClaimId, ClaimPhase};
 use super::world::World;
 use crate::place::Name;
 use alloc::vec::Vec;

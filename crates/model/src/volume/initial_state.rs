@@ -2,7 +2,7 @@
 
 use super::command::Command;
 use super::event::Event;
-use super::terms::{Class, Node};
+use super::spec::{Class, Node};
 use super::world::{NameTwice, World};
 use crate::{Model, Start};
 use alloc::vec::Vec;

@@ -1,7 +1,7 @@
 //! What holds in every world that can be reached. It looks at everything and is for tests.
 
 use super::persistent::{Volume, VolumePhase};
-use super::terms::{Claim, ClaimPhase};
+use super::spec::{AccessMode, Claim, ClaimPhase, Reclaim};
 use super::world::World;
 
 pub(super) fn broken(world: &World) -> Option<&'static str> {
@@ -24,7 +24,7 @@ impl World {
         if attached > 1 && !volume.mode.many_nodes() {
             return Some("a volume of one node is attached to two");
         }
-        if volume.mode == super::AccessMode::ReadWriteOncePod && volume.mounts() > 1 {
+        if volume.mode == AccessMode::ReadWriteOncePod && volume.mounts() > 1 {
             return Some("a volume of one pod is seen by two");
         }
         let outside = |zone| volume.zone.as_ref().is_some_and(|own| own != zone);
@@ -43,14 +43,12 @@ impl World {
                 };
                 (!bound).then_some("a volume is bound to a claim that does not know it")
             }
-            VolumePhase::Released { .. } if volume.reclaim == super::Reclaim::Delete && attached == 0 => {
+            VolumePhase::Released { .. } if volume.reclaim == Reclaim::Delete && attached == 0 => {
                 Some("a released Delete volume that no node has was not deleted")
             }
             VolumePhase::Available { .. } if volume.mounts() > 0 => Some("an available volume is in use"),
             VolumePhase::Deleted if attached > 0 => Some("a deleted volume is attached"),
-            VolumePhase::Deleted if volume.reclaim == super::Reclaim::Retain => {
-                Some("a Retain volume was deleted")
-            }
+            VolumePhase::Deleted if volume.reclaim == Reclaim::Retain => Some("a Retain volume was deleted"),
             _ => None,
         }
     }

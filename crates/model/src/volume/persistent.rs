@@ -1,6 +1,6 @@
 //! What there is: volumes, where they are attached, and who sees them.
 
-use super::terms::{AccessMode, ClaimId, ClassId, Reclaim};
+use super::spec::{AccessMode, ClaimId, ClassId, Reclaim};
 use crate::id::ids;
 use crate::place::{Name, NodeId, Zone};
 use alloc::vec::Vec;

@@ -1,7 +1,7 @@
 //! Why a move is refused: each rule with its slug, its place in the order and its source.
 
 use super::persistent::VolumeId;
-use super::terms::ClaimId;
+use super::spec::ClaimId;
 use crate::place::{Name, NodeId, Zone};
 use crate::rules;
 

@@ -1,13 +1,9 @@
 //! The world: what exists, and how to find it.
 
 use super::command::Command;
-use super::decide::decide;
-use super::event::Event;
-use super::invariants::broken;
 use super::persistent::{Volume, VolumeId};
 use super::rule::Refusal;
-use super::terms::{Claim, ClaimId, Class, ClassId, Node};
-use crate::Model;
+use super::spec::{Claim, ClaimId, Class, ClassId, Node};
 use crate::place::{Name, NodeId};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -163,32 +159,6 @@ impl World {
     /// A volume that this world minted itself.
     pub(super) fn at(&self, id: VolumeId) -> &Volume {
         &self.volumes[id.0 as usize]
-    }
-}
-
-impl Model for World {
-    type Command = Command;
-    type Event = Event;
-    type Refusal = Refusal;
-
-    fn decide(&self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        decide(self, command)
-    }
-
-    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let events = decide(self, command)?;
-        for event in &events {
-            self.evolve(event);
-        }
-        Ok(events)
-    }
-
-    fn broken(&self) -> Option<&'static str> {
-        broken(self)
-    }
-
-    fn slug(refusal: &Refusal) -> &'static str {
-        refusal.rule().as_str()
     }
 }
 

@@ -1,7 +1,7 @@
 //! What can be asked of the world, and who asks it.
 
 use super::rule::Rule;
-use super::terms::{
+use super::spec::{
     Cascade, ClaimId, ClaimSpec, Mark, Mode, PodId, SandboxId, Strategy, Tamper, Target, Template, VolumeId,
     VolumeSpec,
 };

@@ -1,10 +1,10 @@
 //! What happened.
 
+use super::object::{Cwd, Mount};
 use super::rule::{About, Rule};
-use super::terms::{
+use super::spec::{
     Cascade, ClaimId, ClaimSpec, Mark, PodId, SandboxId, Strategy, Tamper, Template, VolumeId, VolumeSpec,
 };
-use super::things::{Cwd, Mount};
 use crate::place::NodeId;
 
 /// One thing that happened.

@@ -1,6 +1,6 @@
 //! The objects of the world: nodes, sandboxes, pods with their mounts, claims and volumes.
 
-use super::terms::{
+use super::spec::{
     Access, Cascade, ClaimId, ClaimSpec, Mode, Owner, PodId, SandboxId, Strategy, Target, Template, VolumeId,
     VolumeSpec,
 };

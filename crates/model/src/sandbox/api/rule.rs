@@ -1,6 +1,6 @@
 //! Why a move is refused: rules of the machine, and guards that one can go past.
 
-use super::terms::{ClaimId, PodId, SandboxId, VolumeId};
+use super::spec::{ClaimId, PodId, SandboxId, VolumeId};
 pub use crate::Source;
 use crate::place::{Name, NodeId};
 use crate::rules;
@@ -112,27 +112,27 @@ pub struct About {
 }
 
 impl About {
-    pub(super) fn of_claim(claim: ClaimId) -> About {
+    pub(crate) fn of_claim(claim: ClaimId) -> About {
         About { claim: Some(claim), ..About::default() }
     }
 
-    pub(super) fn of_sandbox(sandbox: SandboxId) -> About {
+    pub(crate) fn of_sandbox(sandbox: SandboxId) -> About {
         About { sandbox: Some(sandbox), ..About::default() }
     }
 
-    pub(super) fn of_pod(pod: PodId) -> About {
+    pub(crate) fn of_pod(pod: PodId) -> About {
         About { pod: Some(pod), ..About::default() }
     }
 
-    pub(super) fn of_volume(volume: VolumeId) -> About {
+    pub(crate) fn of_volume(volume: VolumeId) -> About {
         About { volume: Some(volume), ..About::default() }
     }
 
-    pub(super) fn of_node(node: NodeId) -> About {
+    pub(crate) fn of_node(node: NodeId) -> About {
         About { node: Some(node), ..About::default() }
     }
 
-    pub(super) fn and_volume(self, volume: VolumeId) -> About {
+    pub(crate) fn and_volume(self, volume: VolumeId) -> About {
         About { volume: Some(volume), ..self }
     }
 }

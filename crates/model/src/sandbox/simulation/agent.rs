@@ -1,12 +1,12 @@
 //! The agent's moves: what a program inside can do to a volume, and to its mount point.
 
 use super::decide::{Answer, Events, no};
-use super::event::Event;
-use super::rule::{About, Refusal, Rule};
-use super::sight::Sight;
-use super::terms::{Owner, PodId, Propagation, Tamper, Target, VolumeId};
-use super::things::{Agent, Cwd, Mount, MountPoint, Pod, VolumePhase};
-use super::world::World;
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{Agent, Cwd, Mount, MountPoint, Pod, VolumePhase};
+use crate::sandbox::api::rule::{About, Refusal, Rule};
+use crate::sandbox::api::spec::{Owner, PodId, Propagation, Tamper, Target, VolumeId};
+use crate::sandbox::state::visibility::Sight;
+use crate::sandbox::state::world::World;
 
 impl World {
     /// A pod whose agent can act: its containers really run, on a node that is on.

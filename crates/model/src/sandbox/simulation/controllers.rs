@@ -1,13 +1,13 @@
 //! The controllers' moves, the kubelet's and the collector's: what each may do, and what is due.
 
-use super::command::Command;
 use super::decide::{Answer, Events, no};
-use super::event::Event;
-use super::rule::{About, Refusal, Rule};
-use super::terms::{Cascade, ClaimId, PodId, SandboxId, Strategy, VolumeId};
-use super::things::{Belongs, Claim, Containers, Health, Life, Pod, Sandbox, VolumePhase};
-use super::world::World;
 use crate::place::NodeId;
+use crate::sandbox::api::command::Command;
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{Belongs, Claim, Containers, Health, Life, Pod, Sandbox, VolumePhase};
+use crate::sandbox::api::rule::{About, Refusal, Rule};
+use crate::sandbox::api::spec::{Cascade, ClaimId, PodId, SandboxId, Strategy, VolumeId};
+use crate::sandbox::state::world::World;
 use crate::volume::Binding;
 use alloc::vec::Vec;
 
@@ -252,7 +252,7 @@ impl World {
     }
 
     /// A member too many (first one that is not ready, then the newest), or a stale one.
-    pub(super) fn surplus(&self) -> Option<SandboxId> {
+    pub(crate) fn surplus(&self) -> Option<SandboxId> {
         let member = |id: &SandboxId| {
             let sandbox = self.sandbox(*id);
             sandbox.owner == Belongs::Pool && sandbox.life != Life::Gone && self.pool.exists

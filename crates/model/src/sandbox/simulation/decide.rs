@@ -1,12 +1,14 @@
 //! What the rules answer: one door for every move, and the guards.
 
-use super::command::Command;
-use super::event::Event;
-use super::rule::{About, Refusal, Rule};
-use super::terms::PodId;
-use super::things::{Health, Pod};
-use super::world::World;
+use crate::Model;
 use crate::place::NodeId;
+use crate::sandbox::api::command::Command;
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{Health, Pod};
+use crate::sandbox::api::rule::{About, Refusal, Rule};
+use crate::sandbox::api::spec::PodId;
+use crate::sandbox::state::invariants::broken;
+use crate::sandbox::state::world::World;
 use alloc::vec::Vec;
 
 pub(super) type Answer = Result<(), Refusal>;
@@ -30,7 +32,33 @@ pub(super) fn no(rule: Rule, about: About) -> Answer {
 /// No more than this many moves come due by themselves one after another.
 const SETTLES: usize = 10_000;
 
-pub(super) fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Refusal> {
+impl Model for World {
+    type Command = Command;
+    type Event = Event;
+    type Refusal = Refusal;
+
+    fn decide(&self, command: &Command) -> Result<Vec<Event>, Refusal> {
+        decide(self, command)
+    }
+
+    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
+        let events = decide(self, command)?;
+        for event in &events {
+            self.evolve(event);
+        }
+        Ok(events)
+    }
+
+    fn broken(&self) -> Option<&'static str> {
+        broken(self)
+    }
+
+    fn slug(refusal: &Refusal) -> &'static str {
+        refusal.rule.as_str()
+    }
+}
+
+fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Refusal> {
     let mut events = Events(Vec::new());
     world.ask(command, &mut events)?;
     Ok(events.0)

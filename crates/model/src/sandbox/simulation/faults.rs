@@ -1,12 +1,12 @@
 //! What happens to machines.
 
 use super::decide::{Answer, Events, no};
-use super::event::Event;
-use super::rule::{About, Rule};
-use super::terms::{PodId, Target};
-use super::things::{Agent, Containers, Cwd, Health, Mount, VolumePhase};
-use super::world::World;
 use crate::place::NodeId;
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{Agent, Containers, Cwd, Health, Mount, VolumePhase};
+use crate::sandbox::api::rule::{About, Rule};
+use crate::sandbox::api::spec::{PodId, Target};
+use crate::sandbox::state::world::World;
 
 impl World {
     pub(super) fn evict(&self, id: PodId, events: &mut Events) -> Answer {

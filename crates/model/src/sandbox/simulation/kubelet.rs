@@ -1,10 +1,10 @@
 //! What the kubelet does by itself: starting, stopping, and the removal of an emptyDir.
 
 use super::decide::Events;
-use super::event::Event;
-use super::terms::{Owner, PodId};
-use super::things::{Containers, Health, Mount, Pod, Removal, VolumePhase};
-use super::world::World;
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{Containers, Health, Mount, Pod, Removal, VolumePhase};
+use crate::sandbox::api::spec::{Owner, PodId};
+use crate::sandbox::state::world::World;
 
 impl World {
     pub(super) fn starts(&self, pod: &Pod) -> bool {

@@ -1,12 +1,14 @@
 //! What people and clocks do to objects: templates, sandboxes and pods that are to go.
 
 use super::decide::{Answer, Events, no};
-use super::event::Event;
-use super::rule::{About, Rule};
-use super::terms::{Cascade, ClaimId, PodId, Propagation, Runtime, SandboxId, Shutdown, Template};
-use super::things::{Containers, Health, Life};
-use super::world::World;
 use crate::place::NodeId;
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{Containers, Health, Life};
+use crate::sandbox::api::rule::{About, Rule};
+use crate::sandbox::api::spec::{
+    Cascade, ClaimId, PodId, Propagation, Runtime, SandboxId, Shutdown, Template,
+};
+use crate::sandbox::state::world::World;
 
 impl World {
     pub(super) fn edit_template(&self, template: &Template, events: &mut Events) -> Answer {

@@ -1,9 +1,9 @@
 //! Every move worth a button now, allowed or not.
 
-use super::command::Command;
-use super::terms::{Cascade, Mark, Mode, PodId, Target};
-use super::things::{Agent, Belongs, Containers, Health, Life, Pod, VolumePhase};
-use super::world::World;
+use crate::sandbox::api::command::Command;
+use crate::sandbox::api::object::{Agent, Belongs, Containers, Health, Life, Pod, VolumePhase};
+use crate::sandbox::api::spec::{Cascade, Mark, Mode, PodId, Target};
+use crate::sandbox::state::world::World;
 use crate::testing::Explorable;
 use alloc::vec::Vec;
 

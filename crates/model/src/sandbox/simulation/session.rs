@@ -1,16 +1,16 @@
 //! The orchestrator's moves: from the claim to the bound volume and back.
 
 use super::decide::{Answer, Events, no};
-use super::event::Event;
-use super::rule::{About, Rule};
-use super::sight::Sight;
-use super::terms::{
-    Access, Cascade, ClaimId, ClaimSpec, Mark, Mode, Owner, PodId, Target, VolumeId, VolumeSpec,
-};
-use super::things::{
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{
     Agent, Belongs, Claim, Containers, Health, Life, Mount, MountPoint, Pod, Removal, VolumePhase,
 };
-use super::world::World;
+use crate::sandbox::api::rule::{About, Rule};
+use crate::sandbox::api::spec::{
+    Access, Cascade, ClaimId, ClaimSpec, Mark, Mode, Owner, PodId, Target, VolumeId, VolumeSpec,
+};
+use crate::sandbox::state::visibility::Sight;
+use crate::sandbox::state::world::World;
 use crate::volume::{Binding, Reclaim};
 
 impl World {
@@ -246,7 +246,7 @@ impl World {
     }
 
     /// Whether a volume is mounted for the pod, as far as anybody knows.
-    pub(super) fn bound(&self, pod: PodId) -> bool {
+    pub(crate) fn bound(&self, pod: PodId) -> bool {
         !self.pod(pod).mounts.is_empty()
     }
 

@@ -1,20 +1,22 @@
 //! How an event changes the world. Nothing here can fail: the rules said yes.
 
-use super::event::Event;
-use super::rule::Rule;
-use super::terms::{ClaimId, Mark, Owner, PodId, SandboxId, Tamper, Target, VolumeId, VolumeSpec};
-use super::things::{
-    Agent, Belongs, Claim, Containers, Cwd, Health, Life, Mount, MountPoint, Pod, Removal, Sandbox, Volume,
-    VolumePhase, Wiped,
-};
 use super::world::World;
 use crate::place::{Name, NodeId};
+use crate::sandbox::api::event::Event;
+use crate::sandbox::api::object::{
+    Agent, Belongs, Claim, Containers, Cwd, Health, Life, Mount, MountPoint, Node, Pod, Removal, Sandbox,
+    Volume, VolumePhase, Wiped,
+};
+use crate::sandbox::api::rule::Rule;
+use crate::sandbox::api::spec::{
+    ClaimId, Mark, Owner, PodId, SandboxId, Tamper, Target, VolumeId, VolumeSpec,
+};
 use alloc::string::String;
 use alloc::vec::Vec;
 
 impl World {
     #[allow(clippy::too_many_lines, reason = "one arm an event")]
-    pub(super) fn evolve(&mut self, event: &Event) {
+    pub(crate) fn evolve(&mut self, event: &Event) {
         match event {
             Event::Passing { guard, past } => self.pass(*guard, *past),
             Event::TemplateEdited { template, rolls } => {
@@ -200,7 +202,7 @@ impl World {
         }
     }
 
-    pub(super) fn pass(&mut self, guard: Rule, past: bool) {
+    pub(crate) fn pass(&mut self, guard: Rule, past: bool) {
         let bit = 1 << guard as u64;
         self.passed = if past { self.passed | bit } else { self.passed & !bit };
     }
@@ -265,7 +267,7 @@ impl World {
         &mut self.volumes[id.index()]
     }
 
-    fn node_mut(&mut self, id: NodeId) -> &mut super::Node {
+    fn node_mut(&mut self, id: NodeId) -> &mut Node {
         &mut self.nodes[id.index()]
     }
 }
@@ -317,7 +319,7 @@ impl Pod {
     }
 
     /// The mounts below the emptyDir, where a removal goes.
-    pub(super) fn top_inside(&self) -> Option<Mount> {
+    pub(crate) fn top_inside(&self) -> Option<Mount> {
         self.mounts.iter().rev().find(|mount| mount.place != Target::HostPath).copied()
     }
 }

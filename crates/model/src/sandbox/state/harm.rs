@@ -1,10 +1,10 @@
 //! What has gone wrong, as the state shows it: the invariants of a session, each with its number
 //! in the facts.
 
-use super::sight::Sight;
-use super::terms::{PodId, Target, VolumeId};
-use super::things::{Agent, Belongs, Cwd, Removal, Wiped};
+use super::visibility::Sight;
 use super::world::World;
+use crate::sandbox::api::object::{Agent, Belongs, Cwd, Removal, Wiped};
+use crate::sandbox::api::spec::{Mode, PodId, Target, VolumeId};
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantNames};
 
@@ -90,8 +90,7 @@ impl World {
         let alone = |pod: PodId| {
             let pod = self.pod(pod);
             let mounts = pod.mounts.iter().chain(&pod.copy);
-            let shared =
-                mounts.filter(|mount| mount.volume == id).any(|mount| mount.mode == super::Mode::Shared);
+            let shared = mounts.filter(|mount| mount.volume == id).any(|mount| mount.mode == Mode::Shared);
             !shared
         };
         self.writers(id).any(alone)

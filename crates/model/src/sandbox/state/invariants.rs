@@ -1,10 +1,10 @@
 //! What holds in every world that can be reached, with guards or past them. What can go wrong past
-//! a guard is a [`Harm`](super::Harm) and stands in `harm.rs`.
+//! a guard is a [`Harm`](crate::sandbox::Harm) and stands in `harm.rs`.
 
-use super::things::{Belongs, Life, MountPoint, Removal};
 use super::world::World;
+use crate::sandbox::api::object::{Belongs, Life, MountPoint, Removal, Sandbox, Volume, VolumePhase};
 
-pub(super) fn broken(world: &World) -> Option<&'static str> {
+pub(crate) fn broken(world: &World) -> Option<&'static str> {
     for (id, claim) in world.claim_ids().zip(&world.claims) {
         let own = |sandbox| world.sandbox(sandbox).owner == Belongs::Claim(id);
         if claim.sandbox.is_some_and(|sandbox| !own(sandbox)) {
@@ -37,9 +37,9 @@ pub(super) fn broken(world: &World) -> Option<&'static str> {
             return Some("a pod is gone in spite of its finalizer");
         }
     }
-    let owned = |volume: &super::Volume| {
+    let owned = |volume: &Volume| {
         volume.owner.is_some_and(|id| world.sandbox(id).life == Life::Gone)
-            && volume.phase == super::VolumePhase::Bound
+            && volume.phase == VolumePhase::Bound
     };
     if world.volumes.iter().any(owned) {
         return Some("a disk outlived the sandbox that owns it");
@@ -49,6 +49,6 @@ pub(super) fn broken(world: &World) -> Option<&'static str> {
 
 /// The free members that are not to go.
 fn members(world: &World) -> usize {
-    let free = |sandbox: &&super::Sandbox| sandbox.owner == Belongs::Pool && sandbox.life != Life::Gone;
+    let free = |sandbox: &&Sandbox| sandbox.owner == Belongs::Pool && sandbox.life != Life::Gone;
     world.sandboxes.iter().filter(free).count()
 }

@@ -1,8 +1,8 @@
 //! What a container sees of what its node has mounted, and who can write to a volume.
 
-use super::terms::{PodId, Propagation, Runtime, Target, VolumeId};
-use super::things::{Agent, Containers, Cwd, Health, Mount, Pod};
 use super::world::World;
+use crate::sandbox::api::object::{Agent, Containers, Cwd, Health, Mount, Pod, Removal};
+use crate::sandbox::api::spec::{PodId, Propagation, Runtime, Target, VolumeId};
 
 /// What is at `user_data` for a path looked up inside the container now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -89,7 +89,7 @@ impl World {
             Agent::Working(Cwd::Volume(volume, _)) => volume == top.volume && pod.copy.is_none(),
             Agent::Working(Cwd::Directory) | Agent::Waiting | Agent::Ended => false,
         };
-        let removal = matches!(pod.removal, super::Removal::Inside(Some(inside)) if inside == *top);
+        let removal = matches!(pod.removal, Removal::Inside(Some(inside)) if inside == *top);
         agent && self.lives(pod) || removal
     }
 }

@@ -1,14 +1,11 @@
 //! The world: what exists, and how to find it.
 
-use super::command::Command;
-use super::decide::decide;
-use super::event::Event;
-use super::invariants::broken;
-use super::rule::{About, Refusal, Rule};
-use super::terms::{ClaimId, PodId, SandboxId, Template, VolumeId};
-use super::things::{Belongs, Claim, Health, Life, Node, Pod, Pool, Sandbox, Storage, Volume, VolumePhase};
-use crate::Model;
 use crate::place::{Name, NodeId};
+use crate::sandbox::api::object::{
+    Belongs, Claim, Health, Life, Node, Pod, Pool, Sandbox, Storage, Volume, VolumePhase,
+};
+use crate::sandbox::api::rule::{About, Refusal, Rule};
+use crate::sandbox::api::spec::{ClaimId, PodId, SandboxId, Template, VolumeId};
 use alloc::vec::Vec;
 
 /// What a world begins with.
@@ -28,15 +25,15 @@ pub struct Setup {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     /// The guards that one goes past, a bit each.
-    pub(super) passed: u64,
-    pub(super) nodes: Vec<Node>,
-    pub(super) template: Template,
-    pub(super) pool: Pool,
-    pub(super) storage: Storage,
-    pub(super) sandboxes: Vec<Sandbox>,
-    pub(super) pods: Vec<Pod>,
-    pub(super) claims: Vec<Claim>,
-    pub(super) volumes: Vec<Volume>,
+    pub(crate) passed: u64,
+    pub(crate) nodes: Vec<Node>,
+    pub(crate) template: Template,
+    pub(crate) pool: Pool,
+    pub(crate) storage: Storage,
+    pub(crate) sandboxes: Vec<Sandbox>,
+    pub(crate) pods: Vec<Pod>,
+    pub(crate) claims: Vec<Claim>,
+    pub(crate) volumes: Vec<Volume>,
 }
 
 impl World {
@@ -210,33 +207,33 @@ impl World {
     }
 
     /// The health of the node of a pod; `Up` for a pod that has none.
-    pub(super) fn health(&self, pod: &Pod) -> Health {
+    pub(crate) fn health(&self, pod: &Pod) -> Health {
         pod.node.map_or(Health::Up, |node| self.nodes[node.index()].health)
     }
 
     /// A pod whose object exists.
-    pub(super) fn known_pod(&self, id: PodId) -> Result<&Pod, Refusal> {
+    pub(crate) fn known_pod(&self, id: PodId) -> Result<&Pod, Refusal> {
         let about = About { pod: Some(id).filter(|id| id.index() < self.pods.len()), ..About::default() };
         let found = self.pods.get(id.index()).filter(|pod| !pod.gone);
         found.ok_or(Refusal { rule: Rule::UnknownPod, about })
     }
 
     /// A claim that is not gone.
-    pub(super) fn known_claim(&self, id: ClaimId) -> Result<&Claim, Refusal> {
+    pub(crate) fn known_claim(&self, id: ClaimId) -> Result<&Claim, Refusal> {
         let about = About { claim: Some(id).filter(|id| id.index() < self.claims.len()), ..About::default() };
         let found = self.claims.get(id.index()).filter(|claim| !claim.gone);
         found.ok_or(Refusal { rule: Rule::UnknownClaim, about })
     }
 
     /// A sandbox that exists.
-    pub(super) fn known_sandbox(&self, id: SandboxId) -> Result<&Sandbox, Refusal> {
+    pub(crate) fn known_sandbox(&self, id: SandboxId) -> Result<&Sandbox, Refusal> {
         let sandbox = Some(id).filter(|id| id.index() < self.sandboxes.len());
         let found = self.sandboxes.get(id.index()).filter(|sandbox| sandbox.life != Life::Gone);
         found.ok_or(Refusal { rule: Rule::UnknownSandbox, about: About { sandbox, ..About::default() } })
     }
 
     /// A volume that is not deleted.
-    pub(super) fn known_volume(&self, id: VolumeId) -> Result<&Volume, Refusal> {
+    pub(crate) fn known_volume(&self, id: VolumeId) -> Result<&Volume, Refusal> {
         let volume = Some(id).filter(|id| id.index() < self.volumes.len());
         let there = |volume: &&Volume| matches!(volume.phase, VolumePhase::Pending | VolumePhase::Bound);
         let found = self.volumes.get(id.index()).filter(there);
@@ -244,34 +241,8 @@ impl World {
     }
 
     /// A node of this world.
-    pub(super) fn known_node(&self, id: NodeId) -> Result<&Node, Refusal> {
+    pub(crate) fn known_node(&self, id: NodeId) -> Result<&Node, Refusal> {
         let none = Refusal { rule: Rule::UnknownNode, about: About::default() };
         self.nodes.get(id.index()).ok_or(none)
-    }
-}
-
-impl Model for World {
-    type Command = Command;
-    type Event = Event;
-    type Refusal = Refusal;
-
-    fn decide(&self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        decide(self, command)
-    }
-
-    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let events = decide(self, command)?;
-        for event in &events {
-            self.evolve(event);
-        }
-        Ok(events)
-    }
-
-    fn broken(&self) -> Option<&'static str> {
-        broken(self)
-    }
-
-    fn slug(refusal: &Refusal) -> &'static str {
-        refusal.rule.as_str()
     }
 }
