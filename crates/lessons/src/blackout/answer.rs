@@ -7,7 +7,7 @@ use super::sessions::{Standing, standing};
 use super::simulation::{Course, Run, play};
 use super::world::Question;
 use alloc::vec::Vec;
-use strum::IntoStaticStr;
+use strum::VariantNames;
 use tsunagu_model::cluster::{self, Damage, Link, VolumeId, WorkloadId};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::quorum::{self, Domains};
@@ -108,7 +108,7 @@ pub struct Volume {
 }
 
 /// What a volume risks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames)]
 pub enum Risk {
     /// Nothing.
     #[strum(serialize = "none")]
@@ -130,8 +130,8 @@ pub enum Risk {
 impl Risk {
     /// The stable name.
     #[must_use]
-    pub fn as_str(self) -> &'static str {
-        self.into()
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 

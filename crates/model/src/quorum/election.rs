@@ -6,7 +6,7 @@ use super::tally::quorum;
 use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-use strum::IntoStaticStr;
+use strum::VariantNames;
 
 /// etcd's two intervals, the same on every member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
@@ -87,7 +87,7 @@ impl Timers {
 }
 
 /// Why there is a leader again, and so how long nobody could write.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames)]
 pub enum Pause {
     /// The leader still has its quorum: no pause.
     #[strum(serialize = "kept")]
@@ -111,8 +111,8 @@ pub enum Pause {
 impl Pause {
     /// The stable name.
     #[must_use]
-    pub fn as_str(self) -> &'static str {
-        self.into()
+    pub const fn as_str(self) -> &'static str {
+        <Self as VariantNames>::VARIANTS[self as usize]
     }
 
     /// How long nobody can write, from the moment that began it. The latest allows for one tied
