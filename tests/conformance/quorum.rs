@@ -4,10 +4,8 @@
 // A case that cannot be read is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
-#[path = "support/placed.rs"]
-mod placed;
 
-use placed::{case, member, named, numbers, set};
+use tsunagu_tests::placements::{case, member, named, numbers, set};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{Command, Domains, Settings, World, quorum};

@@ -4,10 +4,9 @@
 // A vector that cannot be read is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
-#[path = "support/placed.rs"]
-mod placed;
 
-use placed::{case, lost, member, mesh, named, numbers, set};
+use tsunagu_tests::placements;
+use tsunagu_tests::placements::{case, lost, member, mesh, named, numbers, set};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
@@ -207,7 +206,7 @@ fn log_recency_bites_from_four_voters_on() {
                 let some = |bits: u64| move |at: &u8| bits >> at & 1 == 1;
                 let holders = (0..3).filter(some(holders)).map(|at| member(at as usize + 1)).collect();
                 let failed: Domains =
-                    (0..6).filter(some(failed)).map(|at| placed::domain(at as usize)).collect();
+                    (0..6).filter(some(failed)).map(|at| placements::domain(at as usize)).collect();
                 let mut world = World::new(three.clone(), Settings::default(), Some(start)).unwrap();
                 world.apply(&Command::Write { via: start, reaches: Some(holders) }).unwrap();
                 if !failed.is_empty() {

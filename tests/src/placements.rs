@@ -1,6 +1,4 @@
 //! Placements as the vectors write them, and sets of members as numbers from 1.
-// Not every test needs everything here.
-#![allow(dead_code)]
 
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -10,7 +8,7 @@ use tsunagu_model::quorum::{
 use tsunagu_model::time::Millis;
 
 /// A case of `quorum.json`: `needs`, `links`, `learners`.
-pub(crate) fn case(case: &Value) -> Placement {
+pub fn case(case: &Value) -> Placement {
     let mut domains = Vec::new();
     let mut id = |name: &Value| {
         let name = name.as_str().unwrap();
@@ -47,7 +45,7 @@ pub(crate) fn case(case: &Value) -> Placement {
 }
 
 /// So many voters and these learners, each with a domain of its own, and each pair too: `m1`, `1-2`.
-pub(crate) fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placement {
+pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placement {
     let count = voters + learners.len();
     let mut domains: Vec<Domain> =
         (1..=count).map(|n| Domain { name: format!("m{n}").into(), kind: Kind::Host }).collect();
@@ -69,31 +67,34 @@ pub(crate) fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> 
 }
 
 /// The domains of a mesh that are lost when these are down and these pairs are cut.
-pub(crate) fn lost(placement: &Placement, row: &Value) -> Domains {
+pub fn lost(placement: &Placement, row: &Value) -> Domains {
     let down = numbers(&row["down"]).into_iter().map(|n| format!("m{n}"));
     let cut = row["cut"].as_array().unwrap().iter().map(|pair| format!("{}-{}", pair[0], pair[1]));
     down.chain(cut).map(|name| placement.domain_named(&name).unwrap()).collect()
 }
 
-pub(crate) fn named(placement: &Placement, names: &Value) -> Domains {
+/// Returns the failure domains in a JSON array of names.
+pub fn named(placement: &Placement, names: &Value) -> Domains {
     let names = names.as_array().unwrap().iter();
     names.map(|name| placement.domain_named(name.as_str().unwrap()).unwrap()).collect()
 }
 
-pub(crate) fn domain(at: usize) -> DomainId {
+/// Returns the failure domain with this zero-based index.
+pub fn domain(at: usize) -> DomainId {
     DomainId::numbered(at as u8)
 }
 
 /// The member of a number from 1.
-pub(crate) fn member(number: usize) -> MemberId {
+pub fn member(number: usize) -> MemberId {
     MemberId::numbered(number as u8 - 1)
 }
 
-pub(crate) fn numbers(list: &Value) -> BTreeSet<u64> {
+/// Reads a JSON array of numbers. Any other value gives an empty set.
+pub fn numbers(list: &Value) -> BTreeSet<u64> {
     list.as_array().into_iter().flatten().map(|number| number.as_u64().unwrap()).collect()
 }
 
 /// Members as numbers from 1.
-pub(crate) fn set(members: Members) -> BTreeSet<u64> {
+pub fn set(members: Members) -> BTreeSet<u64> {
     members.iter().map(|id| id.index() as u64 + 1).collect()
 }

@@ -2,8 +2,6 @@
 //!
 //! Classes: `now` and `now-kept` (Immediate), `late` and `late-kept` (WaitForFirstConsumer), the
 //! kept ones with reclaim policy Retain. Nodes: `node-a` and `node-b`.
-// Not every test needs everything here.
-#![allow(dead_code)]
 
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId, Zone};
@@ -11,12 +9,15 @@ use tsunagu_model::volume::{
     AccessMode, Binding, ClaimId, ClaimSpec, Class, Command, Event, Node, Reclaim, Refusal, Volume, World,
 };
 
-pub(crate) struct Stage {
-    pub(crate) world: World,
+/// A volume model that tests drive with one-line commands.
+pub struct Stage {
+    /// The current state.
+    pub world: World,
 }
 
 impl Stage {
-    pub(crate) fn new(zones: bool) -> Stage {
+    /// Creates two nodes and four StorageClasses. With `zones`, each node is in its own zone.
+    pub fn new(zones: bool) -> Stage {
         let class = |text, binding, reclaim| Class { name: name(text), binding, reclaim };
         let zone = |text| zones.then(|| Zone::new(text).unwrap());
         let node = |text, zone| Node { name: name(text), zone };
@@ -31,7 +32,7 @@ impl Stage {
     }
 
     /// A stage on which all these moves were accepted.
-    pub(crate) fn after(zones: bool, moves: &[&str]) -> Stage {
+    pub fn after(zones: bool, moves: &[&str]) -> Stage {
         let mut stage = Stage::new(zones);
         for line in moves {
             stage.ok(line);
@@ -41,24 +42,25 @@ impl Stage {
 
     /// Makes a move that has to be accepted.
     #[track_caller]
-    pub(crate) fn ok(&mut self, line: &str) -> Vec<Event> {
+    pub fn ok(&mut self, line: &str) -> Vec<Event> {
         self.ask(line).unwrap_or_else(|refusal| panic!("{line}: {}", refusal.rule().as_str()))
     }
 
     /// Makes a move that has to be refused, and gives the slug.
     #[track_caller]
-    pub(crate) fn no(&mut self, line: &str) -> &'static str {
+    pub fn no(&mut self, line: &str) -> &'static str {
         let refusal = self.ask(line).expect_err(line);
         refusal.rule().as_str()
     }
 
-    pub(crate) fn ask(&mut self, line: &str) -> Result<Vec<Event>, Refusal> {
+    /// Parses and applies a command.
+    pub fn ask(&mut self, line: &str) -> Result<Vec<Event>, Refusal> {
         let command = self.command(line)?;
         self.world.apply(&command)
     }
 
     /// Reads a move: the command's name, the claim, then node, pod, or class, mode, size and zone.
-    pub(crate) fn command(&self, line: &str) -> Result<Command, Refusal> {
+    pub fn command(&self, line: &str) -> Result<Command, Refusal> {
         let words: Vec<&str> = line.split(' ').collect();
         let word = |at: usize| words.get(at).copied();
         if words[0] == "request" {
@@ -92,37 +94,40 @@ impl Stage {
         })
     }
 
-    pub(crate) fn claim(&self, text: &str) -> ClaimId {
+    /// Returns the PVC with this name.
+    pub fn claim(&self, text: &str) -> ClaimId {
         self.world.claim_named(&name(text)).unwrap()
     }
 
-    pub(crate) fn node(&self, text: &str) -> NodeId {
+    /// Returns the node with this name.
+    pub fn node(&self, text: &str) -> NodeId {
         self.world.node_named(&name(text)).unwrap()
     }
 
     /// The volume of a living claim.
-    pub(crate) fn volume_of(&self, claim: &str) -> &Volume {
+    pub fn volume_of(&self, claim: &str) -> &Volume {
         self.world.volume_of(self.claim(claim)).unwrap()
     }
 
     /// The names of the nodes that have the volume of a living claim.
-    pub(crate) fn nodes_of(&self, claim: &str) -> Vec<&str> {
+    pub fn nodes_of(&self, claim: &str) -> Vec<&str> {
         let attached = self.volume_of(claim).attachments.iter();
         attached.map(|held| self.world.node(held.node).unwrap().name.as_str()).collect()
     }
 
     /// The pods that see the volume of a living claim on a node.
-    pub(crate) fn pods_on(&self, claim: &str, node: &str) -> Vec<&str> {
+    pub fn pods_on(&self, claim: &str, node: &str) -> Vec<&str> {
         let held = self.volume_of(claim).at(self.node(node));
         held.map_or(Vec::new(), |held| held.pods.iter().map(Name::as_str).collect())
     }
 
     /// The names of the volumes that exist, in the world's order.
-    pub(crate) fn volumes(&self) -> Vec<&str> {
+    pub fn volumes(&self) -> Vec<&str> {
         self.world.volumes().map(|volume| volume.name.as_str()).collect()
     }
 }
 
-pub(crate) fn name(text: &str) -> Name {
+/// Parses an object name, which must be valid.
+pub fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }

@@ -1,7 +1,5 @@
 //! Each rule of the cluster has something that exists because of it: a story that expects it, or
 //! a wait that is seen here. And each is told in both languages, with every name that it needs.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,6 +1,4 @@
 //! What the documents and manifests say of files and versions is so.
-// A file that cannot be read is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,7 +1,5 @@
 //! What ends a wait in the model is what ended it on a real control plane (Kubernetes 1.34), where
 //! each of these ways was tried.
-// A story that cannot be read is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 #[path = "support/fix_search.rs"]
 mod fix_search;

@@ -1,10 +1,8 @@
 //! The fuzz targets on any toolchain: every seed, and some thousand changes to them from one fixed
 //! start. `fuzz/README.md` says how to let libFuzzer look for longer.
 
-// A seed that cannot be read is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "../fuzz/src/lib.rs"]
+#[path = "../../fuzz/src/lib.rs"]
 #[allow(unreachable_pub, reason = "it is a crate of its own for libFuzzer")]
 mod targets;
 

@@ -20,19 +20,19 @@ fn delay(story: &str, cause: What, effect: What) -> [u64; 2] {
 
 #[test]
 fn a_failed_delete_is_retried_within_five_minutes() {
-    let story = include_str!("stories/cluster/R28-pv-deletion-waits-for-detach.yaml");
+    let story = include_str!("../stories/cluster/R28-pv-deletion-waits-for-detach.yaml");
     assert_eq!(delay(story, What::Detached, What::VolumeDeleted), [0, 300]);
 }
 
 #[test]
 fn a_failed_attach_is_retried_within_five_minutes() {
-    let story = include_str!("stories/cluster/R26-attachment-left-behind.yaml");
+    let story = include_str!("../stories/cluster/R26-attachment-left-behind.yaml");
     // Two calls of 1 to 15 seconds surround the backoff.
     assert_eq!(delay(story, What::Attaching, What::Attached), [2, 330]);
 }
 
 #[test]
 fn rescheduling_resets_the_backoff_of_the_provisioner() {
-    let story = include_str!("stories/rule-book/clone.yaml").replace("{by: 5s}", "{by: 1h}");
+    let story = include_str!("../stories/rule-book/clone.yaml").replace("{by: 5s}", "{by: 1h}");
     assert_eq!(delay(&story, What::PodCreated, What::Provisioning), [0, 0]);
 }

@@ -1,7 +1,5 @@
 //! A cluster that somebody sees is the cluster: at every step of every story, the world that
 //! begins in what is seen goes on as the story's own world does.
-// A file that cannot be read is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -73,10 +73,7 @@ fn head(cells: &[&str]) -> String {
 }
 
 fn is_written(file: &str, text: &str) {
-    if std::env::var_os("TSUNAGU_BLESS").is_some() {
-        fs::write(root().join(file), text).expect("it can be written");
-    }
-    assert!(read(file) == text, "{file} is old: TSUNAGU_BLESS=1 cargo test -p tsunagu-lab --test recorded");
+    expect_test::expect_file![root().join(file)].assert_eq(text);
 }
 
 #[test]

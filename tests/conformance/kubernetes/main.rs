@@ -4,15 +4,10 @@
 // A vector that cannot be read is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
-#[path = "kubernetes/attach.rs"]
 mod attach;
-#[path = "kubernetes/matching.rs"]
 mod matching;
-#[path = "kubernetes/quantity.rs"]
 mod quantity;
-#[path = "kubernetes/scheduler.rs"]
 mod scheduler;
-#[path = "kubernetes/zones.rs"]
 mod zones;
 
 use serde_json::Value;

@@ -1,6 +1,4 @@
 //! What a reader's browser is sent.
-// Not every test needs everything here.
-#![allow(dead_code)]
 
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};

@@ -1,9 +1,8 @@
 //! Every lesson as HTML, on the host and without a browser.
 
-#[path = "support/html.rs"]
-mod html;
 
-use html::{count, html, lesson};
+use super::html;
+use super::html::{count, html, lesson};
 use tsunagu_lessons::permalink;
 use tsunagu_ui::style::PAGE_STYLE;
 use tsunagu_web::lessons::LESSONS;

@@ -1,9 +1,7 @@
 //! The lesson `quorum` as HTML, on the host and without a browser.
 
-#[path = "support/html.rs"]
-mod html;
 
-use html::{count, lesson};
+use super::html::{count, lesson};
 use tsunagu_lessons::quorum::{Plan, Text};
 use tsunagu_model::quorum::{
     Command, Domain, DomainId, Domains, Kind, Member, MemberId, Needs, Numbered, Placement, Process, Settings,

@@ -1,9 +1,7 @@
 //! Every story of `volume` in the page, opened by the link that `cargo xtask story link` makes.
 
-#[path = "support/html.rs"]
-mod html;
 
-use html::{count, lesson};
+use super::html::{count, lesson};
 use std::path::Path;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::Timeline;

@@ -1,11 +1,7 @@
 //! Where Tsunagu answers otherwise than the chapter, on purpose: the table of DESIGN.md, row by row.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "support/stage.rs"]
-mod stage;
 
-use stage::{Stage, name};
+use tsunagu_tests::volume_fixture::{Stage, name};
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
 use tsunagu_model::Model;
 use tsunagu_model::volume::{AccessMode, ClaimPhase, Command, Event, VolumePhase};

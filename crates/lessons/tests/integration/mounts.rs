@@ -2,20 +2,15 @@
 //! the same, or the row is listed with the reason why the model does not speak of it.
 //!
 //! Each row is played on a bench: one pod, guards passed, and the moves of the experiment.
-// A row that cannot be read is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "mounts/bench.rs"]
-mod bench;
-#[path = "mounts/rows.rs"]
+mod harness;
 mod rows;
-#[path = "mounts/storage.rs"]
 mod storage;
 
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-const ROWS: &str = include_str!("vectors/mounts.jsonl");
+const ROWS: &str = include_str!("../../../../tests/vectors/mounts.jsonl");
 
 /// Rows that the model does not speak of, by the beginning of their id, and why.
 const LEFT_OUT: [(&str, &str); 14] = [

@@ -1,5 +1,4 @@
 //! Permalinks round-trip, and no input makes a decoder panic.
-#![cfg(not(target_arch = "wasm32"))]
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;

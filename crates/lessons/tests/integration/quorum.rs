@@ -1,11 +1,7 @@
 //! Every rule of `quorum` provoked, in order of precedence; etcd's guards; and what is lost by force.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "support/placed.rs"]
-mod placed;
 
-use placed::{member, mesh, set};
+use tsunagu_tests::placements::{member, mesh, set};
 use std::collections::BTreeSet;
 use tsunagu_lessons::quorum::Text;
 use tsunagu_model::Model;

@@ -1,7 +1,5 @@
 //! What the lesson `rule-book` says of a claim before static volumes is what a whole cluster does with it.
 
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use tsunagu_lessons::rule_book::static_provisioning::{Field, Fit, Outcome, RULES, Request, VOLUMES};
 use tsunagu_model::Model;

@@ -1,7 +1,5 @@
 //! An operation that fails keeps a goal away until it is repaired, and is named as the reason.
 
-// A command that is refused is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use tsunagu_lessons::reclaim;
 use tsunagu_model::Model;

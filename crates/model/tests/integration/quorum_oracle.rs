@@ -110,9 +110,15 @@ fn members(bits: u8) -> Members {
     (0..8).filter(|at| bits >> at & 1 == 1).map(MemberId::numbered).collect()
 }
 
+/// Runs `full_cases` cases in a full run, and a tenth of them otherwise.
+fn config(full_cases: u32) -> ProptestConfig {
+    let cases = if tsunagu_tests::is_full_run() { full_cases } else { full_cases / 10 };
+    ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() }
+}
+
 proptest! {
     // A failure prints its smallest case, which then becomes a test of its own; no file is written.
-    #![proptest_config(ProptestConfig { cases: 10_000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(config(10_000))]
 
     #[test]
     fn leaders_and_cuts_are_the_oracles(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
@@ -131,7 +137,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 1000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(config(1000))]
 
     #[test]
     fn losing_more_never_helps(plan in plans(), lost in btree_set(0..8_u8, 0..4), more in 0..8_u8) {

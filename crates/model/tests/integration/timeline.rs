@@ -1,13 +1,10 @@
 //! The laws of undo, redo, seek, replay and branch, on random histories.
 
-#[path = "support/stage.rs"]
-#[allow(clippy::unwrap_used, reason = "a world that cannot be built is a failed test")]
-mod stage;
 
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use stage::Stage;
+use tsunagu_tests::volume_fixture::Stage;
 use tsunagu_model::volume::{Command, World};
 use tsunagu_model::{Model, Timeline};
 

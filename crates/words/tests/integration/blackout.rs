@@ -20,12 +20,9 @@
 //! - vpn: B's pods run on unseen; what is evicted there has a second copy in A (web) or none (shop, its disk is B's).
 //! - `do taint`: only for a node that is off, and only where the model shows that it frees somebody (3 c).
 //! - sessions: nothing is resumed without writes; a silent node is fenced first; power lost is mounts lost.
-// A town that cannot be asked is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use std::fmt::Write;
-use std::fs;
-use std::path::Path;
+use expect_test::expect_file;
 use tsunagu_lessons::blackout::{Answer, Back, Command, Example, Layout, Part, Question, Risk, Served, Step};
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
@@ -181,16 +178,7 @@ fn table(town: Example) -> String {
 #[test]
 fn the_tables_are_as_they_were_reviewed() {
     for town in Example::ALL {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("blackout/{}.txt", town.as_str()));
-        let now = table(town);
-        if std::env::var_os("TSUNAGU_BLESS").is_some() {
-            fs::write(&path, &now).unwrap();
-        }
-        let reviewed = fs::read_to_string(&path).unwrap_or_default();
-        for (number, (was, is)) in reviewed.lines().zip(now.lines()).enumerate() {
-            assert_eq!(is, was, "{}, line {}", path.display(), number + 1);
-        }
-        assert_eq!(reviewed.lines().count(), now.lines().count(), "{}", path.display());
+        expect_file![format!("blackout/{}.txt", town.as_str())].assert_eq(&table(town));
     }
 }
 

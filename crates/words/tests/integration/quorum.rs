@@ -1,12 +1,8 @@
 //! Every event, refusal, rule and state of `quorum` says something in both languages, and names
 //! what it speaks of.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "support/placed.rs"]
-mod placed;
 
-use placed::{domain, member};
+use tsunagu_tests::placements::{domain, member};
 use std::collections::BTreeSet;
 use tsunagu_lessons::quorum::Text;
 use tsunagu_model::Model;

@@ -1,6 +1,4 @@
 //! Late binding: every rule provoked by precedence, and every sentence said in both languages.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use std::collections::BTreeSet;
 use tsunagu_lessons::late_binding::latency::{Basis, cold, warm};

@@ -1,13 +1,9 @@
 //! Every event, refusal, rule, state and label says something in both languages, and names what
 //! it speaks of.
 
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "support/stage.rs"]
-mod stage;
 
-use stage::Stage;
+use tsunagu_tests::volume_fixture::Stage;
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};

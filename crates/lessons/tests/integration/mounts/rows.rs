@@ -1,7 +1,7 @@
 //! The rows: which moves an id stands for, and which of its answers the model has.
 
-use crate::bench::{Bench, linux};
-use crate::storage::{nfs, others};
+use super::harness::{Bench, linux};
+use super::storage::{nfs, others};
 use serde_json::{Value, json};
 use tsunagu_model::sandbox::{
     Access, Command, Event, Mark, Mode, Propagation, Runtime, Tamper, Target, Template, Wiped,

@@ -1,7 +1,7 @@
 //! Rows about what storage itself does: NFS, its squash, mounts upon mounts, owners and times.
 
-use crate::bench::{Bench, linux};
-use crate::rows::{Compared, error_of, files, lingering, say};
+use super::harness::{Bench, linux};
+use super::rows::{Compared, error_of, files, lingering, say};
 use serde_json::{Value, json};
 use tsunagu_lessons::late_binding::latency::{self, Stretch};
 use tsunagu_model::sandbox::{Access, Command, Event, Mark, Mode, Owner, Tamper, Target, Template};

@@ -1,13 +1,9 @@
 //! A small cluster in motion, its controllers interleaved in every order (`explore/cluster.rs`), with
 //! blows and people's moves at every point: one volume for one node, two nodes, one Deployment, so
 //! two pods at a time.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "explore/cluster.rs"]
-mod cluster;
 
-use cluster::{Found, Moves, Search, counts, explore};
+use super::explorer::{Found, Moves, Search, counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::small::{self, Workload};
 use tsunagu_model::cluster::{Command, Damage, Effect, PodId, What, World};

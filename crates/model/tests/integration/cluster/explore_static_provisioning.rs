@@ -1,13 +1,9 @@
 //! Volumes of an administrator and the claims that want them, in every order: written, deleted,
 //! given free, used, with people's moves at every point. What the search is bounded by stands in
 //! `explore/cluster.rs`.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "explore/cluster.rs"]
-mod cluster;
 
-use cluster::{Search, counts, explore};
+use super::explorer::{Search, counts, explore};
 use tsunagu_model::cluster::{
     Claim, ClaimSpec, Command, Driver, Given, NodeSpec, PodSpec, Quantity, VolumePhase, VolumeSpec, What,
     World,

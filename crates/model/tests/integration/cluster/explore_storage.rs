@@ -1,12 +1,8 @@
 //! Growth, snapshots, clones, static binding and contents in every order: a volume that an
 //! administrator made, a claim that takes it, a pod that writes, and what people do about them.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "explore/cluster.rs"]
-mod cluster;
 
-use cluster::{Moves, Search, counts, explore};
+use super::explorer::{Moves, Search, counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
     ClaimId, ClaimSpec, Class, Command, Driver, Given, Modes, NodeSpec, PodId, PodSpec, Quantity,

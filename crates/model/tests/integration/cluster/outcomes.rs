@@ -1,8 +1,6 @@
 //! What comes of a dead node: the table of workload, failure and way out, as the model computes it.
 //!
 //! The common "5 + 6 = 11 minutes" is in none of its rows.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 #[path = "support/fix_search.rs"]
 mod fix_search;

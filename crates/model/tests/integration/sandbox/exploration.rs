@@ -12,8 +12,6 @@
 //! orchestrator would have no use for is left out: guarding free members (unless that guard is
 //! passed), a second deletion of one claim. Moves beyond the bounds are not followed. Worlds are
 //! told apart by a fingerprint of 64 bits: that two of a million agree by chance is one in 10^7.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use std::collections::{BTreeSet, HashSet, VecDeque};
 use std::hash::{Hash, Hasher};
@@ -357,7 +355,7 @@ fn told(moves: &[Command]) -> String {
 
 /// The moves of the story that tells what happens past a guard, from the claim on.
 fn story(guard: Rule) -> String {
-    let path = format!("{}/stories/sandbox/guards/{}.yaml", env!("CARGO_MANIFEST_DIR"), guard.as_str());
+    let path = format!("{}/../../tests/stories/sandbox/guards/{}.yaml", env!("CARGO_MANIFEST_DIR"), guard.as_str());
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let steps = text.split("steps:").nth(1).unwrap().split("expect:").next().unwrap();
     let moves = steps.lines().filter_map(|line| line.trim().strip_prefix("- ")?.split(':').next());
@@ -367,10 +365,8 @@ fn story(guard: Rule) -> String {
 #[test]
 fn with_all_guards_on_nothing_goes_wrong() {
     let one = explore(start(false), Eviction::Out, Sessions::One);
-    let two = explore(start(false), Eviction::Out, Sessions::Two);
-    println!("{} worlds of one session, {} of two", one.worlds, two.worlds);
-    assert!(one.harm.is_none() && two.harm.is_none(), "{:?} {:?}", one.harm, two.harm);
-    assert_eq!((one.worlds, two.worlds), (18_932, 771_688));
+    assert!(one.harm.is_none(), "{:?}", one.harm);
+    assert_eq!(one.worlds, 18_932);
     let some = [
         "a bound node is cut off",
         "a session is over",
@@ -378,9 +374,16 @@ fn with_all_guards_on_nothing_goes_wrong() {
         "the volume is gone by intent",
     ];
     let only_one = ["a pod was made again"];
-    let only_two = ["the next session works on the same volume", "two sessions are over"];
     assert_eq!(one.seen, some.into_iter().chain(only_one).collect());
-    assert_eq!(two.seen, some.into_iter().chain(only_two).collect());
+
+    // Two sessions reach 40 times as many states.
+    if tsunagu_tests::is_full_run() {
+        let two = explore(start(false), Eviction::Out, Sessions::Two);
+        assert!(two.harm.is_none(), "{:?}", two.harm);
+        assert_eq!(two.worlds, 771_688);
+        let only_two = ["the next session works on the same volume", "two sessions are over"];
+        assert_eq!(two.seen, some.into_iter().chain(only_two).collect());
+    }
 }
 
 /// No object is deleted in an eviction, so nothing that watches objects can keep the kubelet from

@@ -1,6 +1,4 @@
 //! Late binding on the text's board: the normal lifecycle, the warm pool and both kinds of pause.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;

@@ -1,6 +1,4 @@
 //! Corners of the volume model that the suites for the whole do not single out.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId, Zone};

@@ -11,18 +11,15 @@
 //!
 //! One bound is left: [`VOLUMES`] volumes exist at a time, the one of a claim that is gone
 //! included. Moves that would go beyond are counted and not followed.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "explore/checks.rs"]
-mod checks;
-#[path = "explore/small.rs"]
-mod small;
+mod properties;
+mod state_space;
 
 use AccessMode::{ReadOnlyMany, ReadWriteMany, ReadWriteOnce, ReadWriteOncePod};
-use small::{Setting, VOLUMES, key, moves};
+use state_space::{Setting, VOLUMES, key, moves};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use tsunagu_model::Model;
+use tsunagu_tests::is_full_run;
 use tsunagu_model::volume::{AccessMode, Command, Reclaim, World};
 
 /// More worlds than this in one search mean that it does not end.
@@ -55,7 +52,7 @@ fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Opti
     let mut waiting = VecDeque::from([start]);
     while let Some(world) = next(&mut waiting) {
         let moves = moves(setting, &world);
-        checks::world(&world, &moves, &mut found.seen);
+        properties::world(&world, &moves, &mut found.seen);
         let here = key(&world);
         let mut edges = Vec::new();
         let mut after = world.clone();
@@ -73,7 +70,7 @@ fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Opti
                     edges.push((slug, Some(here)));
                 }
                 Ok(events) => {
-                    checks::step(&world, &command, &events, &after, &mut found.seen);
+                    properties::step(&world, &command, &events, &after, &mut found.seen);
                     if after == world {
                         edges.push(("ok", Some(here)));
                         continue;
@@ -122,10 +119,18 @@ const POD: Counts = [
     [(32644, 802), (7684, 1172)], // WaitForFirstConsumer, Retain
 ];
 
+/// Larger configurations are explored only in a full run.
+const SHORT_RUN_MAX_STATES: usize = 10_000;
+
 #[track_caller]
 fn all_settings(mode: AccessMode, counts: Counts) {
     let mut reached = Vec::new();
-    for setting in Setting::all(mode) {
+    let mut expected = Vec::new();
+    for (setting, count) in Setting::all(mode).into_iter().zip(counts.concat()) {
+        if count.0 > SHORT_RUN_MAX_STATES && !is_full_run() {
+            continue;
+        }
+        expected.push(count);
         let forced = explore(setting, true, VecDeque::pop_front);
         let gentle = explore(setting, false, VecDeque::pop_front);
         for (found, force) in [(&forced, true), (&gentle, false)] {
@@ -139,7 +144,8 @@ fn all_settings(mode: AccessMode, counts: Counts) {
         );
         reached.push((worlds, without));
     }
-    assert_eq!(reached, counts.concat(), "worlds with force detach, and without");
+    assert!(!reached.is_empty());
+    assert_eq!(reached, expected, "worlds with force detach, and without");
 }
 
 #[test]
@@ -167,7 +173,7 @@ fn read_write_once_pod() {
 #[test]
 fn what_is_gone_changes_no_answer() {
     for setting in AccessMode::ALL.into_iter().flat_map(Setting::all) {
-        let force = setting.mode == ReadWriteOncePod && setting.reclaim == Reclaim::Delete;
+        let force = is_full_run() && setting.mode == ReadWriteOncePod && setting.reclaim == Reclaim::Delete;
         let wide = explore(setting, force, VecDeque::pop_front);
         let deep = explore(setting, force, VecDeque::pop_back);
         assert!(wide.worlds == deep.worlds, "{setting:?}: the two orders of search disagree");

@@ -1,11 +1,7 @@
 //! Every rule provoked, in order of precedence; and where two forbid a move, the first is told.
-// A world that cannot be built is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
 
-#[path = "support/stage.rs"]
-mod stage;
 
-use stage::{Stage, name};
+use tsunagu_tests::volume_fixture::{Stage, name};
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
 use tsunagu_model::volume::{Class, Command, Node, Refusal, Rule, World};

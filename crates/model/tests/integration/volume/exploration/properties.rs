@@ -1,6 +1,6 @@
 //! What holds in every world and of every move, said once more from the outside.
 
-use crate::small::existing;
+use super::state_space::existing;
 use std::collections::BTreeSet;
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
