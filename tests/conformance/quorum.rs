@@ -4,12 +4,11 @@
 // A case that cannot be read is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
-
-use tsunagu_tests::placements::{case, member, named, numbers, set};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{Command, Domains, Settings, World, quorum};
 use tsunagu_model::{Model, Timeline};
+use tsunagu_tests::placements::{case, member, named, numbers, set};
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/quorum.json");
 

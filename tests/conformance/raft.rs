@@ -4,9 +4,6 @@
 // A vector that cannot be read is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
-
-use tsunagu_tests::placements;
-use tsunagu_tests::placements::{case, lost, member, mesh, named, numbers, set};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
@@ -14,6 +11,8 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::time::{Millis, Timing};
 use tsunagu_model::{Model, Timeline};
+use tsunagu_tests::placements;
+use tsunagu_tests::placements::{case, lost, member, mesh, named, numbers, set};
 
 const VECTORS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcd/");
 

@@ -1,7 +1,6 @@
 //! The fuzz targets on any toolchain: every seed, and some thousand changes to them from one fixed
 //! start. `fuzz/README.md` says how to let libFuzzer look for longer.
 
-
 #[path = "../../fuzz/src/lib.rs"]
 #[allow(unreachable_pub, reason = "it is a crate of its own for libFuzzer")]
 mod targets;

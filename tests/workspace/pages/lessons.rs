@@ -1,7 +1,5 @@
 //! Every lesson as HTML, on the host and without a browser.
 
-
-use super::html;
 use super::html::{count, html, lesson};
 use tsunagu_lessons::permalink;
 use tsunagu_ui::style::PAGE_STYLE;

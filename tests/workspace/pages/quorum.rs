@@ -1,6 +1,5 @@
 //! The lesson `quorum` as HTML, on the host and without a browser.
 
-
 use super::html::{count, lesson};
 use tsunagu_lessons::quorum::{Plan, Text};
 use tsunagu_model::quorum::{

@@ -1,6 +1,5 @@
 //! Every story of `volume` in the page, opened by the link that `cargo xtask story link` makes.
 
-
 use super::html::{count, lesson};
 use std::path::Path;
 use tsunagu_lessons::volumes::script::Script;

@@ -1,10 +1,9 @@
 //! Where Tsunagu answers otherwise than the chapter, on purpose: the table of DESIGN.md, row by row.
 
-
-use tsunagu_tests::volume_fixture::{Stage, name};
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
 use tsunagu_model::Model;
 use tsunagu_model::volume::{AccessMode, ClaimPhase, Command, Event, VolumePhase};
+use tsunagu_tests::volume_fixture::{Stage, name};
 
 #[test]
 fn read_write_many_attaches_to_several_nodes_because_the_modes_table_says_so() {

@@ -1,7 +1,5 @@
 //! Every rule of `quorum` provoked, in order of precedence; etcd's guards; and what is lost by force.
 
-
-use tsunagu_tests::placements::{member, mesh, set};
 use std::collections::BTreeSet;
 use tsunagu_lessons::quorum::Text;
 use tsunagu_model::Model;
@@ -11,6 +9,7 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
+use tsunagu_tests::placements::{member, mesh, set};
 
 /// A world of so many voters and learners, each of which can be lost by its name, and each way by its pair.
 struct Stage {

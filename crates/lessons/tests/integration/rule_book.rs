@@ -1,6 +1,5 @@
 //! What the lesson `rule-book` says of a claim before static volumes is what a whole cluster does with it.
 
-
 use tsunagu_lessons::rule_book::static_provisioning::{Field, Fit, Outcome, RULES, Request, VOLUMES};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{ClaimId, Command, Modes, Rule};

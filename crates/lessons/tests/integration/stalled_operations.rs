@@ -1,6 +1,5 @@
 //! An operation that fails keeps a goal away until it is repaired, and is named as the reason.
 
-
 use tsunagu_lessons::reclaim;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::seen::ClaimPhase;

@@ -1,12 +1,11 @@
 //! The laws of undo, redo, seek, replay and branch, on random histories.
 
-
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use tsunagu_tests::volume_fixture::Stage;
 use tsunagu_model::volume::{Command, World};
 use tsunagu_model::{Model, Timeline};
+use tsunagu_tests::volume_fixture::Stage;
 
 /// What somebody does with a timeline.
 #[derive(Clone, Debug)]

@@ -21,8 +21,8 @@
 //! - `do taint`: only for a node that is off, and only where the model shows that it frees somebody (3 c).
 //! - sessions: nothing is resumed without writes; a silent node is fenced first; power lost is mounts lost.
 
-use std::fmt::Write;
 use expect_test::expect_file;
+use std::fmt::Write;
 use tsunagu_lessons::blackout::{Answer, Back, Command, Example, Layout, Part, Question, Risk, Served, Step};
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;

@@ -1,14 +1,13 @@
 //! Every event, refusal, rule and state of `quorum` says something in both languages, and names
 //! what it speaks of.
 
-
-use tsunagu_tests::placements::{domain, member};
 use std::collections::BTreeSet;
 use tsunagu_lessons::quorum::Text;
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
     Actor, Command, Domains, Event, Kind, Members, Needs, Pause, Refusal, Rule, Work, World,
 };
+use tsunagu_tests::placements::{domain, member};
 use tsunagu_words::quorum::{self as words, Departure};
 use tsunagu_words::{Lang, Tone};
 

@@ -1,15 +1,13 @@
 //! Every event, refusal, rule, state and label says something in both languages, and names what
 //! it speaks of.
 
-
-
-use tsunagu_tests::volume_fixture::Stage;
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_lessons::permalink::LinkError;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
 use tsunagu_model::place::Name;
 use tsunagu_model::volume::{AccessMode, Binding, Event, Given, Reclaim, Refusal, Rule, World};
 use tsunagu_model::{Model, Timeline};
+use tsunagu_tests::volume_fixture::Stage;
 use tsunagu_words::volume::{self, Departure};
 use tsunagu_words::{Label, Lang, Tone, bad_link, unknown_lesson};
 

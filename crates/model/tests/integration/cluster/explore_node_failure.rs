@@ -2,7 +2,6 @@
 //! blows and people's moves at every point: one volume for one node, two nodes, one Deployment, so
 //! two pods at a time.
 
-
 use super::explorer::{Found, Moves, Search, counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::small::{self, Workload};

@@ -2,7 +2,6 @@
 //! given free, used, with people's moves at every point. What the search is bounded by stands in
 //! `explore/cluster.rs`.
 
-
 use super::explorer::{Search, counts, explore};
 use tsunagu_model::cluster::{
     Claim, ClaimSpec, Command, Driver, Given, NodeSpec, PodSpec, Quantity, VolumePhase, VolumeSpec, What,

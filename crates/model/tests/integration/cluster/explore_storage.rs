@@ -1,7 +1,6 @@
 //! Growth, snapshots, clones, static binding and contents in every order: a volume that an
 //! administrator made, a claim that takes it, a pod that writes, and what people do about them.
 
-
 use super::explorer::{Moves, Search, counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{

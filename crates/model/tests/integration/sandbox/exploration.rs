@@ -355,7 +355,8 @@ fn told(moves: &[Command]) -> String {
 
 /// The moves of the story that tells what happens past a guard, from the claim on.
 fn story(guard: Rule) -> String {
-    let path = format!("{}/../../tests/stories/sandbox/guards/{}.yaml", env!("CARGO_MANIFEST_DIR"), guard.as_str());
+    let path =
+        format!("{}/../../tests/stories/sandbox/guards/{}.yaml", env!("CARGO_MANIFEST_DIR"), guard.as_str());
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let steps = text.split("steps:").nth(1).unwrap().split("expect:").next().unwrap();
     let moves = steps.lines().filter_map(|line| line.trim().strip_prefix("- ")?.split(':').next());

@@ -19,8 +19,8 @@ use AccessMode::{ReadOnlyMany, ReadWriteMany, ReadWriteOnce, ReadWriteOncePod};
 use state_space::{Setting, VOLUMES, key, moves};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use tsunagu_model::Model;
-use tsunagu_tests::is_full_run;
 use tsunagu_model::volume::{AccessMode, Command, Reclaim, World};
+use tsunagu_tests::is_full_run;
 
 /// More worlds than this in one search mean that it does not end.
 const LIMIT: usize = 200_000;

@@ -1,10 +1,9 @@
 //! Every rule provoked, in order of precedence; and where two forbid a move, the first is told.
 
-
-use tsunagu_tests::volume_fixture::{Stage, name};
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
 use tsunagu_model::volume::{Class, Command, Node, Refusal, Rule, World};
+use tsunagu_tests::volume_fixture::{Stage, name};
 
 /// What provokes a rule, and the rule that comes next in precedence. No wildcard: a new rule does
 /// not compile until it has its scene and its place.
