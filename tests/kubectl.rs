@@ -2,9 +2,6 @@
 // A file that cannot be read is a failed test, so the test may unwrap.
 #![allow(clippy::unwrap_used)]
 
-#[path = "support/fix_search.rs"]
-mod fix_search;
-
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
@@ -16,6 +13,7 @@ use tsunagu_model::cluster::{Command, Effect, Event, Forecast, Goal, Rule, When,
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
+use tsunagu_tests::fix_search;
 use tsunagu_words::Lang;
 
 /// Stories, or steps of them, whose end hangs on something that is not printed.

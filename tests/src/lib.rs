@@ -1,6 +1,7 @@
 //! Fixtures that the tests of several crates share.
 #![allow(clippy::unwrap_used, reason = "a panic is how a test fails")]
 
+pub mod fix_search;
 pub mod placements;
 pub mod volume_fixture;
 

@@ -1,12 +1,10 @@
 //! What ends a wait in the model is what ended it on a real control plane (Kubernetes 1.34), where
 //! each of these ways was tried.
 
-#[path = "support/fix_search.rs"]
-mod fix_search;
-
 use tsunagu_model::cluster::{Command, Forecast, When, World};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
+use tsunagu_tests::fix_search;
 
 const DISK: &str = "
   drivers: [{name: block}]

@@ -2,15 +2,13 @@
 //!
 //! The common "5 + 6 = 11 minutes" is in none of its rows.
 
-#[path = "support/fix_search.rs"]
-mod fix_search;
-
 use tsunagu_model::Model;
 use tsunagu_model::cluster::small::{self, ACTS_AFTER, Failure, Outage, Outcome, Remedy, Workload};
 use tsunagu_model::cluster::{ClaimSpec, Command, Ends, Forecast, PodSpec, Rule, When, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::Reclaim;
+use tsunagu_tests::fix_search;
 
 /// Workload, failure, way out (ten minutes after the failure); seconds from the failure until a pod is
 /// Ready, at the earliest and at the latest; writers at one time; damage.

@@ -17,16 +17,16 @@ const FEW: usize = 30;
 
 /// Something that ends a wait, and what it costs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct WayOut {
+pub struct WayOut {
     /// What is done, in this order. [`Command::PowerOn`] with [`Command::Connect`] is a node that is
     /// repaired.
-    pub(crate) commands: Vec<Command>,
+    pub commands: Vec<Command>,
     /// When the goal is reached after it.
-    pub(crate) ready: When,
+    pub ready: When,
     /// The worst that may happen to the contents of a volume.
-    pub(crate) damage: Option<Damage>,
+    pub damage: Option<Damage>,
     /// The pods that run now and do not run afterwards, replacements counted.
-    pub(crate) stops: BTreeSet<PodId>,
+    pub stops: BTreeSet<PodId>,
 }
 
 impl WayOut {
@@ -50,7 +50,7 @@ impl WayOut {
 /// What ends a pod's wait, least harm first: no damage before damage, certain before uncertain,
 /// nothing that runs stopped before something, nothing given up, then the quickest. A pod that will run by itself
 /// has ways too, if they are quicker or surer.
-pub(crate) fn ways_out(forecast: &Forecast, pod: PodId) -> Vec<WayOut> {
+pub fn ways_out(forecast: &Forecast, pod: PodId) -> Vec<WayOut> {
     let now = forecast.world();
     if now.pod(pod).is_none() || now.reached(pod.into(), now) {
         return Vec::new();
@@ -73,7 +73,7 @@ pub(crate) fn ways_out(forecast: &Forecast, pod: PodId) -> Vec<WayOut> {
 }
 
 /// What comes of doing this for a goal; `None` if it does not help, or is refused.
-pub(crate) fn try_out(forecast: &Forecast, goal: impl Into<Goal>, commands: Vec<Command>) -> Option<WayOut> {
+pub fn try_out(forecast: &Forecast, goal: impl Into<Goal>, commands: Vec<Command>) -> Option<WayOut> {
     let (goal, now) = (goal.into(), forecast.world());
     let (mut all, mut damage, mut stops) = (Vec::new(), None, BTreeSet::new());
     for world in forecast.worlds() {
