@@ -7,9 +7,10 @@ export const example = name => readFileSync(repoPath(`web/src/why/examples/${nam
 
 /** Returns every recorded fixture in each form that a user might paste. */
 export function cases() {
-  const folder = repoPath('crates/diagnose/tests/cases');
+  const folder = repoPath('crates/diagnose/tests/fixtures');
   const forms = [['get', 'describe-pod', 'describe-pvc', 'events'], ['describe-pod'], ['events'], ['yaml'], ['paste']];
-  return readdirSync(folder).filter(name => name.endsWith('.txt')).flatMap(name => {
+  const files = ['recorded', 'reported'].flatMap(group => readdirSync(`${folder}/${group}`).map(name => `${group}/${name}`));
+  return files.filter(name => name.endsWith('.txt')).flatMap(name => {
     const parts = readFileSync(`${folder}/${name}`, 'utf8').split(/^%% (.*)\n/m);
     const section = key => (parts.includes(key) ? [parts[parts.indexOf(key) + 1]] : []);
     return forms.map(form => ({ name: `${name} ${form[0]}`, text: form.flatMap(section).join('\n') })).filter(({ text }) => text.trim());

@@ -1,7 +1,8 @@
 //! How long 10 MB take: recorded situations in ever more namespaces, in each form.
 
-#[path = "../tests/common/mod.rs"]
-mod common;
+#[path = "../tests/it/support.rs"]
+#[allow(dead_code, clippy::unwrap_used, reason = "shared with the tests")]
+mod support;
 
 use std::time::Instant;
 use tsunagu_diagnose::answer;
@@ -10,7 +11,8 @@ use tsunagu_words::Lang;
 
 fn main() {
     // A dead node has the most ways out to try.
-    let cases = common::cases().into_iter().filter(|case| ["01-", "23-"].contains(&&case.name[..3]));
+    let cases =
+        ["recorded/rolling-update", "recorded/node-dead-deployment-16-min"].into_iter().map(support::case);
     for (name, (form, text, _)) in
         cases.flat_map(|case| case.forms().into_iter().map(move |form| (case.name.clone(), form)))
     {

@@ -1,19 +1,13 @@
 //! What holds for every answer, whatever its cause.
 
-mod common;
-
-use common::{Verdict, cases, cases_in};
+use crate::support::{Verdict, all_cases, cases};
 use tsunagu_diagnose::{Answers, Ends, answer};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 /// Each form of each case about Kubernetes: its name, its text and its answers.
 fn all(lang: Lang) -> Vec<(String, String, Answers)> {
-    let cases = cases()
-        .into_iter()
-        .chain(cases_in("tests/invented"))
-        .chain(cases_in("tests/regressions"))
-        .filter(|case| case.want["object"] != "etcd");
+    let cases = all_cases().into_iter().filter(|case| case.want["object"] != "etcd");
     let forms = cases.flat_map(|case| {
         case.forms().into_iter().map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
     });

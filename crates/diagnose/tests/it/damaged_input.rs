@@ -1,8 +1,6 @@
 //! Pastes that were cut, joined, shuffled or are no text at all.
 
-mod common;
-
-use common::{Verdict, cases, cases_in, judge};
+use crate::support::{Verdict, all_cases, cases, is_full_run, judge};
 use std::collections::BTreeMap;
 use tsunagu_diagnose::{Ends, answer, pictures};
 use tsunagu_kubectl::read;
@@ -29,13 +27,15 @@ fn char_at(text: &str, mut at: usize) -> usize {
 }
 
 /// Here the object itself is well, and only another one shows what is wrong: a part without that
-/// one is, letter for letter, a part of a healthy cluster (R79 and R101 want "healthy" for just so
+/// one is, letter for letter, a part of a healthy cluster (two cases in `reported` want "healthy" for just so
 /// much). The answer then has to name what was not seen.
-const SHOWN_ELSEWHERE: [&str; 4] = ["21-", "59-", "71-", "93-"];
+const SHOWN_ELSEWHERE: [&str; 4] =
+    ["node-dead-notready", "pv-deleted-while-bound", "detach-fails", "expansion-waits-for-pod"];
 
-/// `TSUNAGU_CUTS` asks for more.
+/// The number of random cuts per input. `TSUNAGU_CUTS` overrides it.
 fn rounds() -> usize {
-    std::env::var("TSUNAGU_CUTS").map_or(100, |count| count.parse().expect("a number"))
+    let default = if is_full_run() { 100 } else { 4 };
+    std::env::var("TSUNAGU_CUTS").map_or(default, |count| count.parse().expect("a number"))
 }
 
 #[test]
@@ -43,7 +43,7 @@ fn no_cut_makes_an_answer_wrong() {
     let mut dice = Dice(7);
     let mut bad = BTreeMap::new();
     for case in cases() {
-        let may_look_well = SHOWN_ELSEWHERE.iter().any(|one| case.name.starts_with(one));
+        let may_look_well = SHOWN_ELSEWHERE.contains(&case.name.as_str());
         for (form, text, whole) in case.forms() {
             for round in 0..rounds() {
                 // People cut at the end of a line, buffers anywhere.
@@ -125,7 +125,7 @@ fn any_state_can_be_answered() {
         &["ReplicaSet", "StatefulSet", "DaemonSet", "Job"],
     ];
     let mut dice = Dice(13);
-    let cases = ["tests/cases", "tests/invented", "tests/regressions"].into_iter().flat_map(cases_in);
+    let cases = all_cases().into_iter();
     let all: Vec<String> = cases.flat_map(|case| case.forms()).map(|(_, text, _)| text).collect();
     for round in 0..100 * rounds() {
         let mut text = all[dice.below(all.len())].clone();

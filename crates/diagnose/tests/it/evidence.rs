@@ -17,7 +17,7 @@ fn diagnose(input: &str) -> LocalizedAnswer {
 
 #[test]
 fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
-    let dump = include_str!("live/way-unmount-stuck.yaml");
+    let dump = include_str!("../fixtures/dumps/unmount-stuck.yaml");
     let early = diagnose(dump);
     assert_eq!((early.object.as_str(), early.ends), ("pod/db-0", Ends::Unknown));
     assert_eq!(answer_about(&read(dump), &["pod/db-0"], Lang::En).expect("the pod").answers, [early]);
@@ -29,7 +29,7 @@ fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
 
 #[test]
 fn a_failed_creation_counts_only_while_it_is_current() {
-    assert_eq!(diagnose(include_str!("live/why-stale-event.yaml")).ends, Ends::Healthy);
+    assert_eq!(diagnose(include_str!("../fixtures/dumps/stale-event.yaml")).ends, Ends::Healthy);
     let event = |age| {
         format!(
             "{age}  Warning  FailedCreate  replicaset/web-5c547db8d7  Error creating: exceeded quota: cpu\n\n"
@@ -66,7 +66,7 @@ lastTimestamp: '2026-01-01T00:00:00Z'
 
 #[test]
 fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
-    let found = diagnose(include_str!("live/why-unrelated-volume.yaml"));
+    let found = diagnose(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
     assert_eq!((found.ends, found.cause), (Ends::Never, Cause::ClassUnknown));
     assert!(!format!("{} {:?}", found.sentence, found.ways).contains("other-team"), "{found:#?}");
 }
@@ -123,7 +123,7 @@ fn storage_is_ruled_out_only_by_another_cause() {
             false,
         ),
         ("Error creating: exceeded quota: q, requested: requests.storage=1Ti", false),
-        (include_str!("regressions/scale-up-with-zone-conflict.txt"), false),
+        (include_str!("../fixtures/regressions/scale-up-with-zone-conflict.txt"), false),
     ] {
         assert_eq!(diagnose(&format!("{input}\n")).cause == Cause::NotStorage, ruled_out, "{input}");
     }

@@ -1,23 +1,12 @@
-//! Fixes never lose data unannounced, and their commands are complete. The dumps in `tests/live` come from
+//! Fixes never lose data unannounced, and their commands are complete. The dumps in `tests/fixtures/dumps` come from
 //! real control planes on which earlier advice failed or deleted volumes.
-#![allow(clippy::unwrap_used)]
 
-mod common;
-
-use std::path::{Path, PathBuf};
+use crate::support::{all_cases, fixture_files, recorded_dump};
 use tsunagu_diagnose::{LocalizedAnswer, LocalizedRemedy, ManualStep, answer, answer_about};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
-
-fn live() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/live")
-}
-
-fn dump(case: &str) -> String {
-    std::fs::read_to_string(live().join(format!("{case}.yaml"))).unwrap()
-}
 
 fn diagnose(input: &str) -> LocalizedAnswer {
     answer(&read(input), Lang::En).answers.remove(0)
@@ -49,7 +38,7 @@ fn assert_commands(fix: &LocalizedRemedy, fragments: &[&str]) {
 #[test]
 fn a_class_typo_is_corrected_in_the_volume_claim_template() {
     assert_commands(
-        &diagnose(&dump("way-class-typo-sts")).ways[0],
+        &diagnose(&recorded_dump("statefulset-storage-class-typo")).ways[0],
         &[
             "wait pvc data-db-0 -n class-typo-sts --for=jsonpath='{.status.phase}'=Pending",
             r#"/spec/volumeClaimTemplates/0/spec/storageClassName","value":"disk""#,
@@ -66,10 +55,10 @@ fn a_class_typo_is_corrected_in_the_volume_claim_template() {
 #[test]
 fn fencing_a_node_is_not_promised_to_work_against_topology_spread() {
     let fencing = |input: &str| fix_with(&diagnose(input), "out-of-service").clone();
-    let strict = fencing(&dump("way-dead-and-spread"));
+    let strict = fencing(&recorded_dump("dead-node-and-topology-spread"));
     assert!(strict.manual && strict.after.is_none(), "{strict:#?}");
 
-    let relaxed = dump("way-dead-and-spread").replace("DoNotSchedule", "ScheduleAnyway");
+    let relaxed = recorded_dump("dead-node-and-topology-spread").replace("DoNotSchedule", "ScheduleAnyway");
     assert!(fencing(&relaxed).after.is_some(), "{:#?}", fencing(&relaxed));
 
     let unmodelled = fencing(&relaxed.replace("schedulerName: default-scheduler", "schedulerName: volcano"));
@@ -78,14 +67,16 @@ fn fencing_a_node_is_not_promised_to_work_against_topology_spread() {
 
 #[test]
 fn without_the_statefulset_its_pvc_is_not_deleted() {
-    let answer = diagnose(&dump("way-class-typo-sts").replace("\n  kind: StatefulSet", "\n  kind: Hidden"));
+    let answer = diagnose(
+        &recorded_dump("statefulset-storage-class-typo").replace("\n  kind: StatefulSet", "\n  kind: Hidden"),
+    );
     assert!(answer.ways.iter().all(|fix| fix.manual && fix.commands.is_empty()), "{answer:#?}");
     assert!(answer.ways.iter().any(|fix| fix.sentence.contains("volumeClaimTemplates")), "{answer:#?}");
 }
 
 #[test]
 fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
-    let answer = diagnose(&dump("way-dead-and-deleted-claim"));
+    let answer = diagnose(&recorded_dump("dead-node-and-deleted-pvc"));
     assert!(answer.sentence.starts_with("Data will be lost"), "{}", answer.sentence);
     assert_eq!(answer.deletes, ["pv/pvc-89785c64-7e61-4beb-9836-3d3a26a96eb1"]);
     assert!(answer.ways.iter().all(|fix| lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty()));
@@ -98,7 +89,10 @@ fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
 #[test]
 fn the_reclaim_policy_decides_the_headline() {
     let with = |policy| {
-        diagnose(&dump("way-dead-and-deleted-claim").replace("persistentVolumeReclaimPolicy: Delete", policy))
+        diagnose(
+            &recorded_dump("dead-node-and-deleted-pvc")
+                .replace("persistentVolumeReclaimPolicy: Delete", policy),
+        )
     };
     assert!(with("other: field").sentence.contains("Delete is assumed"));
     let retained = with("persistentVolumeReclaimPolicy: Retain");
@@ -109,7 +103,7 @@ fn the_reclaim_policy_decides_the_headline() {
 
 #[test]
 fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
-    let input = read(&dump("whatif-claim-terminating"));
+    let input = read(&recorded_dump("what-if-pvc-terminating"));
     let answer = answer_about(&input, &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
     assert_eq!(answer.deletes, ["pv/pvc-9d7053cd-48f1-466c-9281-6de9bbae27fe"]);
     assert_commands(&answer.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
@@ -120,7 +114,7 @@ fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
 
 #[test]
 fn a_rollback_goes_to_the_revision_that_works() {
-    let input = dump("way-rollout-twice-undo");
+    let input = recorded_dump("two-stuck-rollouts");
     assert_commands(
         &diagnose(&input).ways[0],
         &[r#"--to-revision="$(kubectl get replicaset web-6bdc88d568 "#],
@@ -145,7 +139,7 @@ metadata:
 
 #[test]
 fn scaling_to_zero_protects_the_volumes_of_every_replica() {
-    let input = dump("way-scale-zero-deletes-data");
+    let input = recorded_dump("scale-to-zero-deletes-data");
     let scale =
         |policy| fix_with(&diagnose(&input.replace("whenScaled: Delete", policy)), "--replicas=0").clone();
     for policy in ["whenScaled: Delete", "other: field"] {
@@ -159,14 +153,15 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
 
 #[test]
 fn a_bad_node_selector_is_reverted_and_the_pvc_left_alone() {
-    let answer = diagnose(&dump("way-wrong-zone-deploy"));
+    let answer = diagnose(&recorded_dump("deployment-wrong-zone"));
     assert_commands(&answer.ways[0], &["rollout undo deployment/web -n wrong-zone-deploy --to-revision="]);
     assert!(answer.ways.iter().flat_map(lines).all(|line| !line.contains("delete")), "{answer:#?}");
 }
 
 #[test]
 fn a_paused_deployment_gets_no_rollout_commands() {
-    let answer = diagnose(&dump("way-wrong-zone-deploy").replace("revisionHistoryLimit: 10", "paused: true"));
+    let answer =
+        diagnose(&recorded_dump("deployment-wrong-zone").replace("revisionHistoryLimit: 10", "paused: true"));
     assert!(answer.ways.iter().all(|fix| fix.commands.is_empty()), "{answer:#?}");
     assert!(warns(&answer.ways[0], "paused"), "{answer:#?}");
 }
@@ -186,7 +181,7 @@ status:
   used:
     pods: '1'
 ";
-    let input = read(&(dump("whatif-claim-terminating") + quota));
+    let input = read(&(recorded_dump("what-if-pvc-terminating") + quota));
     let fix = &answer_about(&input, &["pvc/data-db-0"], Lang::En).unwrap().answers[0].ways[0];
     assert_commands(fix, &[RETAIN]);
     assert!(fix.manual && fix.sentence.contains("ResourceQuota (team)"), "{fix:#?}");
@@ -202,7 +197,7 @@ pod/cache   1/1     Running   0          9d    <none>   node-a
 NAME                          STATUS        VOLUME     CAPACITY   ACCESS MODES   STORAGECLASS   AGE
 persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO            disk           9d
 ";
-    let input = read(&(dump("way-dead-and-deleted-claim") + other));
+    let input = read(&(recorded_dump("dead-node-and-deleted-pvc") + other));
     let answer = &answer_about(&input, &["pod/db-0"], Lang::En).unwrap().answers[0];
     assert_commands(
         fix_with(answer, "taint"),
@@ -213,7 +208,7 @@ persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO           
 #[test]
 fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
     assert_commands(
-        &diagnose(&dump("deployment-pvc-terminating")).ways[0],
+        &diagnose(&recorded_dump("deployment-pvc-terminating")).ways[0],
         &[
             RETAIN,
             "patch pvc data",
@@ -230,13 +225,13 @@ fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
 
 #[test]
 fn a_missing_pvc_is_rebound_to_its_retained_pv() {
-    let answer = diagnose(&dump("pvc-deleted-pv-retained"));
+    let answer = diagnose(&recorded_dump("pvc-deleted-pv-retained"));
     assert_commands(&answer.ways[0], &["=Released", "| kubectl create -f - -n released", r#""uid":null"#]);
 }
 
 #[test]
 fn a_statefulset_is_rolled_back_before_its_volume_is_given_up() {
-    let answer = diagnose(&dump("statefulset-wrong-zone"));
+    let answer = diagnose(&recorded_dump("statefulset-wrong-zone"));
     assert_commands(&answer.ways[0], &["rollout undo statefulset/w", "delete pod w-1"]);
     assert_commands(&answer.ways[1], &[r#""kubernetes.io/hostname":null"#, "delete pod w-1"]);
     let last = answer.ways.last().unwrap();
@@ -249,7 +244,7 @@ fn a_statefulset_is_rolled_back_before_its_volume_is_given_up() {
 
 #[test]
 fn an_unsupported_access_mode_needs_another_class() {
-    let input = dump("way-class-typo-sts")
+    let input = recorded_dump("statefulset-storage-class-typo")
         .replace(r#"storageclass.storage.k8s.io "dsik" not found"#, r#"'failed to provision volume with StorageClass "disk": rpc error: code = InvalidArgument desc = Volume capabilities not supported'"#)
         .replace("dsik", "disk-now")
         .replace("ReadWriteOnce", "ReadWriteMany");
@@ -258,16 +253,17 @@ fn an_unsupported_access_mode_needs_another_class() {
 
 #[test]
 fn the_default_namespace_is_spelled_out() {
-    let answer = diagnose(&dump("way-wrong-zone-deploy").replace("wrong-zone-deploy", "default"));
+    let answer = diagnose(&recorded_dump("deployment-wrong-zone").replace("wrong-zone-deploy", "default"));
     assert_commands(&answer.ways[0], &["deployment/web -n default "]);
 }
 
 #[test]
 fn hostile_names_suppress_the_whole_sequence() {
-    let cases = [("way-dead-and-deleted-claim", "pvc-89785c64"), ("way-class-typo-sts", "class-typo-sts")];
+    let cases =
+        [("dead-node-and-deleted-pvc", "pvc-89785c64"), ("statefulset-storage-class-typo", "class-typo-sts")];
     for (case, name) in cases {
         for hostile in ["x$(evil)", "x;evil", "--evil", "x'evil", "x\"evil", "x evil", "x>evil"] {
-            let answer = diagnose(&dump(case).replace(name, hostile));
+            let answer = diagnose(&recorded_dump(case).replace(name, hostile));
             assert!(answer.ways.iter().all(|fix| fix.commands.is_empty()), "{answer:#?}");
         }
     }
@@ -332,12 +328,12 @@ fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
 
 #[test]
 fn every_fix_of_every_case_is_safe_to_paste() {
-    let cases = ["tests/cases", "tests/invented", "tests/regressions"].into_iter().flat_map(common::cases_in);
+    let cases = all_cases().into_iter();
     let pastes = cases
         .filter(|case| case.want["object"] != "etcd")
         .flat_map(|case| case.forms())
         .map(|(_, text, _)| text);
-    let dumps = live().read_dir().unwrap().map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
+    let dumps = fixture_files("dumps").into_iter().map(|file| std::fs::read_to_string(file).unwrap());
     let mut scripts = Vec::new();
     for text in pastes.chain(dumps) {
         let mut input = read(&text);
@@ -364,7 +360,7 @@ fn every_fix_of_every_case_is_safe_to_paste() {
 #[test]
 fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
     for case in ["rwop-holder-cannot-unmount", "terminating-pvc-cannot-unmount"] {
-        for found in answer(&read(&dump(case)), Lang::En).answers {
+        for found in answer(&read(&recorded_dump(case)), Lang::En).answers {
             let fix = &found.ways[0];
             assert!(fix.manual_steps.contains(&ManualStep::RepairDriver), "{found:#?}");
             assert!(fix.after.is_none() && fix.deletes.is_empty(), "{found:#?}");
@@ -374,13 +370,13 @@ fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
 
 #[test]
 fn a_new_node_can_satisfy_a_negated_node_affinity() {
-    let fix = &diagnose(&dump("affinity-not-in-zone")).ways[0];
+    let fix = &diagnose(&recorded_dump("affinity-not-in-zone")).ways[0];
     assert!(fix.sentence.starts_with("Add a node") && !warns(fix, "does not recover"), "{fix:#?}");
 }
 
 #[test]
 fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
-    let input = dump("whatif-claim-terminating")
+    let input = recorded_dump("what-if-pvc-terminating")
         .replace("persistentVolumeReclaimPolicy: Delete", "persistentVolumeReclaimPolicy: Retain");
     let answer = answer_about(&read(&input), &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
     assert_commands(&answer.ways[0], &["deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
@@ -388,13 +384,14 @@ fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
 
 #[test]
 fn a_pvc_that_is_only_named_like_a_template_is_recreated() {
-    let input = dump("whatif-claim-terminating")
+    let input = recorded_dump("what-if-pvc-terminating")
         .replace("volumeClaimTemplates:", "unrelated:")
         .replace("\n      spec:\n        containers:", "\n      spec:\n        volumes:\n        - persistentVolumeClaim:\n            claimName: data-db-0\n        containers:");
     fix_with(&diagnose(&input), "create -f tsunagu.shop9.pvc.data-db-0.yaml");
 
-    let guessed =
-        diagnose(&dump("whatif-claim-terminating").replace("\n  kind: StatefulSet", "\n  kind: Hidden"));
+    let guessed = diagnose(
+        &recorded_dump("what-if-pvc-terminating").replace("\n  kind: StatefulSet", "\n  kind: Hidden"),
+    );
     assert!(warns(fix_with(&guessed, "> tsunagu.shop9.pvc.data-db-0.yaml"), "is assumed to come from"));
 }
 
@@ -402,7 +399,8 @@ fn a_pvc_that_is_only_named_like_a_template_is_recreated() {
 fn a_workload_that_an_operator_owns_is_not_edited() {
     let owner =
         "\n  kind: Deployment\n  metadata:\n    ownerReferences:\n    - kind: Grafana\n      name: main";
-    let answer = diagnose(&dump("way-wrong-zone-deploy").replace("\n  kind: Deployment\n  metadata:", owner));
+    let answer =
+        diagnose(&recorded_dump("deployment-wrong-zone").replace("\n  kind: Deployment\n  metadata:", owner));
     assert!(
         warns(&answer.ways[0], "managed by main") && answer.ways.iter().all(|fix| fix.commands.is_empty()),
         "{answer:#?}"
@@ -442,7 +440,7 @@ data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
 fn a_job_without_retries_fails_and_takes_the_pvcs_that_it_owns() {
     let first_fix = |input: &str| diagnose(input).ways.remove(0);
     let retained = |fix: &LocalizedRemedy| lines(fix).iter().filter(|line| line.contains(RETAIN)).count();
-    let input = dump("job-owns-pvc");
+    let input = recorded_dump("job-owns-pvc");
     let fix = first_fix(&input);
     assert!(retained(&fix) == 2 && warns(&fix, "job/migrate then fails"), "{fix:#?}");
     assert_eq!(retained(&first_fix(&input.replace("ttlSecondsAfterFinished", "activeDeadlineSeconds"))), 1);
@@ -473,7 +471,7 @@ QoS Class:    BestEffort
 #[test]
 fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
     let finalizer = "- kubernetes.io/pvc-protection";
-    let input = dump("deployment-pvc-terminating")
+    let input = recorded_dump("deployment-pvc-terminating")
         .replace(finalizer, &format!("{finalizer}\n    - example.com/backup"));
     let fix = &diagnose(&input).ways[0];
     assert_commands(fix, &[RETAIN]);
@@ -482,19 +480,20 @@ fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
 
 #[test]
 fn an_interrupted_rebinding_is_resumed() {
-    let answer = diagnose(&dump("interrupted-rebinding"));
+    let answer = diagnose(&recorded_dump("interrupted-rebinding"));
     assert_commands(&answer.ways[0], &["=Available", "| kubectl create -f - -n limitrange", r#""uid":null"#]);
 }
 
 #[test]
 fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
-    let input = dump("pvc-deleted-pv-retained").replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
+    let input =
+        recorded_dump("pvc-deleted-pv-retained").replace("ReclaimPolicy: Retain", "ReclaimPolicy: Delete");
     assert_commands(&diagnose(&input).ways[0], &[RETAIN]);
 }
 
 #[test]
 fn a_released_pv_goes_to_the_pvc_that_was_asked_about() {
-    let input = read(&dump("two-pvcs-one-released-pv"));
+    let input = read(&recorded_dump("two-pvcs-one-released-pv"));
     for claim in ["data", "aaa"] {
         let answer = answer_about(&input, &[&format!("pvc/{claim}")], Lang::En).unwrap().answers.remove(0);
         fix_with(&answer, &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#));
@@ -503,7 +502,7 @@ fn a_released_pv_goes_to_the_pvc_that_was_asked_about() {
 
 #[test]
 fn rebinding_is_not_promised_if_the_template_no_longer_matches_the_pv() {
-    let answer = diagnose(&dump("template-larger-than-pv"));
+    let answer = diagnose(&recorded_dump("template-larger-than-pv"));
     assert_commands(&answer.ways[0], &[RETAIN]);
     assert_commands(&answer.ways[1], &[RETAIN, "delete pod db-0"]);
     assert!(warns(&answer.ways[1], "empty volume"), "{answer:#?}");
@@ -512,7 +511,7 @@ fn rebinding_is_not_promised_if_the_template_no_longer_matches_the_pv() {
 #[test]
 fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
     let name = "    name: pvc-1c075674-ce9c-4678-a75f-6a1c02289cf6\n";
-    let input = dump("way-rollout-twice-undo")
+    let input = recorded_dump("two-stuck-rollouts")
         .replace(name, &format!("{name}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"));
     let answers = answer(&read(&input), Lang::En).answers;
     assert!(answers.iter().any(|one| one.object.starts_with("pv/pvc-1c075674")), "{answers:#?}");
@@ -520,7 +519,7 @@ fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
 
 #[test]
 fn a_pvc_is_rebound_for_the_replacement_of_a_pod_that_has_already_exited() {
-    let answer = diagnose(&dump("exited-pod-terminating-pvc"));
+    let answer = diagnose(&recorded_dump("exited-pod-terminating-pvc"));
     assert_commands(&answer.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#]);
 }
 
@@ -535,14 +534,15 @@ fn any_pod_of_a_job_can_make_it_fail() {
   spec: {nodeName: node-b}
   status: {phase: Running}
 ";
-    let answer = diagnose(&dump("job-owns-pvc").replacen("items:\n", &format!("items:\n{sibling}"), 1));
+    let answer =
+        diagnose(&recorded_dump("job-owns-pvc").replacen("items:\n", &format!("items:\n{sibling}"), 1));
     assert_eq!(lines(&answer.ways[0]).iter().filter(|line| line.contains(RETAIN)).count(), 2, "{answer:#?}");
 }
 
 #[cfg(unix)]
 #[test]
 fn the_admission_check_fails_only_if_the_copy_is_rejected() {
-    let answer = diagnose(&dump("deployment-pvc-terminating"));
+    let answer = diagnose(&recorded_dump("deployment-pvc-terminating"));
     let check = lines(&answer.ways[0]).into_iter().find(|line| line.contains("--dry-run=server")).unwrap();
     for options in ["", "set -o pipefail;"] {
         for (error, passes) in [("AlreadyExists", true), ("Forbidden", false)] {
@@ -557,14 +557,14 @@ fn the_admission_check_fails_only_if_the_copy_is_rejected() {
 
 #[test]
 fn a_pv_is_reserved_before_a_restart_even_if_later_steps_are_manual() {
-    let fix = &diagnose(&dump("dead-node-then-manual-step")).ways[0];
+    let fix = &diagnose(&recorded_dump("dead-node-then-manual-step")).ways[0];
     assert!(fix.manual_steps.contains(&ManualStep::Other), "{fix:#?}");
     assert_commands(fix, &["deletionTimestamp", r#""uid":null"#]);
 }
 
 #[test]
 fn an_unschedulable_replica_that_could_not_share_the_volume_is_scaled_away() {
-    let input = read(&dump("second-replica-unschedulable"));
+    let input = read(&recorded_dump("second-replica-unschedulable"));
     let answer = answer_about(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En).unwrap().answers.remove(0);
     assert_commands(&answer.ways[0], &["--replicas=1"]);
 }
@@ -578,7 +578,7 @@ metadata: {name: data, namespace: released}
 spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 status: {phase: Pending}
 ";
-    let input = read(&(dump("pvc-deleted-pv-retained") + claim));
+    let input = read(&(recorded_dump("pvc-deleted-pv-retained") + claim));
     let answer = answer_about(&input, &["pvc/data"], Lang::En).unwrap().answers.remove(0);
     assert!(
         answer.because.iter().any(|link| link.sentence.contains("data of an earlier PVC data")),
@@ -589,7 +589,7 @@ status: {phase: Pending}
 #[test]
 fn a_fix_that_leaves_a_pvc_terminating_says_so() {
     let metadata = "  kind: PersistentVolumeClaim\n  metadata:\n";
-    let input = dump("way-wrong-zone-deploy")
+    let input = recorded_dump("deployment-wrong-zone")
         .replace(metadata, &format!("{metadata}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"));
     let answer =
         answer_about(&read(&input), &["pod/web-56d598486-pwdfn"], Lang::En).unwrap().answers.remove(0);

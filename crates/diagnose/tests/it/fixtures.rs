@@ -1,8 +1,6 @@
 //! Every case in every form that people paste.
 
-mod common;
-
-use common::{Verdict, cases, cases_in};
+use crate::support::{Verdict, case, cases, cases_in};
 
 #[test]
 fn no_answer_is_wrong_and_nearly_every_whole_paste_is_answered() {
@@ -12,7 +10,7 @@ fn no_answer_is_wrong_and_nearly_every_whole_paste_is_answered() {
         for (form, text, whole) in case.forms() {
             let verdict = case.judge(&text, whole);
             if whole && verdict != Verdict::Right {
-                open.push(format!("{}/{form}", case.name.split('-').next().unwrap_or_default()));
+                open.push(format!("{}/{form}", case.name));
             }
             if verdict == Verdict::Wrong || !whole && verdict == Verdict::Vague {
                 bad.push(format!("{}/{form}", case.name));
@@ -20,32 +18,56 @@ fn no_answer_is_wrong_and_nearly_every_whole_paste_is_answered() {
         }
     }
     assert!(bad.is_empty(), "wrong: {bad:?}");
-    // Up to 34, the output lacks a name, a taint or the nodes. The others were recorded within a minute,
-    // when a failing unmount or a missing driver still looks like a slow one.
+    // A failing unmount or a missing driver was recorded within a minute, when it still looks like a slow
+    // operation. The other outputs lack a name, a taint or the nodes.
     assert_eq!(
-        open.join(" "),
-        "13b/all 13c/all 14/all 31/all 34/all 73/all 73/yaml 75/all 75/yaml 97/all 97/yaml"
+        open,
+        [
+            "driver-missing-on-node-attach/all",
+            "driver-missing-on-node-attach/yaml",
+            "node-deleted-statefulset/all",
+            "node-out-of-service-just-set/all",
+            "scheduling-gate/all",
+            "terminating-pod-unmount-fails/all",
+            "terminating-pod-unmount-fails/yaml",
+            "unknown-scheduler/all",
+            "unmount-fails-healthy-node/all",
+            "unmount-fails-healthy-node/yaml",
+            "zone-conflict/all"
+        ]
     );
 }
 
 #[test]
 fn pastes_written_without_a_look_at_the_program_are_answered() {
-    let cases = cases_in("tests/invented");
+    let cases = cases_in("synthetic");
     let verdicts = cases.iter().map(|case| (case.name.as_str(), case.judge(&case.forms()[0].1, true)));
     let others: Vec<_> = verdicts.filter(|(_, verdict)| *verdict != Verdict::Right).collect();
     // An expert would dare to say more of these; each could be a part of something else, or end either way.
     assert_eq!(
         others,
-        ["B30", "B36", "B59", "B65", "B67", "C22", "C23", "C29", "C50", "C59", "D06", "D37"]
-            .map(|name| (name, Verdict::Unknown))
+        [
+            "autoscaler-adds-node-in-zone",
+            "ephemeral-pvc-about-to-be-created",
+            "etcd-endless-elections-log",
+            "image-pull-after-multi-attach",
+            "image-pull-just-started",
+            "matching-pv-created-after-failed-binding",
+            "missing-pvc-just-created",
+            "multi-attach-resolved-newer-table-first",
+            "out-of-service-taint-just-added-describe",
+            "pod-just-scheduled-and-attached",
+            "provisioning-just-started",
+            "unsorted-events-start-after-warning"
+        ]
+        .map(|name| (name, Verdict::Unknown))
     );
 }
 
 #[test]
 fn a_message_below_a_description_is_not_taken_for_a_part_of_it() {
-    let cases = cases();
-    let [claim, message] =
-        ["R101", "R75"].map(|name| cases.iter().find(|case| case.name == name).expect("a case"));
+    let claim = case("reported/bound-pvc-description");
+    let message = case("reported/multi-attach-message-in-table-cell");
     assert_eq!(
         message.judge(&format!("{}{}", claim.forms()[0].1, message.forms()[0].1), true),
         Verdict::Right
@@ -54,7 +76,7 @@ fn a_message_below_a_description_is_not_taken_for_a_part_of_it() {
 
 #[test]
 fn what_was_once_answered_wrongly_stays_right() {
-    let mut cases = cases_in("tests/regressions");
+    let mut cases = cases_in("regressions");
     cases.retain(|case| case.judge(&case.forms()[0].1, true) != Verdict::Right);
     assert_eq!(Vec::from_iter(cases.iter().map(|case| case.name.as_str())), [""; 0]);
 }

@@ -1,8 +1,6 @@
 //! What the reader sees happen: where the disk is now, and after each way out.
-#![allow(clippy::unwrap_used)]
 
-mod common;
-
+use crate::support::{case, cases};
 use tsunagu_diagnose::{
     Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, answer, pictures, reduced,
 };
@@ -70,7 +68,7 @@ fn what_only_an_event_tells_is_drawn_without_a_node_s_name() {
 #[test]
 fn nothing_is_drawn_that_the_paste_does_not_name() {
     let (mut seen, mut moved) = (0, 0);
-    for case in common::cases() {
+    for case in cases() {
         for (form, text, _) in case.forms() {
             for pictures in drawn(&text) {
                 let at = format!("{}/{form}: {pictures:?}", case.name);
@@ -100,19 +98,18 @@ fn nothing_is_drawn_that_the_paste_does_not_name() {
 
 #[test]
 fn each_cause_has_the_disk_where_it_is() {
-    let cases = common::cases();
-    let of = |name: &str| {
-        let case = cases.iter().find(|case| case.name.starts_with(name)).unwrap();
-        drawn(&case.forms()[0].1).swap_remove(0)
-    };
+    let of = |name: &str| drawn(&case(&format!("recorded/{name}")).forms()[0].1).swap_remove(0);
     let now =
         |name| of(name).now.nodes.iter().map(|node| (node.state, node.disk.is_some())).collect::<Vec<_>>();
-    assert_eq!(now("42-class"), [(NodeState::Storage, false), (NodeState::Unscheduled, false)]);
-    assert_eq!(now("14-zone"), [(NodeState::Storage, true), (NodeState::Unscheduled, false)]);
-    assert_eq!(now("64-attach"), [(NodeState::Storage, true), (NodeState::Well, false)]);
-    assert_eq!(now("66-mount"), [(NodeState::Well, true)]);
-    assert_eq!(now("24-node-dead"), [(NodeState::Silent, true), (NodeState::Well, false)]);
-    assert!(of("24-node-dead").ways.iter().all(|way| !way.is_empty()));
+    assert_eq!(now("storage-class-missing"), [(NodeState::Storage, false), (NodeState::Unscheduled, false)]);
+    assert_eq!(now("zone-conflict"), [(NodeState::Storage, true), (NodeState::Unscheduled, false)]);
+    assert_eq!(now("attach-fails"), [(NodeState::Storage, true), (NodeState::Well, false)]);
+    assert_eq!(now("mountdevice-wrong-fs"), [(NodeState::Well, true)]);
+    assert_eq!(
+        now("node-dead-statefulset-terminating"),
+        [(NodeState::Silent, true), (NodeState::Well, false)]
+    );
+    assert!(of("node-dead-statefulset-terminating").ways.iter().all(|way| !way.is_empty()));
 }
 
 #[test]
@@ -130,7 +127,7 @@ fn a_link_holds_what_the_answer_rests_on_and_no_text_of_the_paste() {
 #[test]
 fn nearly_every_answer_fits_into_a_link_that_has_none_of_its_names() {
     let (mut missed, mut all) = (Vec::new(), 0);
-    for case in common::cases() {
+    for case in cases() {
         for (form, text, _) in case.forms() {
             // Pods, claims, nodes, classes and zones of the recorded cluster, marked.
             let own = ["web", "db", "node-a", "node-b", "node-d", "dsik", "zone-1", "data-"];

@@ -1,8 +1,6 @@
 //! How a diagnosis may change when the input grows.
 
-mod common;
-
-use common::{Case, cases, cases_in};
+use crate::support::{Case, all_cases, cases, fixture_files, is_full_run};
 use serde_json::json;
 use tsunagu_diagnose::{
     Action, Cause, DrainOptions, Ends, LocalizedAnswer, Verdict, answer, answer_about, what_if,
@@ -12,9 +10,14 @@ use tsunagu_words::Lang;
 
 const SECTIONS: [&str; 5] = ["get", "describe-pod", "describe-pvc", "events", "yaml"];
 
+/// Every input in a full run, and otherwise every fifth. Five is coprime to the number of forms of a case.
+fn sample<T>(inputs: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    inputs.into_iter().step_by(if is_full_run() { 1 } else { 5 })
+}
+
 /// Every form of every Kubernetes case, with a label.
 fn inputs() -> Vec<(String, String)> {
-    let all = ["tests/cases", "tests/invented", "tests/regressions"].into_iter().flat_map(cases_in);
+    let all = all_cases().into_iter();
     all.filter(|case| case.want["object"] != "etcd")
         .flat_map(|case| {
             case.forms().into_iter().map(move |(form, text, _)| (format!("{}/{form}", case.name), text))
@@ -80,7 +83,7 @@ fn unrelated_objects_do_not_change_a_diagnosis() {
         ("volumeattachment zz", "NAME  ATTACHER  PV  NODE  ATTACHED\nzz  zz.example  zz  zz  true"),
     ];
     let mut violations = Vec::new();
-    for (label, text) in inputs() {
+    for (label, text) in sample(inputs()) {
         for before in diagnoses(&[&text]) {
             for (command, table) in UNRELATED {
                 let changed = change(&before, &[&text, &format!("$ kubectl get {command}\n{table}")]);
@@ -113,8 +116,7 @@ fn neighbour(namespace: &str, node: &str) -> String {
 #[test]
 fn a_healthy_neighbour_changes_neither_a_diagnosis_nor_a_verdict() {
     let (mut violations, mut compared) = (Vec::new(), 0);
-    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/live")).expect("dumps") {
-        let path = file.expect("a dump").path();
+    for path in fixture_files("dumps") {
         let text = std::fs::read_to_string(&path).expect("a dump");
         let drain = |outputs: &[&str]| {
             let action = Action::Drain("node-a".into(), DrainOptions::default());
@@ -158,7 +160,7 @@ fn stale_events_do_not_change_a_diagnosis() {
         ("pvc", "ProvisioningSucceeded", "Successfully provisioned volume zz"),
     ];
     let mut violations = Vec::new();
-    for (label, text) in inputs().into_iter().filter(|(label, _)| !label.ends_with("/paste")) {
+    for (label, text) in sample(inputs()).filter(|(label, _)| !label.ends_with("/paste")) {
         for before in &diagnoses(&[&text]) {
             for (_, reason, message) in STALE.iter().filter(|(kind, ..)| before.object.starts_with(kind)) {
                 let event = format!("170m  Warning  {reason}  {}  {message}", before.object);
@@ -187,7 +189,7 @@ fn recorded(case: &Case, sections: &[&str]) -> tsunagu_kubectl::Situation {
 #[test]
 fn more_output_from_the_same_moment_never_makes_a_diagnosis_vaguer() {
     let mut violations = Vec::new();
-    for case in cases() {
+    for case in sample(cases()) {
         let verdict = |sections: &[&str]| {
             let one = answer_about(&recorded(&case, sections), &[case.want["object"].as_str()?], Lang::En)
                 .ok()?
@@ -218,7 +220,7 @@ fn more_output_from_the_same_moment_never_makes_a_diagnosis_vaguer() {
 #[test]
 fn output_that_is_in_the_input_is_not_requested() {
     let mut violations = Vec::new();
-    for case in cases() {
+    for case in sample(cases()) {
         for subset in subsets(&case) {
             let has = |section: &str, words: &str| {
                 subset.contains(&section) && case.section(section).is_some_and(|text| text.contains(words))
@@ -253,7 +255,7 @@ fn output_that_is_in_the_input_is_not_requested() {
 #[test]
 fn a_command_that_showed_nothing_new_is_not_requested_again() {
     let mut violations = Vec::new();
-    for (label, text) in inputs() {
+    for (label, text) in sample(inputs()) {
         let (mut text, mut run) = (session(&[&text]), Vec::new());
         for _ in 0..4 {
             for ask in answer(&read(&text), Lang::En).ask {

@@ -1,22 +1,24 @@
 //! What people had in the terminal, recorded on a real control plane or taken from public reports
-//! with other names, and what is right. `tests/cases/README.md` says how a file is made up.
-#![allow(dead_code, missing_docs, unreachable_pub, clippy::unwrap_used)]
+//! with other names, and what is right. `tests/fixtures/README.md` says how a file is made up.
 
 use serde_json::Value;
-use std::path::PathBuf;
+use std::fs;
+use std::path::{Path, PathBuf};
 use tsunagu_diagnose::{Answers, LocalizedAnswer, answer};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
-pub struct Case {
-    pub name: String,
-    pub want: Value,
+const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/fixtures");
+
+pub(crate) struct Case {
+    pub(crate) name: String,
+    pub(crate) want: Value,
     sections: Vec<(String, String)>,
 }
 
 /// How good an answer is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Verdict {
+pub(crate) enum Verdict {
     Right,
     /// It does not say, and names a command that settles it.
     Unknown,
@@ -26,18 +28,49 @@ pub enum Verdict {
     Wrong,
 }
 
-pub fn cases() -> Vec<Case> {
-    cases_in("tests/cases")
+/// Whether `TSUNAGU_FULL=1` asks for the exhaustive form of the slow tests.
+pub(crate) fn is_full_run() -> bool {
+    std::env::var_os("TSUNAGU_FULL").is_some_and(|value| value == "1")
 }
 
-pub fn cases_in(folder: &str) -> Vec<Case> {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(folder);
-    let mut files: Vec<PathBuf> =
-        std::fs::read_dir(folder).unwrap().map(|file| file.unwrap().path()).collect();
-    files.retain(|file| file.extension().is_some_and(|end| end == "txt"));
+/// The files of a folder below `tests/fixtures`, sorted by name.
+pub(crate) fn fixture_files(folder: &str) -> Vec<PathBuf> {
+    let entries = fs::read_dir(Path::new(FIXTURES).join(folder)).unwrap();
+    let mut files: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
+    files.retain(|file| file.extension().is_some_and(|extension| extension == "txt" || extension == "yaml"));
     files.sort();
-    let read = |file: &PathBuf| {
-        let text = std::fs::read_to_string(file).unwrap();
+    files
+}
+
+/// The contents of `tests/fixtures/dumps/{name}.yaml`.
+pub(crate) fn recorded_dump(name: &str) -> String {
+    fs::read_to_string(format!("{FIXTURES}/dumps/{name}.yaml")).unwrap()
+}
+
+/// The cases that come from real clusters: recordings and public reports.
+pub(crate) fn cases() -> Vec<Case> {
+    ["recorded", "reported"].into_iter().flat_map(cases_in).collect()
+}
+
+/// The cases of every folder.
+pub(crate) fn all_cases() -> Vec<Case> {
+    ["recorded", "reported", "synthetic", "regressions"].into_iter().flat_map(cases_in).collect()
+}
+
+/// The cases of one folder below `tests/fixtures`.
+pub(crate) fn cases_in(folder: &str) -> Vec<Case> {
+    fixture_files(folder).iter().map(|file| Case::load(file)).collect()
+}
+
+/// One case, such as `recorded/rolling-update`.
+pub(crate) fn case(name: &str) -> Case {
+    Case::load(Path::new(&format!("{FIXTURES}/{name}.txt")))
+}
+
+impl Case {
+    /// Reads a fixture file.
+    pub(crate) fn load(file: &Path) -> Case {
+        let text = fs::read_to_string(file).unwrap();
         let (head, rest) = text.split_once('\n').unwrap();
         let sections = rest.split("%% ").skip(1).map(|section| {
             let (name, text) = section.split_once('\n').unwrap();
@@ -48,17 +81,14 @@ pub fn cases_in(folder: &str) -> Vec<Case> {
             want: serde_json::from_str(head).unwrap(),
             sections: sections.collect(),
         }
-    };
-    files.iter().map(read).collect()
-}
+    }
 
-impl Case {
-    pub fn section(&self, name: &str) -> Option<&str> {
+    pub(crate) fn section(&self, name: &str) -> Option<&str> {
         Some(&self.sections.iter().find(|(known, _)| known == name)?.1)
     }
 
     /// What a person may have at hand: its name, the text, and whether it holds all that is needed.
-    pub fn forms(&self) -> Vec<(&'static str, String, bool)> {
+    pub(crate) fn forms(&self) -> Vec<(&'static str, String, bool)> {
         let all = ["get", "describe-pod", "describe-pvc", "events"];
         let forms: [(&str, &[&str], bool); 5] = [
             ("all", &all, true),
@@ -78,12 +108,12 @@ impl Case {
             .collect()
     }
 
-    pub fn judge(&self, text: &str, whole: bool) -> Verdict {
+    pub(crate) fn judge(&self, text: &str, whole: bool) -> Verdict {
         judge(&self.want, &answer(&read(text), Lang::En), whole)
     }
 
     /// The answer about the object that waits.
-    pub fn about<'a>(&self, answers: &'a Answers) -> Option<&'a LocalizedAnswer> {
+    pub(crate) fn about<'a>(&self, answers: &'a Answers) -> Option<&'a LocalizedAnswer> {
         answers
             .answers
             .iter()
@@ -95,7 +125,7 @@ fn last(object: &str) -> &str {
     object.rsplit('/').next().unwrap()
 }
 
-pub fn judge(want: &Value, got: &Answers, whole: bool) -> Verdict {
+pub(crate) fn judge(want: &Value, got: &Answers, whole: bool) -> Verdict {
     let got = serde_json::to_value(got).unwrap();
     let (object, ends, cause) = (want["object"].as_str().unwrap(), &want["ends"], &want["cause"]);
     let all = got["answers"].as_array().unwrap();

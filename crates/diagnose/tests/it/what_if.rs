@@ -1,6 +1,6 @@
 //! Verdicts of `what-if`, on dumps from a real control plane and on variations of a two-node cluster.
-#![allow(clippy::unwrap_used)]
 
+use crate::support::recorded_dump;
 use serde_json::{Value, json};
 use tsunagu_diagnose::{Action, DrainOptions, Ends, Runs, Verdict, WhatIf, waits, what_if};
 use tsunagu_kubectl::observed::Kind;
@@ -283,18 +283,15 @@ fn nothing_that_keeps_a_pod_from_the_only_other_node_is_overlooked() {
     assert_eq!(changes.map(drained), [[Runs::Never]; 5]);
 }
 
-fn recorded(case: &str) -> String {
-    std::fs::read_to_string(format!("{}/tests/live/{case}.yaml", env!("CARGO_MANIFEST_DIR"))).unwrap()
-}
-
 #[test]
 fn verdicts_match_what_happened_on_a_real_control_plane() {
-    let ask =
-        |case: &str, action| what_if(&read(&recorded(&format!("whatif-{case}"))), &action, Lang::En).unwrap();
+    let ask = |case: &str, action| {
+        what_if(&read(&recorded_dump(&format!("what-if-{case}"))), &action, Lang::En).unwrap()
+    };
     for (case, reason) in [
-        ("bare-pod-no-claim", "no controller: shop10/tool"),
-        ("claim-terminating", "pv/pvc-9d7053cd"),
-        ("claim-terminating", "new, empty volume"),
+        ("bare-pod-no-pvc", "no controller: shop10/tool"),
+        ("pvc-terminating", "pv/pvc-9d7053cd"),
+        ("pvc-terminating", "new, empty volume"),
         ("emptydir", "--delete-emptydir-data"),
         ("pdb-blocks", "PodDisruptionBudget db blocks"),
         ("pod-affinity", "pod affinity"),
@@ -305,14 +302,14 @@ fn verdicts_match_what_happened_on_a_real_control_plane() {
     ] {
         assert_verdict(ask(case, drain_of("node-a")), Verdict::Unsafe, reason);
     }
-    let scaled = ask("scale-down-deletes-claim", scale("shop24", 1));
+    let scaled = ask("scale-down-deletes-pvc", scale("shop24", 1));
     assert_eq!(scaled.deletes, ["pv/pvc-7d922eee-1a37-4ec2-81bf-8aa19ac3512e"]);
     assert!(
         scaled.protect[0].starts_with("kubectl patch pv pvc-7d922eee")
             && scaled.protect[0].contains("Retain")
     );
     assert_verdict(scaled, Verdict::Unsafe, "data would be lost");
-    assert_verdict(ask("scale-down-deletes-claim", scale("shop24", 3)), Verdict::Safe, "db-2");
+    assert_verdict(ask("scale-down-deletes-pvc", scale("shop24", 3)), Verdict::Safe, "db-2");
     assert_verdict(ask("safe-lose-share", Action::LoseNode("node-a".into())), Verdict::Safe, "web");
     assert_verdict(ask("safe-pdb-allows", drain_of("node-a")), Verdict::Safe, "web");
     assert_verdict(ask("safe-statefulset-daemonset", drain_of("node-a")), Verdict::Safe, "db-0");
@@ -656,7 +653,7 @@ fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
     let kinds = "po,pvc,pv,no,volumeattachments,sc,csinodes,csidrivers,deploy,rs,sts,pdb,quota,limits";
     for (scope, verdict) in [("-n shop7", Verdict::Unknown), ("", Verdict::Unknown), ("-A", Verdict::Safe)] {
         let input =
-            format!("$ kubectl get {kinds} {scope} -o yaml\n{}", recorded("whatif-one-namespace-dump"));
+            format!("$ kubectl get {kinds} {scope} -o yaml\n{}", recorded_dump("what-if-one-namespace-dump"));
         let reason = if verdict == Verdict::Safe { "db-0" } else { "only namespace shop7" };
         assert_verdict(what_if(&read(&input), &drain_of("node-a"), Lang::En).unwrap(), verdict, reason);
     }
@@ -664,7 +661,7 @@ fn a_command_line_without_all_namespaces_marks_a_partial_dump() {
 
 #[test]
 fn a_scale_down_names_the_retained_pvs_that_lose_their_pvc() {
-    let input = recorded("whatif-scale-down-deletes-claim")
+    let input = recorded_dump("what-if-scale-down-deletes-pvc")
         .replace("persistentVolumeReclaimPolicy: Delete", "persistentVolumeReclaimPolicy: Retain");
     let found = what_if(&read(&input), &scale("shop24", 1), Lang::En).unwrap();
     assert_verdict(found, Verdict::Safe, "their PVCs are deleted: pvc-7d922eee");
@@ -806,7 +803,7 @@ fn a_statefulset_pod_comes_back_with_its_name_label() {
 
 #[test]
 fn a_scale_up_is_not_promised_with_allowed_topologies_of_several_keys() {
-    let input = recorded("whatif-scale-down-deletes-claim").replace(
+    let input = recorded_dump("what-if-scale-down-deletes-pvc").replace(
         "\n  kind: StorageClass\n",
         "\n  kind: StorageClass\n  allowedTopologies:\n  - matchLabelExpressions:\n    \
          - {key: topology.kubernetes.io/zone, values: [zone-1]}\n    - {key: pool, values: [fast]}\n",

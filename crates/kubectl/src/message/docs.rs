@@ -1,8 +1,9 @@
 //! Makes the tables of `docs/messages.md`; what stands above them is written by hand.
 
 use super::patterns::{EVENT_REASONS, FAULTS, Form, MESSAGES, REASONS};
+use expect_test::expect_file;
 use std::fmt::Debug;
-use std::{env, fs};
+use std::fs;
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/messages.md");
 const MARK: &str = "<!-- The rest is made from patterns.rs. -->\n";
@@ -49,12 +50,5 @@ fn it_has_the_present_tables() {
         &table("Why the scheduler leaves a node out", "Reason", REASONS),
     ]
     .concat();
-    if env::var_os("TSUNAGU_BLESS").is_some() {
-        fs::write(FILE, text).expect("it can be written");
-    } else {
-        assert!(
-            known == text,
-            "docs/messages.md is old: TSUNAGU_BLESS=1 cargo test -p tsunagu-kubectl --lib"
-        );
-    }
+    expect_file![FILE].assert_eq(&text);
 }
