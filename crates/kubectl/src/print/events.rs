@@ -3,7 +3,7 @@
 //! Source: kubernetes v1.36 `pkg/controller/volume`, `pkg/scheduler`, `pkg/kubelet/events`,
 //! external-provisioner, and the events of a real control plane (1.34).
 
-use super::date;
+use super::format::date;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use tsunagu_model::cluster::{ClaimId, Event, Pod, PodId, Rule, VolumeId, What, World};

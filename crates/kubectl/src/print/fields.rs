@@ -1,0 +1,79 @@
+//! The field values that several output formats share.
+
+use crate::observed::AccessModes;
+use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Pod, Volume};
+use tsunagu_model::cluster::{Condition, Modes, PodPhase, VolumePhase};
+use tsunagu_model::time::Millis;
+
+/// `terminationGracePeriodSeconds`
+pub(super) const GRACE: Millis = Millis::secs(30);
+
+/// As `kubectl get` shortens them.
+pub(super) fn short(modes: Modes) -> String {
+    AccessModes::of(modes.iter()).to_string()
+}
+
+/// Whether its container was last reported as running: of a silent node nothing newer is heard.
+pub(super) fn running(pod: &Pod) -> bool {
+    pod.phase == PodPhase::Running
+}
+
+/// `status.phase`
+pub(super) const fn phase(pod: &Pod) -> &'static str {
+    match pod.phase {
+        PodPhase::Pending => "Pending",
+        PodPhase::Running | PodPhase::Stopped => "Running",
+        PodPhase::Succeeded => "Succeeded",
+        PodPhase::Failed => "Failed",
+    }
+}
+
+/// The column STATUS.
+pub(super) const fn status(pod: &Pod) -> &'static str {
+    match pod.phase {
+        _ if pod.deleted.is_some() => "Terminating",
+        PodPhase::Pending if pod.node.is_some() => "ContainerCreating",
+        PodPhase::Succeeded => "Completed",
+        PodPhase::Failed => "Error",
+        _ => phase(pod),
+    }
+}
+
+pub(super) const fn claim_phase(claim: &Claim) -> &'static str {
+    match claim.phase {
+        ClaimPhase::Pending => "Pending",
+        ClaimPhase::Bound => "Bound",
+        ClaimPhase::Lost => "Lost",
+    }
+}
+
+pub(super) const fn claim_status(claim: &Claim) -> &'static str {
+    if claim.deleted.is_some() { "Terminating" } else { claim_phase(claim) }
+}
+
+pub(super) const fn volume_phase(volume: &Volume) -> &'static str {
+    match volume.phase {
+        VolumePhase::Available => "Available",
+        VolumePhase::Bound => "Bound",
+        VolumePhase::Released => "Released",
+        VolumePhase::Failed | VolumePhase::Deleted => "Failed",
+    }
+}
+
+pub(super) fn attachment_name(one: &Attachment) -> String {
+    format!("csi-{}-{}", one.volume, one.node)
+}
+
+/// Type and message of the condition of a claim that grows.
+pub(super) fn condition(claim: &Claim) -> Option<(&'static str, &'static str)> {
+    if claim.node_resize.is_some() {
+        return Some((
+            Condition::FileSystemResizePending.as_str(),
+            "Waiting for user to (re-)start a pod to finish file system resize of volume on node.",
+        ));
+    }
+    Some((
+        Condition::ControllerResizeError.as_str(),
+        claim.refused.filter(|_| claim.phase == ClaimPhase::Bound)?.as_str(),
+    ))
+}
