@@ -74,6 +74,4 @@ impl Kubectl {
             false => ("ReplicaSet", format!("{}-5d7fd556{:02}", owner.workload, owner.revision)),
         })
     }
-
 }
-

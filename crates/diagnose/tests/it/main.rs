@@ -15,3 +15,4 @@ mod redaction;
 mod snapshots;
 mod support;
 mod what_if;
+mod yaml;

@@ -37,7 +37,7 @@ pub(crate) fn is_full_run() -> bool {
 pub(crate) fn fixture_files(folder: &str) -> Vec<PathBuf> {
     let entries = fs::read_dir(Path::new(FIXTURES).join(folder)).unwrap();
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
-    files.retain(|file| file.extension().is_some_and(|extension| extension == "txt" || extension == "yaml"));
+    files.retain(|file| !file.file_name().unwrap().to_string_lossy().starts_with('.'));
     files.sort();
     files
 }

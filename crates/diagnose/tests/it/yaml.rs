@@ -1,6 +1,6 @@
-//! The files in `yaml/` are valid spellings of the same manifests: a PVC that names a PV which is too small.
-#![allow(clippy::unwrap_used)]
+//! The files in `fixtures/yaml` are valid spellings of the same manifests: a PVC that names a PV which is too small.
 
+use crate::support::fixture_files;
 use std::fs;
 use tsunagu_diagnose::{Cause, Ends, answer};
 use tsunagu_kubectl::read;
@@ -8,10 +8,10 @@ use tsunagu_words::Lang;
 
 #[test]
 fn every_spelling_gives_the_same_diagnosis() {
-    let files = Vec::from_iter(fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/yaml")).unwrap());
+    let files = fixture_files("yaml");
     assert_eq!(files.len(), 25);
     for file in files {
-        let text = fs::read_to_string(file.unwrap().path()).unwrap();
+        let text = fs::read_to_string(file).unwrap();
         let manifests = text.trim_start_matches('\u{feff}');
         let surrounded = format!("This is what I applied:\n{manifests}$ kubectl apply -f pvc.yaml\n");
         for input in [&text, &surrounded] {
