@@ -74,14 +74,17 @@ pub fn story(bytes: &[u8]) {
     let story = match Story::read("-", bytes) {
         Ok(story) => story,
         Err(bad) => {
-            assert!((1..=most).contains(&bad.at.line) && bad.at.column > 0, "{bad}: there are {most} lines");
+            assert!(
+                (1..=most).contains(&bad.location.line) && bad.location.column > 0,
+                "{bad}: there are {most} lines"
+            );
             return;
         }
     };
     match (story.run(Lang::En), story.run(Lang::Ja)) {
         (Ok(en), Ok(ja)) => {
             assert!(en.checks().eq(ja.checks()), "what holds depends on the language");
-            assert_eq!(en.failures().count() == 0, en.holds());
+            assert_eq!(en.failures().count() == 0, en.passed());
             if let Some(script) = volume::script(&story) {
                 comes_back(&script.expect("what can be run can be written"));
             }

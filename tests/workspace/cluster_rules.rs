@@ -173,9 +173,9 @@ fn stories_are_told_with_names() {
     for (file, lang) in files.iter().flat_map(|file| Lang::ALL.map(|lang| (file, lang))) {
         let text = fs::read_to_string(file).unwrap();
         let report = Story::read("story.yaml", text.as_bytes()).unwrap().run(lang).unwrap();
-        for step in report.opening.iter().chain(&report.steps) {
+        for step in report.setup.iter().chain(&report.steps) {
             step.events.iter().chain(&step.state).for_each(|told| says_something(told, lang));
-            step.refusal.iter().for_each(|refused| says_something(&refused.sentence, lang));
+            step.rejection.iter().for_each(|refused| says_something(&refused.message, lang));
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::input::{self, InputError};
 use crate::output::{BOLD, CYAN, DIM, GREEN, Output, RED};
 use anstyle::Style;
 use std::path::Path;
-use tsunagu_story::{Line, Look};
+use tsunagu_story::{Line, LineKind};
 use tsunagu_words::Lang;
 use tsunagu_words::explain::Head;
 
@@ -12,7 +12,7 @@ use tsunagu_words::explain::Head;
 pub(crate) fn explain(file: &Path, lang: Lang, show_time: bool) -> Result<Output, InputError> {
     let report = input::read_story(file)?.run(lang)?;
     let lines = report.explain(lang);
-    let visible = lines.iter().filter(|line| show_time || line.head != Head::Time.text(lang));
+    let visible = lines.iter().filter(|line| show_time || line.label != Head::Time.text(lang));
     Ok(Output::success(visible.map(|line| render(line, lang)).collect()))
 }
 
@@ -23,19 +23,19 @@ fn render(line: &Line, lang: Lang) -> String {
         Some((first, rest)) => format!("{style}{first}{style:#} {rest}"),
         None => styled(style),
     };
-    let body = match line.look {
-        Look::Title => styled(BOLD),
-        Look::About | Look::Quiet => styled(DIM),
-        Look::Part => format!("\n{}", styled(BOLD)),
-        Look::Held => format!("\n{}", styled(GREEN)),
-        Look::Failed => format!("\n{}", styled(RED)),
-        Look::Plain => text.clone(),
-        Look::Named => first_word_styled(CYAN),
-        Look::Good => first_word_styled(GREEN),
-        Look::Bad => styled(RED),
+    let body = match line.kind {
+        LineKind::Title => styled(BOLD),
+        LineKind::Note => styled(DIM),
+        LineKind::Heading => format!("\n{}", styled(BOLD)),
+        LineKind::SummaryPassed => format!("\n{}", styled(GREEN)),
+        LineKind::SummaryFailed => format!("\n{}", styled(RED)),
+        LineKind::Plain => text.clone(),
+        LineKind::Rule => first_word_styled(CYAN),
+        LineKind::Success => first_word_styled(GREEN),
+        LineKind::Failure => styled(RED),
     };
-    match (line.head, line.look) {
-        ("", Look::Plain) => format!("   {body}\n"),
+    match (line.label, line.kind) {
+        ("", LineKind::Plain) => format!("   {body}\n"),
         ("", _) => format!("{body}\n"),
         (label, _) => {
             // Padding counts characters, and Japanese characters are two columns wide.

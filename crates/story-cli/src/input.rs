@@ -4,14 +4,14 @@ use std::fmt;
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
-use tsunagu_story::{Bad, Place, Story, bounds};
+use tsunagu_story::{Error, Location, Story, limits};
 
 /// An input that is unreadable or is not a valid story.
 #[derive(Debug)]
 pub(crate) struct InputError {
     pub(crate) file: String,
     /// `None` if the error concerns the whole file.
-    pub(crate) location: Option<Place>,
+    pub(crate) location: Option<Location>,
     pub(crate) message: String,
 }
 
@@ -21,9 +21,9 @@ impl InputError {
     }
 }
 
-impl From<Bad> for InputError {
-    fn from(error: Bad) -> InputError {
-        InputError { file: error.file, location: Some(error.at), message: error.why }
+impl From<Error> for InputError {
+    fn from(error: Error) -> InputError {
+        InputError { file: error.file, location: Some(error.location), message: error.message }
     }
 }
 
@@ -50,7 +50,7 @@ pub(crate) fn read_story(path: &Path) -> Result<Story, InputError> {
 /// Reads at most one byte more than the size limit, so that an endless pipe is rejected.
 fn read_limited(reader: impl Read) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    reader.take(bounds::BYTES as u64 + 1).read_to_end(&mut bytes)?;
+    reader.take(limits::MAX_BYTES as u64 + 1).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 

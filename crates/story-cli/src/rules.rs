@@ -3,7 +3,7 @@
 use crate::output::{BOLD, CYAN, DIM, Output};
 use serde_json::{Value, json};
 use std::fmt::Write;
-use tsunagu_story::{Entry, MODELS};
+use tsunagu_story::{MODELS, ModelInfo};
 use tsunagu_words::{Lang, Listing};
 
 /// Lists the rules of `model`, or of all models.
@@ -12,29 +12,29 @@ pub(crate) fn list(model: Option<&str>, lang: Lang, as_json: bool) -> Output {
     Output::success(if as_json { render_json(models, lang) } else { render_text(models, lang) })
 }
 
-fn render_text<'m>(models: impl Iterator<Item = &'m Entry>, lang: Lang) -> String {
+fn render_text<'m>(models: impl Iterator<Item = &'m ModelInfo>, lang: Lang) -> String {
     let mut text = String::new();
     for model in models {
         let gap = if text.is_empty() { "" } else { "\n" };
         let _ = writeln!(text, "{gap}{BOLD}{}{BOLD:#}  {}", model.name, Listing::RulesLead.text(lang));
         for rule in model.rules(lang) {
             let _ = writeln!(text, "\n{:>3}. {CYAN}{}{CYAN:#}", rule.precedence, rule.slug);
-            let _ = writeln!(text, "     {}", rule.sentence);
-            let _ = writeln!(text, "     {DIM}{}, {}{DIM:#}", rule.document, rule.place);
+            let _ = writeln!(text, "     {}", rule.description);
+            let _ = writeln!(text, "     {DIM}{}, {}{DIM:#}", rule.source.document, rule.source.place);
         }
     }
     text
 }
 
-fn render_json<'m>(models: impl Iterator<Item = &'m Entry>, lang: Lang) -> String {
+fn render_json<'m>(models: impl Iterator<Item = &'m ModelInfo>, lang: Lang) -> String {
     let rules = models.flat_map(|model| {
         model.rules(lang).into_iter().map(|rule| {
             json!({
                 "model": model.name,
                 "slug": rule.slug,
                 "precedence": rule.precedence,
-                "sentence": rule.sentence,
-                "source": { "document": rule.document, "place": rule.place },
+                "sentence": rule.description,
+                "source": { "document": rule.source.document, "place": rule.source.place },
             })
         })
     });

@@ -25,7 +25,7 @@ pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Output {
         }
     }
     let stdout = if as_json { render_json(&reports, &errors) } else { render_text(&reports, &errors) };
-    Output::from_run(stdout, reports.iter().all(Report::holds), &errors)
+    Output::from_run(stdout, reports.iter().all(Report::passed), &errors)
 }
 
 /// Returns the total numbers of passed and failed expectations.
@@ -69,14 +69,14 @@ fn render_json(reports: &[Report], errors: &[InputError]) -> String {
 
 fn report_json(report: &Report) -> Value {
     let (passed, failed) = report.count();
-    let failures = report.checks().filter(|check| !check.holds).map(|check| {
+    let failures = report.checks().filter(|check| !check.passed).map(|check| {
         json!({
             "step": check.step,
-            "line": check.at.line,
-            "column": check.at.column,
+            "line": check.location.line,
+            "column": check.location.column,
             "path": check.path,
             "expected": check.expected,
-            "seen": check.seen,
+            "seen": check.actual,
         })
     });
     json!({

@@ -96,7 +96,7 @@ impl Script {
         let in_full = report.checks().any(|check| field(&check.path) == "multiAttachShown");
         let waits = waits(&timelines, in_full);
         let script =
-            Script { file: story.file.clone(), given: report.opening.len(), timelines, waits, needs, flags };
+            Script { file: story.file.clone(), given: report.setup.len(), timelines, waits, needs, flags };
         if script.length() > longest {
             let [takes, limit] = [script.length(), longest].map(|time| time.as_secs().div_ceil(60));
             return Err(Unplayable(format!("it takes {takes} min, and the limit is {limit}")));

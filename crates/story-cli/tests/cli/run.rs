@@ -32,7 +32,7 @@ fn failed_expectation_is_located_and_exits_with_1() {
     assert_eq!(
         output.stdout,
         "<stdin>:10:23: step 2, attach {claim: data, node: node-b}: \
-         outcome: expected ok, seen attached-elsewhere\n\
+         outcome: expected ok, got attached-elsewhere\n\
          1 story, 1 expectation passed, 1 failed\n"
     );
 }

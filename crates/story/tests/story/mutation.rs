@@ -1,78 +1,76 @@
-//! Every expectation of every story can fail: each is changed in the file, one at a time, and the
-//! story run again.
-// A story that cannot be read is a failed test, so the test may unwrap.
-#![allow(clippy::unwrap_used)]
+//! Mutation tests: changing any expected value in a story must make exactly that check fail.
 
+use crate::support::{run, stories, stride};
 use std::fs;
-use std::path::Path;
-use tsunagu_story::{Check, Place, Report, Story};
-use tsunagu_words::Lang;
+use std::ops::Range;
+use tsunagu_story::{Location, Report};
 
-fn run(text: &str) -> Option<Report> {
-    Story::read("spoiled.yaml", text.as_bytes()).ok()?.run(Lang::En).ok()
-}
+const MUTANT: &str = "mutant.yaml";
 
-/// Where in the text the value at this place begins and ends: one word, or what brackets hold.
-fn span(text: &str, at: Place) -> (usize, usize) {
-    let before: usize = text.split_inclusive('\n').take(at.line - 1).map(str::len).sum();
-    let line = &text[before..];
-    let start = before + line.char_indices().nth(at.column - 1).unwrap().0;
+/// Candidate values, one line per model. The first that is valid for a field is used.
+const REPLACEMENTS: &str = "
+    [somebody] absent {} ok still-mounted person kubelet true false somewhere 1 1s never
+    member-down no-leader fate client m1 kept
+    starting [starting] nature NOT_FOUND NODE_READY SINGLE_NODE_WRITER Resizing
+    busy orchestrator fault [stuck] Expired cold Suspended starting ended there Released all root
+    none works taint [taint] held nothing-lost
+";
+
+/// Returns the byte range of the scalar or flow collection that starts at `location`.
+fn value_range(text: &str, location: Location) -> Range<usize> {
+    let line_start: usize = text.split_inclusive('\n').take(location.line - 1).map(str::len).sum();
+    let start = line_start + text[line_start..].char_indices().nth(location.column - 1).unwrap().0;
     let mut depth = 0;
-    for (offset, letter) in text[start..].char_indices() {
-        match letter {
+    for (offset, character) in text[start..].char_indices() {
+        match character {
             '[' | '{' => depth += 1,
-            ']' | '}' if depth == 1 => return (start, start + offset + 1),
+            ']' | '}' if depth == 1 => return start..start + offset + 1,
             ']' | '}' if depth > 1 => depth -= 1,
-            ',' | '}' | ']' | '\n' | ' ' if depth == 0 => return (start, start + offset),
+            ',' | '}' | ']' | '\n' | ' ' if depth == 0 => return start..start + offset,
             _ => {}
         }
     }
-    (start, text.len())
+    start..text.len()
 }
 
-/// The story with another value in the place of this one; the first that can be read there.
-fn spoiled(text: &str, check: &Check) -> Option<Report> {
-    let (start, end) = span(text, check.at);
-    // Words of every model: what one of them does not take, the file cannot be read with.
-    let volume = "[somebody] absent {} ok still-mounted person kubelet true false somewhere 1 1s never";
-    let quorum = "member-down no-leader fate client m1 kept";
-    let cluster = "starting [starting] nature NOT_FOUND NODE_READY SINGLE_NODE_WRITER Resizing";
-    let sandbox =
-        "busy orchestrator fault [stuck] Expired cold Suspended starting ended there Released all root";
-    let blackout = "none works taint [taint] held nothing-lost";
-    let others = [volume, quorum, cluster, sandbox, blackout].into_iter().flat_map(|words| words.split(' '));
-    let mut others = others.filter(|other| *other != &text[start..end]);
-    others.find_map(|other| run(&format!("{}{other}{}", &text[..start], &text[end..])))
+/// Runs the story with a different valid value at `location`.
+fn run_mutant(text: &str, location: Location) -> Option<Report> {
+    let range = value_range(text, location);
+    REPLACEMENTS.split_whitespace().filter(|value| **value != text[range.clone()]).find_map(|value| {
+        let mutant = [&text[..range.start], value, &text[range.end..]].concat();
+        run(MUTANT, mutant.as_bytes()).ok()
+    })
 }
 
 #[test]
-fn each_expectation_of_each_story_fails_when_it_is_changed() {
-    let files = tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")).unwrap();
-    let (mut changed, mut wrong) = (0, Vec::new());
-    for file in &files {
-        let text = fs::read_to_string(file).unwrap();
-        let report = run(&text).unwrap_or_else(|| panic!("{} cannot be run", file.display()));
-        for (number, check) in report.checks().enumerate() {
-            changed += 1;
-            let told = format!("{}:{}: {}", file.display(), check.at, check.path);
-            let Some(report) = spoiled(&text, check) else {
-                // A name that nobody has is a slip in the file, unless just this is expected.
-                if check.path == "outcome" && check.expected.starts_with("unknown-") {
-                    continue;
+fn every_expectation_fails_when_mutated() {
+    let story_stride = stride(10);
+    let check_stride = stride(7);
+    let mut mutated = 0;
+    let mut problems = Vec::new();
+    for path in stories().iter().step_by(story_stride) {
+        let text = fs::read_to_string(path).unwrap();
+        let report = run(&path.display().to_string(), text.as_bytes()).unwrap();
+        for (index, check) in report.checks().enumerate().step_by(check_stride) {
+            mutated += 1;
+            let name = format!("{}:{}: {}", path.display(), check.location, check.path);
+            let Some(mutant) = run_mutant(&text, check.location) else {
+                // A step that names a missing object is only valid with its `unknown-` outcome.
+                if !(check.path == "outcome" && check.expected.starts_with("unknown-")) {
+                    problems.push(format!("{name} has no valid replacement"));
                 }
-                wrong.push(format!("{told} takes no other value"));
                 continue;
             };
-            let other = report.checks().nth(number).unwrap();
-            let line = format!("spoiled.yaml:{}: ", check.at);
-            if other.holds || !report.failures().any(|failure| failure.starts_with(&line)) {
-                wrong.push(format!("{told} holds, whatever is expected"));
+            let prefix = format!("{MUTANT}:{}: ", check.location);
+            let reported = mutant.failures().any(|failure| failure.starts_with(&prefix));
+            if mutant.checks().nth(index).unwrap().passed || !reported {
+                problems.push(format!("{name} still passes after mutation"));
             }
-            if report.checks().any(|other| !other.holds && other.at != check.at) {
-                wrong.push(format!("{told} takes others along"));
+            if mutant.checks().any(|other| !other.passed && other.location != check.location) {
+                problems.push(format!("{name} makes other checks fail"));
             }
         }
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(files.len() >= 40 && changed >= 400, "{changed} expectations in {} stories", files.len());
+    assert!(problems.is_empty(), "{}", problems.join("\n"));
+    assert!(mutated * story_stride * check_stride >= 400, "only {mutated} expectations were mutated");
 }

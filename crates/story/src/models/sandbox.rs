@@ -1,0 +1,285 @@
+//! The adapter for [`tsunagu_model::sandbox`].
+
+mod facts;
+mod input;
+
+use crate::error::Result;
+use crate::expect::Fact;
+use crate::format::{Keyword, NameRef, Names};
+use crate::runner::{self, Aliases, ModelAdapter, Narrator, RuleInfo};
+use crate::yaml::Spanned;
+use input::{Action, Given};
+use tsunagu_model::Model;
+use tsunagu_model::place::NodeId;
+use tsunagu_model::sandbox::{
+    Access, Cascade, ClaimId, ClaimSpec, Command, Mark, Mode, Node, PodId, Pool, Propagation, Rule, Runtime,
+    SandboxId, Setup, Shutdown, Storage, Strategy, Target, Template, VolumeId, VolumeSpec, World,
+};
+use tsunagu_words::{Lang, sandbox as words};
+
+/// The limit for the replicas of a pool and the files of a volume.
+const MAX_COUNT: u32 = 1_000_000;
+
+pub(crate) struct Adapter;
+
+type Context<'a> = runner::Context<'a, Adapter>;
+
+impl ModelAdapter for Adapter {
+    type World = World;
+    type Given = Given;
+    type Action = Action;
+    type Facts = facts::Facts;
+    type AliasId = ();
+
+    const NAME: &'static str = "sandbox";
+    /// In the order of the simulator's `Actor` enum.
+    const ACTORS: &'static [&'static str] = &[
+        "everybody",
+        "person",
+        "orchestrator",
+        "agent",
+        "fault",
+        "provisioner",
+        "claim-controller",
+        "pool-controller",
+        "sandbox-controller",
+        "scheduler",
+        "kubelet",
+        "garbage-collector",
+    ];
+    const NARRATOR: Narrator<World> = Narrator {
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
+        actor: |command, lang| words::actor(command.actor(), lang),
+        event: words::event,
+        rejection: words::refusal,
+        state: describe_claims_and_damage,
+    };
+
+    fn declare_names(given: &Given, actions: &[&Action], names: &mut Names) -> Result<()> {
+        for action in actions {
+            if let Action::Claim(claim) = action {
+                names.declare("claim", &claim.name);
+            }
+        }
+        names.declare_unique("node", given.nodes.iter().map(|node| &node.name))
+    }
+
+    fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
+        let mut template = Template::LATE;
+        if let Some(changes) = &given.template {
+            template = edit_template(template, changes);
+            if template.runtime == Runtime::Gvisor && template.propagation == Propagation::Bidirectional {
+                return Err(changes
+                    .location
+                    .error("gVisor does not support `Bidirectional` mount propagation"));
+            }
+        }
+        let nodes = given.nodes.iter().map(|node| Node {
+            daemon: node.daemon.unwrap_or(true),
+            shared: node.shared_mounts.unwrap_or(true),
+            ..Node::new(node.name.get())
+        });
+        let mut world = World::new(Setup {
+            nodes: nodes.collect(),
+            template,
+            pool: Pool {
+                name: given.pool.name.get(),
+                replicas: bounded(given.pool.replicas.as_ref(), 1)?,
+                strategy: Keyword::or(given.pool.update_strategy, Strategy::OnReplenish),
+                exists: true,
+            },
+            storage: Storage {
+                up: true,
+                squash: given.storage.root_squash,
+                access: Keyword::or(given.storage.mount, Access::Nfs),
+            },
+        });
+        world.settled();
+        for guard in given.passed.iter() {
+            // This command is never rejected.
+            let _ = world.apply(&Command::Pass { guard: guard.0, past: true });
+        }
+        Ok(world)
+    }
+
+    fn command(action: &Action, context: &Context<'_>) -> Result<Command> {
+        let world = context.world;
+        let claim_id = |name| resolve_claim(context, name);
+        let node_id = |name| resolve_node(context, name);
+        let pod_id = |name| resolve_pod(context, name);
+        let sandbox_id = |name| resolve_sandbox(context, name);
+        let volume_id = |name| resolve_volume(context, name);
+        Ok(match action {
+            Action::Pass { guard } => Command::Pass { guard: guard.0, past: true },
+            Action::Heed { guard } => Command::Pass { guard: guard.0, past: false },
+            Action::Settle {} => Command::Settle,
+            Action::EditTemplate(changes) => {
+                Command::EditTemplate { template: edit_template(*world.template(), changes) }
+            }
+            Action::EditPool { replicas, update_strategy } => Command::EditPool {
+                replicas: bounded(replicas.as_ref(), world.pool().replicas)?,
+                strategy: Keyword::or(*update_strategy, world.pool().strategy),
+            },
+            Action::DeletePool {} => Command::DeletePool,
+            Action::Claim(claim) => Command::Claim { spec: claim_spec(claim) },
+            Action::Provision(volume) => Command::Provision { spec: volume_spec(volume)? },
+            Action::Select { claim, volume } => {
+                Command::Select { claim: claim_id(claim)?, volume: volume_id(volume)? }
+            }
+            Action::Protect { pod } => Command::Protect { pod: pod_id(pod)? },
+            Action::Bind { pod, volume, mode, target } => Command::Bind {
+                pod: pod_id(pod)?,
+                volume: volume_id(volume)?,
+                mode: Keyword::or(*mode, Mode::ReadWrite),
+                target: Keyword::or(*target, Target::Subdirectory),
+            },
+            Action::Signal { pod, into } => {
+                Command::Signal { pod: pod_id(pod)?, mark: Keyword::or(*into, Mark::Directory) }
+            }
+            Action::Verify { pod } => Command::Verify { pod: pod_id(pod)? },
+            Action::DeleteClaim { claim, cascade } => Command::DeleteClaim {
+                claim: claim_id(claim)?,
+                cascade: Keyword::or(*cascade, Cascade::Background),
+            },
+            Action::StopAgent { pod } => Command::StopAgent { pod: pod_id(pod)? },
+            Action::Unbind { pod, lazy } => Command::Unbind { pod: pod_id(pod)?, lazy: *lazy },
+            Action::Release { claim } => Command::Release { claim: claim_id(claim)? },
+            Action::ReleasePod { pod } => Command::ReleasePod { pod: pod_id(pod)? },
+            Action::DeleteVolume { volume } => Command::DeleteVolume { volume: volume_id(volume)? },
+            Action::Write { pod } => Command::Write { pod: pod_id(pod)? },
+            Action::RemoveFiles { pod } => Command::RemoveFiles { pod: pod_id(pod)? },
+            Action::Tamper { pod, how } => Command::Tamper { pod: pod_id(pod)?, how: how.0 },
+            Action::UnmountInside { pod } => Command::UnmountInside { pod: pod_id(pod)? },
+            Action::Suspend { sandbox } => Command::Suspend { sandbox: sandbox_id(sandbox)? },
+            Action::Resume { sandbox } => Command::Resume { sandbox: sandbox_id(sandbox)? },
+            Action::ExpireSandbox { sandbox } => Command::ExpireSandbox { sandbox: sandbox_id(sandbox)? },
+            Action::DeleteSandbox { sandbox } => Command::DeleteSandbox { sandbox: sandbox_id(sandbox)? },
+            Action::ExpireClaim { claim } => Command::ExpireClaim { claim: claim_id(claim)? },
+            Action::DeletePod { pod, force } => Command::DeletePod { pod: pod_id(pod)?, force: *force },
+            Action::Drain { node } => Command::Drain { node: node_id(node)? },
+            Action::Evict { pod } => Command::Evict { pod: pod_id(pod)? },
+            Action::Restart { pod } => Command::Restart { pod: pod_id(pod)? },
+            Action::Kill { node } => Command::Kill { node: node_id(node)? },
+            Action::CutOff { node } => Command::CutOff { node: node_id(node)? },
+            Action::Revive { node } => Command::Revive { node: node_id(node)? },
+            Action::Fence { node } => Command::Fence { node: node_id(node)? },
+            Action::StopDaemon { node } => Command::StopDaemon { node: node_id(node)? },
+            Action::StartDaemon { node } => Command::StartDaemon { node: node_id(node)? },
+            Action::StorageDown {} => Command::StorageDown,
+            Action::StorageUp {} => Command::StorageUp,
+            Action::BindClaim { volume } => Command::BindClaim { volume: volume_id(volume)? },
+            Action::Pick { claim, waited } => Command::Pick { claim: claim_id(claim)?, waited: *waited },
+            Action::Adopt { claim } => Command::Adopt { claim: claim_id(claim)? },
+            Action::Refill {} => Command::Refill,
+            Action::Drop { sandbox } => Command::Drop { sandbox: sandbox_id(sandbox)? },
+            Action::GiveUp { sandbox } => Command::GiveUp { sandbox: sandbox_id(sandbox)? },
+            Action::MakePod { sandbox } => Command::MakePod { sandbox: sandbox_id(sandbox)? },
+            Action::Place { pod, node } => Command::Place { pod: pod_id(pod)?, node: node_id(node)? },
+            Action::Run { pod } => Command::Run { pod: pod_id(pod)? },
+            Action::Wake { pod } => Command::Wake { pod: pod_id(pod)? },
+            Action::Collect { sandbox } => Command::Collect { sandbox: sandbox_id(sandbox)? },
+            Action::Finish { claim } => Command::Finish { claim: claim_id(claim)? },
+            Action::Stop { pod } => Command::Stop { pod: pod_id(pod)? },
+            Action::RemoveDir { pod } => Command::RemoveDir { pod: pod_id(pod)? },
+            Action::EndRemoval { pod } => Command::EndRemoval { pod: pod_id(pod)? },
+            Action::Forget { pod } => Command::Forget { pod: pod_id(pod)? },
+        })
+    }
+
+    fn observe(world: &World, _: &Aliases<()>) -> Fact {
+        facts::observe(world)
+    }
+
+    fn actor(command: &Command) -> &'static str {
+        Self::ACTORS[command.actor() as usize]
+    }
+}
+
+fn describe_claims_and_damage(world: &World, _: &Command, lang: Lang) -> Vec<String> {
+    let claims = world.claim_ids().zip(world.claims()).filter(|(_, claim)| !claim.gone);
+    let mut lines: Vec<String> = claims.map(|(id, _)| words::verdict(world, id, lang).1).collect();
+    for harm in world.harms() {
+        let line = words::harm(world, harm, lang);
+        if !lines.contains(&line) {
+            lines.push(line);
+        }
+    }
+    lines
+}
+
+/// Returns the value of an optional field, which must not exceed [`MAX_COUNT`].
+fn bounded(field: Option<&Spanned<u32>>, default: u32) -> Result<u32> {
+    match field {
+        Some(count) if count.value > MAX_COUNT => {
+            Err(count.location.error(format!("the maximum is {MAX_COUNT}")))
+        }
+        Some(count) => Ok(count.value),
+        None => Ok(default),
+    }
+}
+
+fn edit_template(base: Template, changes: &input::Template) -> Template {
+    Template {
+        runtime: Keyword::or(changes.runtime, base.runtime),
+        propagation: Keyword::or(changes.mount_propagation, base.propagation),
+        force_shared: changes.force_shared.unwrap_or(base.force_shared),
+        hint: changes.hint.unwrap_or(base.hint),
+        privileged: changes.privileged.unwrap_or(base.privileged),
+        sticky: changes.sticky.unwrap_or(base.sticky),
+        disk: changes.volume_claim_template.map(|policy| policy.0).or(base.disk),
+    }
+}
+
+fn claim_spec(claim: &input::SandboxClaim) -> ClaimSpec {
+    ClaimSpec {
+        name: claim.name.get(),
+        finalizer: claim.finalizer.unwrap_or(true),
+        own_spec: claim.env,
+        shutdown: Keyword::or(claim.shutdown_policy, Shutdown::Retain),
+    }
+}
+
+fn volume_spec(volume: &input::Volume) -> Result<VolumeSpec> {
+    let defaults = VolumeSpec::new(volume.name.get());
+    Ok(VolumeSpec {
+        binding: Keyword::or(volume.volume_binding_mode, defaults.binding),
+        reclaim: Keyword::or(volume.reclaim_policy, defaults.reclaim),
+        owner: Keyword::or(volume.files_of, defaults.owner),
+        files: bounded(volume.files.as_ref(), defaults.files)?,
+        nested: volume.nested.unwrap_or(defaults.nested),
+        ..defaults
+    })
+}
+
+fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
+    let world = context.world;
+    let claims = world.claim_ids().zip(world.claims().iter().map(|claim| claim.spec.name.as_str()));
+    context.resolve_latest("claim", name, world.claim_named(&name.get()), claims, || Some(ClaimId::NOBODY))
+}
+
+fn resolve_sandbox(context: &Context<'_>, name: &NameRef) -> Result<SandboxId> {
+    let world = context.world;
+    let sandboxes = world.sandbox_ids().zip(world.sandboxes().iter().map(|sandbox| sandbox.name.as_str()));
+    context.resolve_latest("sandbox", name, world.sandbox_named(&name.get()), sandboxes, || {
+        Some(SandboxId::NOBODY)
+    })
+}
+
+fn resolve_pod(context: &Context<'_>, name: &NameRef) -> Result<PodId> {
+    let world = context.world;
+    let pods = world.pod_ids().map(|id| (id, world.pod_name(id).as_str()));
+    context.resolve_latest("pod", name, None, pods, || Some(PodId::NOBODY))
+}
+
+fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
+    let world = context.world;
+    let volumes = world.volume_ids().zip(world.volumes().iter().map(|volume| volume.spec.name.as_str()));
+    context
+        .resolve_latest("volume", name, world.volume_named(&name.get()), volumes, || Some(VolumeId::NOBODY))
+}
+
+fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
+    let world = context.world;
+    let names = world.nodes().iter().map(|node| node.name.as_str());
+    context.resolve("node", name, world.node_named(&name.get()), names, || Some(NodeId::nth(u32::MAX)))
+}
