@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic is a test failure")]
 
 #[allow(dead_code, reason = "shared with the other test binary")]
-#[path = "cli/support.rs"]
+#[path = "integration/support.rs"]
 mod support;
 
 use support::{PASSING, run_with_env, run_with_stdin};
