@@ -8,6 +8,9 @@ use crate::limits::MAX_STEPS;
 use crate::yaml::{self, Node, Spanned};
 use tsunagu_words::Lang;
 
+/// A step as it is deserialized, before validation.
+type RawStep<M> = format::Step<<M as ModelAdapter>::Action, <M as ModelAdapter>::Facts>;
+
 /// A validated story of the model `M`.
 pub(crate) struct Scenario<M: ModelAdapter> {
     pub(crate) given: Spanned<M::Given>,
@@ -42,8 +45,7 @@ pub(super) fn outcomes<M: ModelAdapter>() -> Vec<&'static str> {
 
 impl<M: ModelAdapter> Scenario<M> {
     pub(crate) fn parse(root: &Node) -> Result<Self> {
-        let document: Document<M::Given, format::Step<M::Action, M::Facts>, M::Facts> =
-            yaml::from_node(root)?;
+        let document: Document<M::Given, RawStep<M>, M::Facts> = yaml::from_node(root)?;
         if document.steps.len() > MAX_STEPS {
             let message = format!("expected at most {MAX_STEPS} steps, found {}", document.steps.len());
             return Err(document.steps.location.error(message));
@@ -89,7 +91,7 @@ impl<M: ModelAdapter> Scenario<M> {
     }
 
     fn validate_step(
-        step: format::Step<M::Action, M::Facts>,
+        step: RawStep<M>,
         node: &Node,
         names: &Names,
         outcomes: &[&str],
