@@ -240,7 +240,7 @@ mod tests {
     #[test]
     fn json_values_keep_their_lines_and_are_unescaped() {
         let root = parse_json("{\"a\":1,\n\"b\": [null,\n\"x\\\"\\u0041\\/\\ud83d\\ude00\\n\\u001by\"]}", 7)
-            .unwrap();
+            .expect("valid YAML");
         let items = root.list_at(&["b"]);
         assert_eq!(root.parsed_at(&["a"]), Some(1));
         assert_eq!((items[0].text(), items[0].line), (None, 8));
@@ -252,7 +252,7 @@ mod tests {
         let text = "a: &a {x: 1, y: 1}\nb: &b {y: 2, z: 2}\nc:\n  x: 3\n  <<: [*a, *b]\n";
         let root = Loader::default().parse(text, 1).root;
         assert_eq!(["x", "y", "z"].map(|key| root.parsed_at(&["c", key])), [Some(3), Some(1), Some(2)]);
-        assert_eq!(root.at(&["c", "z"]).unwrap().line, 2);
+        assert_eq!(root.at(&["c", "z"]).expect("the key").line, 2);
     }
 
     #[test]

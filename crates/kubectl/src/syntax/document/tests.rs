@@ -151,7 +151,7 @@ fn a_truncated_list_is_never_complete() {
 #[test]
 fn truncated_json_keeps_what_precedes_the_cut() {
     for list in [JSON_LIST, &JSON_LIST.replace('\n', "")] {
-        let head = &list[..list.find("Node").unwrap()];
+        let head = &list[..list.find("Node").expect("a Node item")];
         let summary = summarize(&format!("{head}\n$ kubectl get pods -o yaml\n{YAML_LIST}"));
         assert_eq!(summary, Summary { incomplete: true, ..complete(&["a", "a", "b"]) });
     }
