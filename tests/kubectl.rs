@@ -1,5 +1,6 @@
-//! Every moment of every story, as `kubectl` shows it, is answered as the model itself answers.
-// A file that cannot be read is a failed test, so the test may unwrap.
+//! Checks that at every step of every story, diagnosing the `kubectl` output gives the same result
+//! as the model.
+// An unreadable file should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,18 +17,19 @@ use tsunagu_story::{Story, cluster};
 use tsunagu_tests::fix_search;
 use tsunagu_words::Lang;
 
-/// Stories, or steps of them, whose end hangs on something that is not printed.
+/// The stories or steps whose outcome depends on something that `kubectl` does not print, and what
+/// that is.
 const INVISIBLE: [(&str, &str); 7] = [
-    ("R22-no-schedule-effect 5 text", "a taint, in a table of nodes"),
-    ("R18-node-returns", "that a machine is starting again"),
+    ("R22-no-schedule-effect 5 text", "a taint, which the node table does not show"),
+    ("R18-node-returns", "that a machine is rebooting"),
     ("event-missed 6 ", "that the scheduler will miss an event"),
     ("force-detach-disabled 3 ", "the flags of the controller manager"),
-    ("R48-expansion-rejected 12 text", "what a claim asks for, an hour after the last event"),
-    ("pv-without-deleter 15 text", "that a table of no volumes is missing among the others"),
-    ("brief-write-outage", "that the API server takes no writes"),
+    ("R48-expansion-rejected 12 text", "the requested size of a PVC, an hour after the last event"),
+    ("pv-without-deleter 15 text", "that an empty PV table is missing among the others"),
+    ("brief-write-outage", "that the API server rejects writes"),
 ];
 
-/// The world as YAML, and as tables, descriptions and events.
+/// Prints the state as YAML, and as tables, descriptions and events.
 fn printed(world: &World, history: &[Event]) -> [(&'static str, String); 2] {
     let kubectl = Kubectl::new(world, history);
     let get = "$ kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments";
@@ -45,7 +47,8 @@ fn printed(world: &World, history: &[Event]) -> [(&'static str, String); 2] {
     ]
 }
 
-/// What a printed command is to the model. `why` has its own idea of that, which this checks.
+/// Translates a suggested kubectl command into a model command, independently of the translation in
+/// `why` that it checks.
 fn command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
     let words: Vec<&str> = line.split_whitespace().collect();
     let name = |text: &str| Name::new(text.rsplit('/').next().unwrap()).unwrap();
@@ -65,12 +68,12 @@ fn command(world: &World, namespace: &Name, line: &str) -> Option<Command> {
             Command::SetStrategy(workload(one), WorkloadKind::Recreate)
         }
         ["patch", "pv", one, ..] => Command::ClearClaimRef(world.volume_named(&name(one)).unwrap(), false),
-        // The others go with something that the person has to write.
+        // The other commands need input that the user has to write.
         _ => return None,
     })
 }
 
-/// The causes that an answer may name where the model's chain ends with this rule.
+/// Returns the causes that a diagnosis may name if the model's last blocker has this rule.
 fn causes(rule: Rule) -> &'static [Cause] {
     use Cause::*;
     match rule {
@@ -102,7 +105,8 @@ fn causes(rule: Rule) -> &'static [Cause] {
     }
 }
 
-/// How a certain answer differs from what the whole world says: in its end, time, cause or ways out.
+/// Describes how a conclusive diagnosis differs from the full model in resolution, time, cause or
+/// fixes.
 fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut usize) -> Option<String> {
     let forecast = Forecast::from(world);
     let meets = |when, said: [u64; 2]| matches!(when, When::Within(from, to) if said[0] <= to.as_secs() && from.as_secs() <= said[1]);
@@ -117,7 +121,7 @@ fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut us
     };
     if !right {
         return Some(format!(
-            "{when:?} {:?}, answered {:?} {:?}: {}",
+            "{when:?} {:?}, diagnosed {:?} {:?}: {}",
             last.map(|link| link.rule),
             answer.ends,
             answer.within,
@@ -128,7 +132,7 @@ fn difference(world: &World, goal: Goal, answer: &LocalizedAnswer, ways: &mut us
         && !answer.ways.iter().any(|way| !way.manual || !way.manual_steps.is_empty())
         && let Some(way) = fix_search::ways_out(&forecast, pod).first()
     {
-        return Some(format!("no way out, though there is {:?}", way.commands));
+        return Some(format!("no fix offered, although {:?} works", way.commands));
     }
     answer.ways.iter().find_map(|way| {
         // Only single commands are translated back.
@@ -153,7 +157,7 @@ fn what_kubectl_shows_of_a_world_is_answered_as_the_world_answers() {
         let mut history = Vec::new();
         for (at, step) in timeline.past().iter().enumerate() {
             history.extend(world.apply(&step.command).unwrap_or_default());
-            // Nobody types between two moves of one instant.
+            // A user cannot observe the state between two steps at the same instant.
             if !world.due().is_empty() {
                 continue;
             }
@@ -189,7 +193,7 @@ fn what_kubectl_shows_of_a_world_is_answered_as_the_world_answers() {
             }
         }
     }
-    println!("{counts:?}, {ways} ways out");
+    println!("{counts:?}, {ways} fixes");
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     assert_eq!(excused, INVISIBLE.iter().collect());
     assert!(counts["Never"] + counts["Itself"] > 420 && counts["Unknown"] < 135 && ways > 100, "{counts:?}");

@@ -1,5 +1,6 @@
-//! What must hold for any input whatever. cargo-fuzz calls these with what libFuzzer thinks of,
-//! `tests/fuzz.rs` with the seeds and a fixed number of changes to them, on any toolchain.
+//! Properties that must hold for any input. cargo-fuzz calls these functions with inputs from
+//! libFuzzer; `tests/fuzz.rs` calls them with the seeds and a fixed number of mutations, on any
+//! toolchain.
 
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::quorum::Plan;
@@ -9,18 +10,19 @@ use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, volume};
 use tsunagu_words::Lang;
 
-/// The input once as a whole link, and once as the body of one whose check fits.
+/// Checks the input both as a complete permalink and as the body of a permalink with a valid
+/// checksum.
 pub fn permalink(bytes: &[u8]) {
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     if let Ok((lesson, body)) = permalink::decode(text) {
-        assert_eq!(permalink::encode(lesson, body), text, "one text for one link");
+        assert_eq!(permalink::encode(lesson, body), text, "a link has only one encoding");
         chapter(body);
         script(body);
         quorum(body);
     }
     let link = permalink::encode(LESSON, text);
     match permalink::decode(&link) {
-        Ok(parts) => assert_eq!(parts, (LESSON, text), "what was put in comes out"),
+        Ok(parts) => assert_eq!(parts, (LESSON, text), "a link round-trips"),
         Err(bad) => assert!(link.len() > permalink::MAX_LEN, "{bad:?} for {link}"),
     }
     chapter(text);
@@ -28,8 +30,8 @@ pub fn permalink(bytes: &[u8]) {
     quorum(text);
 }
 
-/// A body as the chapter's settings and presses: what is understood can be played, and its link
-/// brings it back.
+/// Treats `body` as the chapter's settings and clicks. If it parses, it must replay without
+/// violating an invariant and round-trip through its link.
 fn chapter(body: &str) {
     let Ok((settings, presses)) = Settings::read(body) else { return };
     let link = settings.link(presses.iter().copied());
@@ -40,7 +42,7 @@ fn chapter(body: &str) {
     assert_eq!(Press::replay(settings, presses).now().broken(), None, "{link}");
 }
 
-/// A body as a story.
+/// Treats `body` as a story.
 fn script(body: &str) {
     let Ok(script) = Script::read(body) else { return };
     comes_back(&script);
@@ -62,13 +64,13 @@ fn comes_back(script: &Script) {
     match permalink::decode(&link).and_then(|(_, body)| Script::read(body)) {
         Ok(again) => assert_eq!(&again, script, "{link}"),
         Err(LinkError::TooLong) => assert!(link.len() > permalink::MAX_LEN),
-        // More nodes or classes than a page shows.
+        // The story has more nodes or StorageClasses than the page can show.
         Err(bad) => assert_eq!(bad, LinkError::InvalidState, "{link}"),
     }
 }
 
-/// The input as a story file: it is refused with a place that is in it, or it is run, and both
-/// languages tell the same.
+/// Treats the input as a story file. It must either be rejected with a position inside the file, or
+/// run with the same results in both languages.
 pub fn story(bytes: &[u8]) {
     let most = 1 + bytes.iter().filter(|byte| matches!(byte, b'\n' | b'\r')).count();
     let story = match Story::read("-", bytes) {
@@ -76,17 +78,17 @@ pub fn story(bytes: &[u8]) {
         Err(bad) => {
             assert!(
                 (1..=most).contains(&bad.location.line) && bad.location.column > 0,
-                "{bad}: there are {most} lines"
+                "{bad}: the input has {most} lines"
             );
             return;
         }
     };
     match (story.run(Lang::En), story.run(Lang::Ja)) {
         (Ok(en), Ok(ja)) => {
-            assert!(en.checks().eq(ja.checks()), "what holds depends on the language");
+            assert!(en.checks().eq(ja.checks()), "the results depend on the language");
             assert_eq!(en.failures().count() == 0, en.passed());
             if let Some(script) = volume::script(&story) {
-                comes_back(&script.expect("what can be run can be written"));
+                comes_back(&script.expect("a story that runs can be encoded"));
             }
         }
         (Err(en), Err(ja)) => assert_eq!(en, ja),

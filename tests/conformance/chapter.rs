@@ -1,7 +1,7 @@
-//! What the chapter's own Go package answered: 120 traces, replayed exactly.
+//! Replays 120 traces recorded from the chapter's Go package and requires identical results.
 //!
-//! `TSUNAGU_VECTORS=/path/x.jsonl` takes another file of the same format.
-// A vector that cannot be read is a failed test, so the test may unwrap.
+//! Set `TSUNAGU_VECTORS=/path/x.jsonl` to use another file in the same format.
+// An unreadable vector should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
 use serde_json::{Value, json};
@@ -30,15 +30,15 @@ fn every_step_of_the_chapter_is_answered_as_the_chapter_answers() {
             Err(fault) => faults.push(format!("{path}:{}: {fault}", line + 1)),
         }
     }
-    println!("{steps} steps of {traces} traces answered exactly, {} traces not", faults.len());
+    println!("{steps} steps of {traces} traces match; {} traces differ", faults.len());
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     match given {
-        None => assert_eq!((traces, steps), (120, 3690), "the built-in file is not whole"),
-        Some(_) => assert!(steps > 0, "{path} holds no step"),
+        None => assert_eq!((traces, steps), (120, 3690), "the built-in file is incomplete"),
+        Some(_) => assert!(steps > 0, "{path} contains no steps"),
     }
 }
 
-/// The number of steps, or the first step that was answered otherwise.
+/// Replays a trace. Returns the number of steps, or a description of the first mismatch.
 fn replay(trace: &Value) -> Result<usize, String> {
     let mut world = world(trace);
     let steps = trace["steps"].as_array().unwrap();
@@ -47,7 +47,7 @@ fn replay(trace: &Value) -> Result<usize, String> {
         let seen = outcome.as_ref().map_or_else(|refusal| refusal.rule().as_str(), |_| "ok");
         let fault = |what: &str, expected: &dyn std::fmt::Display, seen: &dyn std::fmt::Display| {
             let (id, number, op) = (&trace["id"], number + 1, &step["op"]);
-            format!("trace {id}, step {number} ({op}): {what} expected {expected}, seen {seen}")
+            format!("trace {id}, step {number} ({op}): {what} expected {expected}, got {seen}")
         };
         if step["outcome"] != seen {
             return Err(fault("outcome", &step["outcome"], &seen));
@@ -57,7 +57,7 @@ fn replay(trace: &Value) -> Result<usize, String> {
             return Err(fault("state", &json!(expected), &json!(state)));
         }
         if let Some(broken) = world.broken() {
-            return Err(fault("invariants", &"none broken", &broken));
+            return Err(fault("invariants", &"none violated", &broken));
         }
     }
     Ok(steps.len())
@@ -74,7 +74,7 @@ fn world(trace: &Value) -> World {
     World::new(classes, nodes).unwrap()
 }
 
-/// Names become ids here; one that leads nowhere is itself the outcome.
+/// Resolves the names in a step to IDs. An unknown name is itself the outcome of the step.
 fn command(world: &World, step: &Value) -> Result<Command, Refusal> {
     let claim = || world.claim_named(&name(&step["claim"]));
     let node = || world.node_named(&name(&step["node"]));
@@ -90,7 +90,7 @@ fn command(world: &World, step: &Value) -> Result<Command, Refusal> {
         "attach" => {
             let (claim, node) = (claim()?, node()?);
             if let Some(told) = zone(&step["zone"]) {
-                assert_eq!(world.node(node).unwrap().zone, Some(told), "the node's own zone, at {step}");
+                assert_eq!(world.node(node).unwrap().zone, Some(told), "zone of the node at {step}");
             }
             Command::Attach { claim, node }
         }
@@ -102,12 +102,12 @@ fn command(world: &World, step: &Value) -> Result<Command, Refusal> {
         "detach" => Command::Detach { claim: claim()?, node: maybe_node()? },
         "force-detach" => Command::ForceDetach { claim: claim()?, node: maybe_node()? },
         "delete-claim" => Command::DeleteClaim { claim: claim()? },
-        other => panic!("an op that is not known: {other}"),
+        other => panic!("unknown op: {other}"),
     })
 }
 
-/// The node on which a pod sees the claim's volume, which the traces do not say; any node for a
-/// pod that sees nothing.
+/// Returns the node on which `pod` mounts the PVC's volume, which the traces omit, or any node if
+/// the pod has no mount.
 fn seat(world: &World, claim: ClaimId, pod: &Name) -> NodeId {
     let attachments = world.volume_of(claim).map_or(&[][..], |volume| &volume.attachments);
     let held = attachments.iter().find(|held| held.pods.contains(pod)).map(|held| held.node);
@@ -123,12 +123,12 @@ fn state(world: &World) -> BTreeMap<String, Value> {
     world.volumes().map(|volume| (volume.name.to_string(), sets_sorted(written(world, volume)))).collect()
 }
 
-/// A volume as the traces write it.
+/// Converts a volume to the JSON format of the traces.
 fn written(world: &World, volume: &Volume) -> Value {
     let (claim, released) = match volume.phase {
         VolumePhase::Bound { claim } => (claim, false),
         VolumePhase::Released { from } => (from, true),
-        phase => panic!("the traces know no volume that is {phase:?}"),
+        phase => panic!("the traces have no {phase:?} volumes"),
     };
     let attached = volume.attachments.iter();
     let node = |node| world.node(node).unwrap().name.as_str();
@@ -157,13 +157,13 @@ fn sets_sorted(mut volume: Value) -> Value {
 }
 
 fn one_of<T: Copy>(all: &[T], text: fn(T) -> &'static str, value: &Value) -> T {
-    *all.iter().find(|&&one| *value == text(one)).unwrap_or_else(|| panic!("{value} is not known"))
+    *all.iter().find(|&&one| *value == text(one)).unwrap_or_else(|| panic!("unknown value {value}"))
 }
 
 fn name(value: &Value) -> Name {
-    Name::new(value.as_str().unwrap()).unwrap_or_else(|bad| panic!("{value} is no name: {bad:?}"))
+    Name::new(value.as_str().unwrap()).unwrap_or_else(|bad| panic!("invalid name {value}: {bad:?}"))
 }
 
 fn zone(value: &Value) -> Option<Zone> {
-    value.as_str().map(|text| Zone::new(text).unwrap_or_else(|bad| panic!("{value} is no zone: {bad:?}")))
+    value.as_str().map(|text| Zone::new(text).unwrap_or_else(|bad| panic!("invalid zone {value}: {bad:?}")))
 }

@@ -1,8 +1,9 @@
-//! Every real output of `etcdctl` is read rightly, or refused with the right reason.
+//! Checks that every captured `etcdctl` output is parsed correctly or rejected with the right
+//! error.
 //!
-//! `TSUNAGU_ETCDCTL=/path` takes another folder of version folders. In each, what a situation's
-//! JSON says (read here by serde_json) is what its other forms have to say too.
-// An output that cannot be read is a failed test, so the test may unwrap.
+//! Set `TSUNAGU_ETCDCTL=/path` to use another directory with one subdirectory per version. For each
+//! scenario, the JSON output (parsed here with serde_json) is the reference for the other formats.
+// An unreadable output should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
 use proptest::prelude::*;
@@ -14,7 +15,7 @@ use tsunagu_kubectl::etcdctl::output::{self, MemberRow, Output, ParseError, Stat
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcdctl");
 const FORMS: [&str; 6] = ["default", "fields", "json-hex", "json", "simple", "table"];
 
-/// The outputs of one command in one situation, by form: what it printed, and its standard error.
+/// The standard output and standard error of one command in one scenario, by output format.
 type Group = BTreeMap<String, (Option<String>, String)>;
 
 fn groups() -> BTreeMap<(String, String), Group> {
@@ -31,7 +32,7 @@ fn groups() -> BTreeMap<(String, String), Group> {
         for path in list(version) {
             let name = path.file_stem().unwrap().to_str().unwrap();
             let form = FORMS.iter().find(|form| name.ends_with(&format!("-{form}")));
-            let form = form.unwrap_or_else(|| panic!("{name}: a form that is not known"));
+            let form = form.unwrap_or_else(|| panic!("{name}: unknown output format"));
             let group = name.strip_suffix(&format!("-{form}")).unwrap().to_owned();
             let version = version.file_name().unwrap().to_str().unwrap().to_owned();
             let text = std::fs::read_to_string(&path).unwrap();
@@ -90,7 +91,7 @@ fn statuses(json: &Value) -> Vec<StatusRow> {
     json.as_array().unwrap().iter().map(status).collect()
 }
 
-/// The endpoints that standard error says did not answer.
+/// Returns the endpoints that standard error reports as unreachable.
 fn silent(err: &str) -> Vec<String> {
     let said = err.lines().filter(|line| line.starts_with("Failed to get the status"));
     said.map(|line| line.split_whitespace().nth(7).unwrap().to_owned()).collect()
@@ -113,7 +114,7 @@ fn every_output_is_read_rightly_or_refused_with_the_right_reason() {
             }
             let Some(out) = out else { continue };
             let json = json.as_ref().unwrap_or_else(|| panic!("{what}: no JSON to compare with"));
-            // With standard error before, behind, and with Windows' line ends.
+            // Also try it with standard error before and after it, and with CRLF line endings.
             for text in [out.clone(), format!("{err}{out}"), format!("{out}{err}"), out.replace('\n', "\r\n")]
             {
                 let seen = parse(&text).unwrap_or_else(|bad| panic!("{what}: {bad:?}"));
@@ -139,10 +140,10 @@ fn every_output_is_read_rightly_or_refused_with_the_right_reason() {
             read += 1;
         }
     }
-    println!("{read} outputs read, {refused} refused");
+    println!("{read} outputs parsed, {refused} rejected");
     match std::env::var("TSUNAGU_ETCDCTL") {
-        Err(_) => assert_eq!((read, refused), (113, 23), "the built-in folder is not whole"),
-        Ok(path) => assert!(read > 0, "{path} holds no output"),
+        Err(_) => assert_eq!((read, refused), (113, 23), "the built-in directory is incomplete"),
+        Ok(path) => assert!(read > 0, "{path} contains no outputs"),
     }
 }
 
@@ -159,7 +160,7 @@ fn every_cut_is_read_or_refused_and_never_more() {
                     other => panic!("{other:?}"),
                 };
                 if let Ok(part) = parse(&out[..at]) {
-                    assert!(count(&part) <= count(&whole), "{version}/{name}-{form}, cut at {at}");
+                    assert!(count(&part) <= count(&whole), "{version}/{name}-{form}, truncated at {at}");
                 }
             }
         }
@@ -195,7 +196,7 @@ fn what_is_not_an_output_gets_its_reason() {
     }
     assert_eq!(parse(&"x".repeat(output::MAX_BYTES + 1)), Err(ParseError::TooLong));
     let deep = "[".repeat(1000);
-    assert_eq!(parse(&deep), Err(ParseError::Malformed { line: 1 }), "no stack is that deep");
+    assert_eq!(parse(&deep), Err(ParseError::Malformed { line: 1 }), "deep nesting must not overflow the stack");
 }
 
 #[test]
@@ -211,7 +212,8 @@ ab13, started, m1, http://b:2380, http://b:2379, false
 }
 
 proptest! {
-    // A failure prints its smallest case, which then becomes a test of its own; no file is written.
+    // A failure prints its minimal case, which should become a separate test; no regression file is
+    // written.
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
@@ -219,7 +221,7 @@ proptest! {
         let _ = parse(&text);
     }
 
-    /// Pieces of real outputs, put together in any way.
+    /// Concatenates fragments of real outputs in any order.
     #[test]
     fn no_mixture_makes_the_reader_fall(
         pieces in prop::collection::vec(
@@ -231,7 +233,8 @@ proptest! {
     }
 }
 
-/// 3.6 draws more columns, here as its documentation shows them; and people copy the command too.
+/// etcd 3.6 prints more columns, taken here from its documentation. People also tend to paste the
+/// command line.
 #[test]
 fn the_columns_of_3_6_and_the_command_above_them_are_read() {
     let of = |id, leads| StatusRow {

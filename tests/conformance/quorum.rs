@@ -1,7 +1,7 @@
-//! The placements T1 to T15, with every answer that they state.
+//! Checks the placements T1 to T15 against all their expected results.
 //!
-//! `TSUNAGU_QUORUM_CASES=/path/x.json` takes another file of the same format.
-// A case that cannot be read is a failed test, so the test may unwrap.
+//! Set `TSUNAGU_QUORUM_CASES=/path/x.json` to use another file in the same format.
+// An unreadable case should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
 use serde_json::Value;
@@ -46,16 +46,17 @@ fn every_case_is_answered_exactly() {
             sets.map(|cut| named(&placement, cut)).collect::<BTreeSet<Domains>>()
         };
         let seen = placement.minimal_cuts(Domains::EMPTY, 2);
-        assert!(seen.is_sorted_by_key(|cut| cut.len()), "{id}: single points first");
+        assert!(seen.is_sorted_by_key(|cut| cut.len()), "{id}: single points of failure come first");
         assert_eq!(seen.into_iter().collect::<BTreeSet<_>>(), cuts(&expect["min_cut_sets"]), "{id}: cuts");
     }
     match built_in {
-        true => assert_eq!(cases.len(), 15, "the built-in file is not whole"),
+        true => assert_eq!(cases.len(), 15, "the built-in file is incomplete"),
         false => assert!(!cases.is_empty()),
     }
 }
 
-/// The world answers as the placement does, whoever leads when the domains fail, at once or one by one.
+/// The simulation agrees with the static analysis of the placement, whichever member leads when the
+/// domains fail.
 #[test]
 fn the_world_serves_what_the_case_says_and_is_whole_again_after_the_repair() {
     for row in cases().0 {
@@ -75,7 +76,7 @@ fn the_world_serves_what_the_case_says_and_is_whole_again_after_the_repair() {
             } else {
                 possible.first().copied()
             };
-            assert_eq!(leader, expected, "{id}: who can go on leading does, else the first who can lead");
+            assert_eq!(leader, expected, "{id}: the leader stays if it can, otherwise the first eligible member leads");
             for one in placement.present().iter() {
                 let seen = now.endpoint(one);
                 let number = one.index() as u64 + 1;
@@ -87,7 +88,7 @@ fn the_world_serves_what_the_case_says_and_is_whole_again_after_the_repair() {
                 assert_eq!(now.decide(&Command::Write { via: one, reaches: None }).is_ok(), served, "{id}");
             }
             timeline.apply(Command::Repair(failed));
-            assert!(timeline.now().leader().is_some(), "{id}: back");
+            assert!(timeline.now().leader().is_some(), "{id}: has a leader after the repair");
             assert!(placement.voters().iter().all(|one| timeline.now().endpoint(one).writes), "{id}");
         }
     }

@@ -1,7 +1,7 @@
-//! What etcd's own raft answered in 420 situations, and real etcd in 180 faults.
+//! Compares the model with etcd's raft library in 420 scenarios and with real etcd in 180 faults.
 //!
-//! `TSUNAGU_RAFT_VECTORS=/path/x.jsonl` takes another file of situations.
-// A vector that cannot be read is a failed test, so the test may unwrap.
+//! Set `TSUNAGU_RAFT_VECTORS=/path/x.jsonl` to use another file of scenarios.
+// An unreadable vector should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
 use serde_json::Value;
@@ -30,8 +30,8 @@ fn situations() -> Vec<Value> {
     let given = std::env::var("TSUNAGU_RAFT_VECTORS").ok();
     let rows = given.as_deref().map_or_else(|| own("raft.jsonl"), rows);
     match given {
-        None => assert_eq!(rows.len(), 420, "the built-in file is not whole"),
-        Some(path) => assert!(!rows.is_empty(), "{path} holds no situation"),
+        None => assert_eq!(rows.len(), 420, "the built-in file is incomplete"),
+        Some(path) => assert!(!rows.is_empty(), "{path} contains no scenarios"),
     }
     rows
 }
@@ -93,7 +93,7 @@ fn verdicts_leaders_endpoints_and_classes_agree_exactly_and_times_are_in_range()
     }
 }
 
-/// The world, which keeps logs, says the same as the placement.
+/// The simulation, which tracks logs, agrees with the static analysis of the placement.
 #[test]
 fn the_world_is_led_as_etcd_is_with_traffic_and_without() {
     for row in situations() {
@@ -132,7 +132,8 @@ fn the_world_is_led_as_etcd_is_with_traffic_and_without() {
         let traffic = &row["with_client_traffic"];
         let (runs, commits) = (traffic["runs"].as_u64().unwrap(), traffic["commits_runs"].as_u64().unwrap());
         assert!(commits == 0 || led, "{id}: etcd committed under traffic");
-        // (R564 of the measurements: with an entry on its way at the cut, which only some have.)
+        // R564 of the measurements: an entry was in flight at the partition, and only some members
+        // have it.
         let unequal = traffic["unequal_logs_at_cut_runs"].as_u64().unwrap() > 0;
         let on_its_way =
             || unequal && placement.voters().iter().any(|start| entry_blocks(&placement, start, failed));
@@ -142,7 +143,8 @@ fn the_world_is_led_as_etcd_is_with_traffic_and_without() {
     }
 }
 
-/// Whether an entry that the leader handed to some, and no quorum has, can leave nobody to elect.
+/// Returns whether an entry that the leader replicated to some members, but not to a quorum, can
+/// leave no member electable.
 fn entry_blocks(placement: &Placement, start: MemberId, failed: Domains) -> bool {
     let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
     (0..1_u64 << placement.voters().len()).any(|holders| {
@@ -154,7 +156,8 @@ fn entry_blocks(placement: &Placement, start: MemberId, failed: Domains) -> bool
     })
 }
 
-/// The two situations where the rule for equal logs and the library differ, both under traffic.
+/// The two scenarios, both with client traffic, in which the library disagrees with the rule that
+/// assumes equal logs.
 #[test]
 fn unequal_logs_explain_both_disagreements() {
     let rows = own("disagreements.jsonl");
@@ -166,24 +169,24 @@ fn unequal_logs_explain_both_disagreements() {
         let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
         assert_eq!(set(placement.possible_leaders(failed)), numbers(&row["rule_leaders"]));
         match row["id"].as_str().unwrap() {
-            // The old leader lives, and goes on writing to those whom it reaches.
+            // The old leader survives and keeps replicating to the members that it can reach.
             "R315" => {
                 world.apply(&Command::Fail(failed)).unwrap();
                 assert_eq!(world.leader(), None);
             }
-            // The leader died with an entry on its way, which some have.
+            // The leader failed with an entry in flight that only some members have.
             "R564" => {
                 assert!(entry_blocks(&placement, start, failed));
                 world.apply(&Command::Fail(failed)).unwrap();
-                assert!(world.leader().is_some(), "without such an entry somebody leads");
+                assert!(world.leader().is_some(), "without such an entry, a leader is elected");
             }
             other => panic!("a new disagreement: {other}"),
         }
     }
 }
 
-/// Facts section 11: the leader of four hands an entry to one other and dies, one link is cut, and
-/// the hub lacks it. With three voters there is no such case.
+/// The leader of four members replicates an entry to one follower and fails, one link is cut, and
+/// the hub lacks the entry. This cannot happen with three voting members.
 #[test]
 fn log_recency_bites_from_four_voters_on() {
     let placement = mesh(4, &BTreeSet::new(), 0);
@@ -196,7 +199,7 @@ fn log_recency_bites_from_four_voters_on() {
     let events = step.outcome.as_ref().unwrap();
     assert!(matches!(events.last(), Some(Event::LogsBlock { possible }) if set(*possible) == [2].into()));
     timeline.apply(Command::Repair(named(&["1-3"])));
-    assert_eq!(timeline.now().leader(), Some(member(1)), "only who has the entry can lead");
+    assert_eq!(timeline.now().leader(), Some(member(1)), "only a member with the entry can lead");
 
     let three = mesh(3, &BTreeSet::new(), 0);
     for start in three.voters().iter() {
@@ -217,7 +220,7 @@ fn log_recency_bites_from_four_voters_on() {
     }
 }
 
-/// X1 of `real.jsonl`: three sites, and the way between b and c runs through a.
+/// Case X1 of `real.jsonl`: three sites, with the route between b and c passing through a.
 fn x1() -> Value {
     let needs = serde_json::json!({"1": [["a"]], "2": [["b"]], "3": [["c"]]});
     let link = |a: u8, b: u8, via: &[&str]| serde_json::json!({"a": a, "b": b, "via": via});
@@ -248,7 +251,7 @@ fn real_etcd_agrees_in_every_fault() {
         let possible = set(placement.possible_leaders(failed));
         world.apply(&Command::Fail(failed)).unwrap();
         let kept = world.leader() == Some(start);
-        // Who wins is chance: the world is asked with the one that won.
+        // The election winner is random, so move the leader to the member that actually won.
         if let Some(new) = row["new_leader"].as_u64() {
             assert!(!kept && possible.contains(&new), "{what}");
             within(seconds(&row["new_leader_s"]), world.pause().lasts(timers), &what);
@@ -272,11 +275,11 @@ fn real_etcd_agrees_in_every_fault() {
         let events = world.apply(&Command::Repair(failed)).unwrap();
         let changed = events.iter().any(|event| matches!(event, Event::Elected { .. })) && led.is_some()
             || led.is_none();
-        // (A member that was down did not campaign, so its return disturbs nobody.)
-        assert_eq!(changed, row["leader_change_within_8s_of_heal"].as_bool().unwrap(), "{what}: at the heal");
+        // A member that was down did not campaign, so its return causes no disruption.
+        assert_eq!(changed, row["leader_change_within_8s_of_heal"].as_bool().unwrap(), "{what}: after healing");
         if changed {
             let value = seconds(&row["first_new_leader_after_heal_s"]);
-            within(value, world.pause().lasts(timers), &format!("{what}: at the heal"));
+            within(value, world.pause().lasts(timers), &format!("{what}: after healing"));
         }
     }
 }
@@ -299,6 +302,6 @@ fn real_etcd_heals_as_the_model_says() {
         if disturbed {
             within(seconds(&row["new_leader_after_heal_s"]), world.pause().lasts(timers), &row.to_string());
         }
-        assert!(world.endpoint(member(3)).writes, "the cut endpoint serves again");
+        assert!(world.endpoint(member(3)).writes, "the partitioned endpoint serves again");
     }
 }

@@ -12,25 +12,27 @@ use tsunagu_model::cluster::{
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
 
-/// In a cluster of more pods, only those are asked to end that the wait has to do with.
+/// In a cluster with more pods than this, only pods involved in the wait are considered for
+/// deletion.
 const FEW: usize = 30;
 
-/// Something that ends a wait, and what it costs.
+/// A sequence of commands that ends a wait, and its cost.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct WayOut {
-    /// What is done, in this order. [`Command::PowerOn`] with [`Command::Connect`] is a node that is
-    /// repaired.
+    /// The commands, in order. [`Command::PowerOn`] followed by [`Command::Connect`] stands for
+    /// repairing a node.
     pub commands: Vec<Command>,
-    /// When the goal is reached after it.
+    /// When the goal is reached after the commands.
     pub ready: When,
-    /// The worst that may happen to the contents of a volume.
+    /// The worst possible damage to the contents of a volume.
     pub damage: Option<Damage>,
-    /// The pods that run now and do not run afterwards, replacements counted.
+    /// The pods that are running now and are neither running nor replaced afterwards.
     pub stops: BTreeSet<PodId>,
 }
 
 impl WayOut {
-    /// Whether somebody has to do without what they asked for: a new version, or a pod.
+    /// Returns `true` if the fix gives up something that the user asked for: a new revision or a
+    /// replica.
     fn gives_up(&self) -> bool {
         self.commands.iter().any(|command| matches!(command, Command::Undo(_) | Command::Scale(..)))
     }
@@ -45,11 +47,12 @@ impl WayOut {
     }
 }
 
-/// A search of all single moves, against which the ways out of `tsunagu why` are tested.
+/// Searches all single actions for those that get a pod running. The fixes of `tsunagu why` are
+/// tested against this search.
 ///
-/// What ends a pod's wait, least harm first: no damage before damage, certain before uncertain,
-/// nothing that runs stopped before something, nothing given up, then the quickest. A pod that will run by itself
-/// has ways too, if they are quicker or surer.
+/// The least harmful fix comes first: no damage, then a certain result, then the fewest stopped
+/// pods, then no abandoned rollout or replicas, then the fastest. For a pod that will start without
+/// action, only faster or more certain fixes are returned.
 pub fn ways_out(forecast: &Forecast, pod: PodId) -> Vec<WayOut> {
     let now = forecast.world();
     if now.pod(pod).is_none() || now.reached(pod.into(), now) {
@@ -72,7 +75,8 @@ pub fn ways_out(forecast: &Forecast, pod: PodId) -> Vec<WayOut> {
     ways
 }
 
-/// What comes of doing this for a goal; `None` if it does not help, or is refused.
+/// Simulates the commands and evaluates them against a goal. Returns `None` if they do not help or
+/// are rejected.
 pub fn try_out(forecast: &Forecast, goal: impl Into<Goal>, commands: Vec<Command>) -> Option<WayOut> {
     let (goal, now) = (goal.into(), forecast.world());
     let (mut all, mut damage, mut stops) = (Vec::new(), None, BTreeSet::new());
@@ -84,7 +88,7 @@ pub fn try_out(forecast: &Forecast, goal: impl Into<Goal>, commands: Vec<Command
         let reached = end.run_until(HORIZON, |world| world.reached(goal, now));
         all.push(reached.then(|| end.now() - world.now()));
         if reached {
-            // What is interrupted for a moment comes back by itself.
+            // Give briefly interrupted pods time to recover.
             end.apply(&Command::Advance(Millis::minutes(10))).expect("time can always advance");
             damage = damage.max(new_damage(&end, world));
             stops.extend(stopped(&end, now));
@@ -94,7 +98,8 @@ pub fn try_out(forecast: &Forecast, goal: impl Into<Goal>, commands: Vec<Command
     (ready != When::Never).then_some(WayOut { commands, ready, damage, stops })
 }
 
-/// The pods that ran before and do not run now, and of which the workload has fewer than before.
+/// Returns the pods that were running in `before` and are not now, unless their workload has made
+/// up for them.
 fn stopped(world: &World, before: &World) -> Vec<PodId> {
     let ready = |world: &World, id: WorkloadId| {
         let pods = world.workload(id).unwrap().pods.iter().map(|&id| world.pod(id).unwrap());
@@ -106,14 +111,14 @@ fn stopped(world: &World, before: &World) -> Vec<PodId> {
     ran.filter(|(id, pod)| !runs(*id) && pod.owner.is_none_or(fewer)).map(|(id, _)| id).collect()
 }
 
-/// The worst that happened to a volume since an earlier moment.
+/// Returns the worst damage that any volume has suffered since `before`.
 fn new_damage(world: &World, before: &World) -> Option<Damage> {
     let had = |id| before.volume(id).and_then(|volume| volume.damage());
     let volumes = world.volumes().map(|(id, volume)| (had(id), volume.damage()));
     volumes.filter(|(before, now)| now > before).filter_map(|(_, now)| now).max()
 }
 
-/// What somebody could do who wants a pod to run.
+/// Returns the actions that a user could try in order to get a pod running.
 fn candidates(world: &World, id: PodId) -> Vec<Vec<Command>> {
     let asked = world.pod(id).unwrap();
     let why = world.why(id);
@@ -136,7 +141,7 @@ fn candidates(world: &World, id: PodId) -> Vec<Vec<Command>> {
     };
     for attachment in held {
         nodes.push(attachment.node);
-        // By hand only what no pod wants there.
+        // Only remove attachments that no pod on the node needs.
         if world.attach_detach().wishes(attachment.node, attachment.volume).is_empty() {
             add(&[Command::RemoveAttachment(attachment.volume, attachment.node)]);
         }
@@ -161,7 +166,7 @@ fn candidates(world: &World, id: PodId) -> Vec<Vec<Command>> {
         if found.deleted.is_none() {
             add(&[Command::DeletePod(pod)]);
         }
-        // Whoever can still be asked is not forced.
+        // Only force delete pods for which a graceful deletion is pending or cannot work.
         if found.deleted.is_some() || silent {
             add(&[Command::ForceDeletePod(pod)]);
         }

@@ -1,4 +1,4 @@
-//! Placements as the vectors write them, and sets of members as numbers from 1.
+//! Builds placements from test vectors and converts members to and from 1-based numbers.
 
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -7,7 +7,7 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::time::Millis;
 
-/// A case of `quorum.json`: `needs`, `links`, `learners`.
+/// Builds the placement of a case in `quorum.json` from its `needs`, `links` and `learners`.
 pub fn case(case: &Value) -> Placement {
     let mut domains = Vec::new();
     let mut id = |name: &Value| {
@@ -44,7 +44,8 @@ pub fn case(case: &Value) -> Placement {
     Placement::new(domains, members, links).unwrap()
 }
 
-/// So many voters and these learners, each with a domain of its own, and each pair too: `m1`, `1-2`.
+/// Builds a full mesh of voting members and learners. Each member (`m1`) and each link (`1-2`) has
+/// its own failure domain.
 pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placement {
     let count = voters + learners.len();
     let mut domains: Vec<Domain> =
@@ -66,7 +67,7 @@ pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placeme
     Placement::new(domains, members, links).unwrap()
 }
 
-/// The domains of a mesh that are lost when these are down and these pairs are cut.
+/// Returns the failed domains of a mesh, given the row's `down` members and `cut` links.
 pub fn lost(placement: &Placement, row: &Value) -> Domains {
     let down = numbers(&row["down"]).into_iter().map(|n| format!("m{n}"));
     let cut = row["cut"].as_array().unwrap().iter().map(|pair| format!("{}-{}", pair[0], pair[1]));
@@ -84,7 +85,7 @@ pub fn domain(at: usize) -> DomainId {
     DomainId::numbered(at as u8)
 }
 
-/// The member of a number from 1.
+/// Returns the member with a 1-based number.
 pub fn member(number: usize) -> MemberId {
     MemberId::numbered(number as u8 - 1)
 }
@@ -94,7 +95,7 @@ pub fn numbers(list: &Value) -> BTreeSet<u64> {
     list.as_array().into_iter().flatten().map(|number| number.as_u64().unwrap()).collect()
 }
 
-/// Members as numbers from 1.
+/// Converts members to 1-based numbers.
 pub fn set(members: Members) -> BTreeSet<u64> {
     members.iter().map(|id| id.index() as u64 + 1).collect()
 }

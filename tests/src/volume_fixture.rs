@@ -1,7 +1,7 @@
-//! A world to play on, with moves written as a line each.
+//! A test fixture for the `volume` model, with commands written as one line each.
 //!
-//! Classes: `now` and `now-kept` (Immediate), `late` and `late-kept` (WaitForFirstConsumer), the
-//! kept ones with reclaim policy Retain. Nodes: `node-a` and `node-b`.
+//! StorageClasses: `now` and `now-kept` (Immediate), `late` and `late-kept` (WaitForFirstConsumer).
+//! The `-kept` ones have the reclaim policy Retain. Nodes: `node-a` and `node-b`.
 
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId, Zone};
@@ -31,7 +31,7 @@ impl Stage {
         Stage { world: World::new(classes, nodes).unwrap() }
     }
 
-    /// A stage on which all these moves were accepted.
+    /// Creates a fixture and applies these commands, all of which must be accepted.
     pub fn after(zones: bool, moves: &[&str]) -> Stage {
         let mut stage = Stage::new(zones);
         for line in moves {
@@ -40,13 +40,13 @@ impl Stage {
         stage
     }
 
-    /// Makes a move that has to be accepted.
+    /// Applies a command that must be accepted.
     #[track_caller]
     pub fn ok(&mut self, line: &str) -> Vec<Event> {
         self.ask(line).unwrap_or_else(|refusal| panic!("{line}: {}", refusal.rule().as_str()))
     }
 
-    /// Makes a move that has to be refused, and gives the slug.
+    /// Applies a command that must be rejected, and returns the slug of the rule.
     #[track_caller]
     pub fn no(&mut self, line: &str) -> &'static str {
         let refusal = self.ask(line).expect_err(line);
@@ -59,7 +59,8 @@ impl Stage {
         self.world.apply(&command)
     }
 
-    /// Reads a move: the command's name, the claim, then node, pod, or class, mode, size and zone.
+    /// Parses a command: its name and the PVC, followed by either node and pod, or StorageClass,
+    /// access mode, size and zone.
     pub fn command(&self, line: &str) -> Result<Command, Refusal> {
         let words: Vec<&str> = line.split(' ').collect();
         let word = |at: usize| words.get(at).copied();
@@ -90,7 +91,7 @@ impl Stage {
             "detach" => Command::Detach { claim, node: maybe },
             "force-detach" => Command::ForceDetach { claim, node: maybe },
             "delete-claim" => Command::DeleteClaim { claim },
-            other => panic!("no such move: {other}"),
+            other => panic!("unknown command: {other}"),
         })
     }
 
@@ -104,24 +105,24 @@ impl Stage {
         self.world.node_named(&name(text)).unwrap()
     }
 
-    /// The volume of a living claim.
+    /// Returns the volume of an existing PVC.
     pub fn volume_of(&self, claim: &str) -> &Volume {
         self.world.volume_of(self.claim(claim)).unwrap()
     }
 
-    /// The names of the nodes that have the volume of a living claim.
+    /// Returns the names of the nodes that the PVC's volume is attached to.
     pub fn nodes_of(&self, claim: &str) -> Vec<&str> {
         let attached = self.volume_of(claim).attachments.iter();
         attached.map(|held| self.world.node(held.node).unwrap().name.as_str()).collect()
     }
 
-    /// The pods that see the volume of a living claim on a node.
+    /// Returns the pods on `node` that mount the PVC's volume.
     pub fn pods_on(&self, claim: &str, node: &str) -> Vec<&str> {
         let held = self.volume_of(claim).at(self.node(node));
         held.map_or(Vec::new(), |held| held.pods.iter().map(Name::as_str).collect())
     }
 
-    /// The names of the volumes that exist, in the world's order.
+    /// Returns the names of the existing volumes, in model order.
     pub fn volumes(&self) -> Vec<&str> {
         self.world.volumes().map(|volume| volume.name.as_str()).collect()
     }

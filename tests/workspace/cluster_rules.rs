@@ -1,5 +1,5 @@
-//! Each rule of the cluster has something that exists because of it: a story that expects it, or
-//! a wait that is seen here. And each is told in both languages, with every name that it needs.
+//! Checks that every cluster rule is covered, either by a story that expects it or by a blocker
+//! observed here, and that each renders in both languages with all the names it needs.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -15,8 +15,8 @@ use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::Story;
 use tsunagu_words::{Lang, cluster as words};
 
-/// The slugs that stories under `tests/stories/cluster` expect of the model. What they are told
-/// for (`because`) is not expected of anything.
+/// Returns the rule slugs that the stories in `tests/stories/cluster` expect. Their `because` lines
+/// are not expectations and are skipped.
 fn told_by_stories() -> BTreeSet<&'static str> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster");
     let mut found = BTreeSet::new();
@@ -30,7 +30,7 @@ fn told_by_stories() -> BTreeSet<&'static str> {
     found
 }
 
-/// Looks at a world every tenth of a second, for so long.
+/// Advances the world by `length`, calling `observe` every 100 ms.
 fn watch(world: &mut World, length: Millis, see: &mut impl FnMut(&World, &[Event])) {
     for _ in 0..length.0 / 100 {
         let events = world.apply(&Command::Advance(Millis(100))).unwrap();
@@ -74,7 +74,8 @@ fn constrained_worlds() -> Vec<World> {
     constraints.map(build).into()
 }
 
-/// Every workload, failure and fix from the first moment on, calls that fail, and scheduling constraints.
+/// Visits every workload, failure and fix from the start, as well as failing calls and scheduling
+/// constraints.
 fn walk(mut see: impl FnMut(&World, &[Event])) {
     for mut world in constrained_worlds() {
         watch(&mut world, Millis::secs(20), &mut see);
@@ -125,7 +126,7 @@ fn each_rule_is_provoked() {
     println!("{stories} of {} rules are expected by stories", Rule::ALL.len());
     let missing: Vec<_> =
         Rule::ALL.iter().map(|rule| rule.as_str()).filter(|slug| !seen.contains(slug)).collect();
-    assert!(missing.is_empty(), "nothing shows {missing:?}");
+    assert!(missing.is_empty(), "rules not covered: {missing:?}");
 }
 
 #[test]
@@ -136,14 +137,14 @@ fn slugs_are_stable_and_differ() {
         let source = rule.source();
         assert!(!source.document.is_empty() && !source.place.is_empty(), "{rule:?} has no source");
     }
-    assert!(Rule::ALL.is_sorted(), "the order of the list is the precedence");
+    assert!(Rule::ALL.is_sorted(), "the list must be in order of precedence");
 }
 
 fn says_something(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
-    assert!(!text.trim().is_empty(), "an empty sentence in {}", lang.tag());
+    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
     assert!(!text.contains(['{', '}', '?']), "a name is missing: {text}");
-    assert_eq!(text.chars().any(japanese), lang == Lang::Ja, "the wrong language: {text}");
+    assert_eq!(text.chars().any(japanese), lang == Lang::Ja, "wrong language: {text}");
 }
 
 #[test]
@@ -158,7 +159,7 @@ fn what_happens_and_what_waits_is_told_with_names() {
             }
         }
     });
-    println!("{} of {} kinds of events told", told.len(), What::ALL.len());
+    println!("{} of {} event kinds rendered", told.len(), What::ALL.len());
     assert!(told.len() > 35);
     for lang in Lang::ALL {
         Rule::ALL.iter().for_each(|&rule| says_something(words::rule(rule, lang), lang));
@@ -166,7 +167,8 @@ fn what_happens_and_what_waits_is_told_with_names() {
     }
 }
 
-/// What stories bring about is told with names too: growth, snapshots, contents and refusals.
+/// Events that only stories trigger also render with names: expansion, snapshots, disk contents and
+/// rejections.
 #[test]
 fn stories_are_told_with_names() {
     let files = tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster")).unwrap();

@@ -1,4 +1,4 @@
-//! What the documents and manifests say of files and versions is so.
+//! Checks the file references and versions in documents and manifests.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,7 +7,7 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap().to_owned()
 }
 
-/// All Markdown of ours: not what was built, installed or copied.
+/// Collects the project's Markdown files, skipping built, installed and copied ones.
 fn documents(folder: &Path, found: &mut Vec<PathBuf>) {
     const NOT_OURS: [&str; 6] = [".git", "dist", "node_modules", "public", "target", "tsunagu"];
     for entry in fs::read_dir(folder).unwrap() {
@@ -43,7 +43,7 @@ fn every_relative_link_and_image_leads_to_a_file() {
         let text = fs::read_to_string(document).unwrap();
         for link in links(&text).into_iter().filter(|link| !link.contains("://") && !link.starts_with('#')) {
             let path = document.parent().unwrap().join(link.split('#').next().unwrap());
-            // VitePress leaves the ending out.
+            // VitePress omits the file extension.
             if !path.exists() && !path.with_extension("md").exists() {
                 broken.push(format!("{}: {link}", document.display()));
             }

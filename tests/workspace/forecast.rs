@@ -1,5 +1,5 @@
-//! What ends a wait in the model is what ended it on a real control plane (Kubernetes 1.34), where
-//! each of these ways was tried.
+//! Checks that the fixes the model finds are the ones that worked on a real control plane
+//! (Kubernetes 1.34), where each of them was tried.
 
 use tsunagu_model::cluster::{Command, Forecast, When, World};
 use tsunagu_model::time::{Millis, Pace};
@@ -12,7 +12,7 @@ const DISK: &str = "
 const DATA: &str = "
   claims: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]";
 
-/// The future after a story's steps.
+/// Runs a story and returns the forecast from its final state.
 fn asked(given: &str, steps: &str) -> Forecast {
     let text = format!("title: asked\nmodel: cluster\ngiven:{DISK}{given}\nsteps:{steps}\n");
     let story = Story::read("asked", text.as_bytes()).unwrap_or_else(|bad| panic!("{bad}\n{text}"));
@@ -21,7 +21,7 @@ fn asked(given: &str, steps: &str) -> Forecast {
     Forecast::from(timeline.now())
 }
 
-/// The ways out as text, with the seconds within which they help.
+/// Formats the fixes for a pod, each with the time range in which it takes effect.
 fn ways(forecast: &Forecast, pod: &str) -> Vec<String> {
     let world = forecast.world();
     let (id, _) = world.pods().filter(|(_, one)| !one.gone && one.name.as_str() == pod).last().unwrap();
@@ -68,8 +68,9 @@ fn check(given: &str, steps: &str, pod: &str, expected: &[&str]) {
     assert_eq!(found, expected, "\n{}", found.join("\n"));
 }
 
-/// `rollout undo` helped after 3 s, Recreate after 5; deleting the old pod in 6 of 9 tries, for its
-/// ReplicaSet makes it again, and that may take the disk back.
+/// Measured: `rollout undo` worked after 3 s and Recreate after 5 s. Deleting the old pod worked in
+/// 6 of 9 attempts, because its ReplicaSet recreates it and the replacement may get the volume
+/// again.
 #[test]
 fn a_rollout_that_waits_for_the_pod_that_it_replaces() {
     let app = format!(
@@ -88,7 +89,7 @@ fn a_rollout_that_waits_for_the_pod_that_it_replaces() {
     );
 }
 
-/// Scaling the other Deployment down helped after 13 s.
+/// Measured: scaling down the other Deployment worked after 13 s.
 #[test]
 fn a_disk_that_another_deployment_keeps() {
     let app = format!(
@@ -107,7 +108,7 @@ fn a_disk_that_another_deployment_keeps() {
     );
 }
 
-/// One replica fewer: after 2 s.
+/// Measured: scaling down by one replica worked after 2 s.
 #[test]
 fn two_replicas_and_one_disk() {
     let app = format!(
@@ -116,7 +117,7 @@ fn two_replicas_and_one_disk() {
     check(&app, "\n  - advance: {by: 5m}", "web-2", &["scale web --replicas=1: 0..0 s"]);
 }
 
-/// Uncordoning the only node of the volume's zone: after 2 s.
+/// Measured: uncordoning the only node in the volume's zone worked after 2 s.
 #[test]
 fn the_only_node_of_the_zone_is_cordoned() {
     let app = format!(
@@ -126,7 +127,7 @@ fn the_only_node_of_the_zone_is_cordoned() {
     check(&app, steps, "db", &["uncordon node-a: 2..25 s"]);
 }
 
-/// The taint: 15 s. `--force`: 363 s.
+/// Measured: the out-of-service taint worked after 15 s, and `--force` after 363 s.
 #[test]
 fn a_stateful_set_on_a_dead_node() {
     let app = "\n  nodes: [{name: node-a}, {name: node-b}]\n  statefulSets: [{name: db, volumeClaimTemplates: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]}]";
@@ -143,7 +144,7 @@ fn a_stateful_set_on_a_dead_node() {
     );
 }
 
-/// Deleting the first pod: 3 s.
+/// Measured: deleting the first pod worked after 3 s.
 #[test]
 fn read_write_once_pod() {
     let app = "\n  claims: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOncePod]}]\n  nodes: [{name: node-a}, {name: node-b}]\n  pods: [{name: first, claims: [data]}]";
@@ -155,7 +156,8 @@ fn read_write_once_pod() {
     );
 }
 
-/// A node takes three disks, and each has its pod: deleting one of them helps after 20 s.
+/// Measured on a node with a limit of three volumes, each used by a pod: deleting one of the pods
+/// worked after 20 s.
 #[test]
 fn too_many_volumes() {
     let app = "\n  claims:\n    - {name: one, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}\n    - {name: two, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}\n  nodes: [{name: node-a, volumeLimits: [{driver: block, count: 1}]}]\n  pods: [{name: db-1, claims: [one]}]";

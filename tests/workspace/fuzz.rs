@@ -1,18 +1,18 @@
-//! The fuzz targets on any toolchain: every seed, and some thousand changes to them from one fixed
-//! start. `fuzz/README.md` says how to let libFuzzer look for longer.
+//! Runs the fuzz targets on any toolchain, with every seed and a few thousand deterministic
+//! mutations. See `fuzz/README.md` for longer runs with libFuzzer.
 
 #[path = "../../fuzz/src/lib.rs"]
-#[allow(unreachable_pub, reason = "it is a crate of its own for libFuzzer")]
+#[allow(unreachable_pub, reason = "it is also built as a separate crate for libFuzzer")]
 mod targets;
 
 use std::fs;
 use std::panic::{RefUnwindSafe, catch_unwind};
 use std::path::Path;
 
-/// How many changed inputs a target gets.
+/// The number of mutated inputs per target.
 const ROUNDS: usize = 5_000;
 
-/// All files below these folders of the workspace, in order.
+/// Reads all files under these workspace directories, in sorted order.
 fn seeds(folders: &[&str]) -> Vec<Vec<u8>> {
     fn walk(folder: &Path, found: &mut Vec<Vec<u8>>) {
         let mut paths: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
@@ -29,12 +29,12 @@ fn seeds(folders: &[&str]) -> Vec<Vec<u8>> {
     for folder in folders {
         let before = found.len();
         walk(&Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(folder), &mut found);
-        assert!(found.len() > before, "{folder} has no seed");
+        assert!(found.len() > before, "{folder} contains no seeds");
     }
     found
 }
 
-/// xorshift: the same numbers on every machine and every day.
+/// An xorshift generator, which gives the same sequence on every machine and in every run.
 struct Dice(u64);
 
 impl Dice {
@@ -87,11 +87,11 @@ impl Dice {
     }
 }
 
-/// Every seed as it is, then changed ones.
+/// Runs `target` on every seed and then on mutated seeds.
 fn throw(target: impl Fn(&[u8]) + RefUnwindSafe, seeds: &[Vec<u8>]) {
     let try_one = |input: &[u8]| {
         let held = catch_unwind(|| target(input)).is_ok();
-        assert!(held, "the target fell over \"{}\"", input.escape_ascii());
+        assert!(held, "the target panicked on \"{}\"", input.escape_ascii());
     };
     seeds.iter().for_each(|seed| try_one(seed));
     let mut dice = Dice(0x7473_756e_6167_7521);
@@ -119,5 +119,5 @@ fn a_fault_would_be_found() {
     let seeds = [b"ReadWriteOnce.a0m0xq".to_vec(), b"ReadWriteMany.xx".to_vec()];
     let faulty = |input: &[u8]| assert!(!input.ends_with(b"xqx"), "planted");
     let found = catch_unwind(|| throw(faulty, &seeds));
-    assert!(found.is_err(), "{ROUNDS} changed inputs never ended with one press more");
+    assert!(found.is_err(), "none of {ROUNDS} mutated inputs triggered the planted bug");
 }

@@ -5,15 +5,16 @@ use tsunagu_model::cluster::What;
 use tsunagu_model::time::Pace;
 use tsunagu_story::{Story, cluster};
 
-/// Seconds from the last `cause` to the last `effect` in a story, at the earliest and the latest pace.
+/// Returns the seconds from the last `cause` to the last `effect` in a story, with early and with
+/// late timing.
 fn delay(story: &str, cause: What, effect: What) -> [u64; 2] {
-    let story = Story::read("story", story.as_bytes()).expect("a story");
+    let story = Story::read("story", story.as_bytes()).expect("valid story");
     [Pace::Earliest, Pace::Latest].map(|pace| {
-        let timeline = cluster::timeline(&story, pace).expect("it runs").expect("a cluster story");
+        let timeline = cluster::timeline(&story, pace).expect("the story runs").expect("a cluster story");
         let mut world = timeline.start().clone();
         let events: Vec<_> =
             timeline.past().iter().flat_map(|step| world.apply(&step.command)).flatten().collect();
-        let last = |what| events.iter().rfind(|event| event.what == what).expect("the event").at;
+        let last = |what| events.iter().rfind(|event| event.what == what).expect("the event occurs").at;
         (last(effect) - last(cause)).as_secs()
     })
 }

@@ -1,5 +1,5 @@
-//! A cluster that somebody sees is the cluster: at every step of every story, the world that
-//! begins in what is seen goes on as the story's own world does.
+//! Checks that the observable state is sufficient: at every step of every story, a simulation
+//! resumed from a snapshot continues like the original.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -11,7 +11,7 @@ use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
 
-/// Each moment of each story of clusters, with the story and the number of the command.
+/// Returns the state after each step of each cluster story, with the story name and the step index.
 fn moments(pace: Pace) -> Vec<(String, usize, World)> {
     let mut all = Vec::new();
     for file in tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")).unwrap() {
@@ -28,12 +28,12 @@ fn moments(pace: Pace) -> Vec<(String, usize, World)> {
     all
 }
 
-/// What a reader of `kubectl` has to tell worlds apart by, a day later.
+/// Summarizes what `kubectl` would show a day later.
 fn fate(start: &World) -> BTreeMap<String, String> {
     let mut world = start.clone();
     let _ = world.apply(&Command::Settle(Millis::hours(24)));
     let binder = start.claims().any(|(_, claim)| !claim.gone && !claim.bound);
-    // What is made from now on may be called otherwise.
+    // Volumes provisioned from now on may get different names.
     let called = |volume: &Volume| {
         let name = &volume.spec.name;
         start.volume_named(name).map_or("new".to_owned(), |_| name.to_string())
@@ -41,7 +41,8 @@ fn fate(start: &World) -> BTreeMap<String, String> {
     let pods = world.pods().filter(|(_, pod)| !pod.gone).map(|(id, pod)| {
         let on = pod.on().and_then(|id| world.node(id)).map(|node| node.spec.name.to_string());
         let rules: Vec<_> = world.why(id).iter().map(|link| link.rule).collect();
-        // The turns of controllers' loops are not seen, nor when the volume binder comes round.
+        // The phases of the controller loops and of the volume binder's sync period are not
+        // observable.
         let since = pod.running_since.filter(|_| !binder).map(|since| since.0 / 1000);
         let fate = format!("{:?} {:?} {on:?} since {since:?} {rules:?}", pod.phase, pod.ready);
         (format!("pod {}/{}", pod.spec.namespace, pod.name), fate)
@@ -62,7 +63,7 @@ fn fate(start: &World) -> BTreeMap<String, String> {
     pods.chain(claims).chain(volumes).collect()
 }
 
-/// Why each pod waits, at once.
+/// Returns the current blockers of each pod.
 fn why(world: &World) -> BTreeMap<String, String> {
     let link = |link: &Link| format!("{:?} {:?}", link.rule, link.ends);
     let pods = world.pods().filter(|(_, pod)| !pod.gone);
@@ -75,7 +76,7 @@ fn why(world: &World) -> BTreeMap<String, String> {
     told.collect()
 }
 
-/// Where two texts part.
+/// Shows both texts around their first difference.
 fn parting(a: &str, b: &str) -> String {
     let at = a.bytes().zip(b.bytes()).take_while(|(a, b)| a == b).count();
     let around = |text: &str| text.chars().skip(at.saturating_sub(60)).take(160).collect::<String>();
@@ -92,9 +93,10 @@ fn what_is_seen_is_enough_to_go_on_from() {
     for pace in Pace::ALL {
         let (mut wrong, mut all) = (Vec::new(), 0);
         for (story, step, mut world) in moments(pace) {
-            // What is to be done at this very moment is done, and told.
+            // First run everything that is due at this instant.
             let _ = world.apply(&Command::Settle(Millis::ZERO));
-            // Not seen: what chance will do to a call, and a call whose VolumeAttachment is gone.
+            // Skip what is not observable: a fault injected into an in-flight call, and a call
+            // whose VolumeAttachment is gone.
             let hidden = |flight: &Flight| {
                 let mut there = world.attachments_of(flight.call.volume);
                 flight.fault.is_some() || !there.any(|one| one.node == flight.call.node)
@@ -120,11 +122,11 @@ fn what_is_seen_is_enough_to_go_on_from() {
                 wrong.push(format!("{story} {step}: {}", differs.join("\n   ")));
             }
         }
-        assert!(wrong.is_empty(), "{pace:?}: {} of {all} moments\n{}", wrong.len(), wrong.join("\n"));
+        assert!(wrong.is_empty(), "{pace:?}: {} of {all} states\n{}", wrong.len(), wrong.join("\n"));
     }
 }
 
-/// What cannot be so is refused, with the thing that is wrong and why.
+/// An inconsistent snapshot is rejected with the offending object and the reason.
 #[test]
 fn what_cannot_be_so_says_what_is_wrong() {
     let name = |text: &str| Name::new(text).unwrap();

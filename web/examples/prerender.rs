@@ -1,5 +1,7 @@
-//! Draws first pictures while building, so that they are in the HTML before any script runs. As Trunk's hook it fills
-//! index.html; with a folder as its argument it writes there what the custom element needs.
+//! Prerenders the initial views at build time, so that they are in the HTML before any script runs.
+//!
+//! As a Trunk hook, it fills in index.html. Given a directory argument, it writes the custom
+//! element's assets there.
 
 use futures::executor::block_on;
 use std::{env, error::Error, fs, path::Path};
@@ -18,12 +20,12 @@ fn main() -> Result<(), Box<dyn Error>> {
     }
 }
 
-/// The front page in both languages, of which the style shows one.
+/// Prerenders the front page in both languages. The style sheet shows one of them.
 fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
     let index = folder.join("index.html");
     let html = fs::read_to_string(&index)?;
     let place = r#"<div id="tsunagu">"#;
-    let (before, after) = html.split_once(place).ok_or("index.html has no place for the page")?;
+    let (before, after) = html.split_once(place).ok_or("index.html has no mount point for the page")?;
     let (mut notices, mut both) = (String::new(), String::new());
     for lang in Lang::ALL {
         let page = draw::<Page>(move || PageProps { lang, theme: "auto", route: Default::default() });
@@ -39,7 +41,7 @@ fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// The module `pictures.js`, and in `snippets/` each lesson as HTML to paste.
+/// Writes the `pictures.js` module, and an HTML snippet for each lesson in `snippets/`.
 fn embed(folder: &Path) -> Result<(), Box<dyn Error>> {
     let snippets = folder.join("snippets");
     fs::create_dir_all(&snippets)?;
@@ -66,7 +68,8 @@ fn embed(folder: &Path) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// On one line that begins with a script, which Markdown leaves as it is.
+/// Returns the snippet as a single line that starts with a script tag, which Markdown passes
+/// through unchanged.
 fn snippet(slug: &str, lang: &str, picture: &str) -> String {
     let picture = picture.replace('\n', "&#10;");
     format!(
@@ -83,7 +86,7 @@ where
     block_on(ServerRenderer::<C>::with_props(props).hydratable(false).render())
 }
 
-/// A style sheet without what is there for its readers.
+/// Strips comments, indentation and blank lines from a style sheet.
 fn bare(style: &str) -> String {
     let code = style.split("/*").map(|piece| piece.split_once("*/").map_or(piece, |(_, code)| code));
     let lines: Vec<&str> = code.flat_map(str::lines).map(str::trim).filter(|line| !line.is_empty()).collect();

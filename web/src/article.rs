@@ -1,36 +1,39 @@
-//! What stands below a lesson, for the curious: what does not fit on one screen, and the rules with where they are written.
+//! The article below a lesson: details that do not fit on one screen, and the rules with their
+//! sources.
 
 use crate::lesson::Lesson;
 use tsunagu_model::Source;
 use tsunagu_words::{Lang, Listing};
 use yew::prelude::*;
 
-/// What only the page has of a lesson. It is no part of [`Lesson`]: the element would carry it unused.
+/// The parts of a lesson that only the full page shows. They are kept out of [`Lesson`] so that the
+/// custom element does not include them.
 pub struct Article {
     /// The lesson.
     pub lesson: Lesson,
-    /// A small picture of it, as SVG with the classes of `page.css`.
+    /// A thumbnail, as SVG that uses the classes in `page.css`.
     pub thumbnail: &'static str,
-    /// What makes a reader open it.
+    /// The question that introduces the lesson in the list.
     pub question: Listing,
-    /// The rules that it shows at work.
+    /// Returns the rules that the lesson demonstrates.
     pub rules: fn(Lang) -> Vec<RuleRow>,
-    /// What stands below it: what is worth knowing and does not fit on one screen.
+    /// Renders the details that do not fit on one screen.
     pub more: fn(Lang) -> Html,
 }
 
-/// A rule and where it is written.
+/// A row of the rule table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RuleRow {
-    /// Its slug.
+    /// The slug of the rule.
     pub slug: &'static str,
-    /// What it means.
+    /// The rationale for the rule.
     pub meaning: &'static str,
-    /// Where it is written.
+    /// The upstream source of the rule.
     pub source: Source,
 }
 
-/// Makes the rows of rules that have `as_str` and `source`, with what says their meaning.
+/// Builds the table rows from rules that have `as_str` and `source`, and a function that returns
+/// their rationale.
 macro_rules! rules {
     ($all:expr, $meaning:path) => {
         |lang| {
@@ -45,7 +48,7 @@ macro_rules! rules {
 }
 pub(crate) use rules;
 
-/// Draws what stands below a lesson.
+/// Renders the article below a lesson.
 pub fn article(article: &Article, lang: Lang) -> Html {
     let row = |RuleRow { slug, meaning, source }: RuleRow| {
         html! {
@@ -75,7 +78,7 @@ pub fn article(article: &Article, lang: Lang) -> Html {
     }
 }
 
-/// A heading, and below it a list of sentences.
+/// Renders a heading followed by a list of sentences.
 pub(crate) fn list(heading: &'static str, sentences: impl IntoIterator<Item = &'static str>) -> Html {
     html! {
         <>
@@ -85,7 +88,7 @@ pub(crate) fn list(heading: &'static str, sentences: impl IntoIterator<Item = &'
     }
 }
 
-/// What stands between backticks is a command.
+/// Renders text, formatting the spans between backticks as code.
 pub(crate) fn code(text: &str) -> Html {
     let piece = |(at, piece): (usize, &str)| {
         if at % 2 == 1 {

@@ -5,68 +5,68 @@ use tsunagu_lessons::permalink::LinkError;
 use tsunagu_words::Lang;
 use yew::prelude::*;
 
-/// A lesson, as the list of all knows it.
+/// An entry in the lesson list.
 #[derive(Clone, Copy)]
 pub struct Lesson {
-    /// Its name in attributes, links and tests.
+    /// The identifier used in attributes, links and tests.
     pub slug: &'static str,
-    /// What it is called.
+    /// Returns the title.
     pub title: fn(Lang) -> &'static str,
-    /// Draws its component.
+    /// Renders the lesson's component.
     pub view: fn(LessonProps) -> Html,
-    /// Whether the body of a permalink can be opened.
+    /// Validates a permalink body.
     pub read: fn(&str) -> Result<(), LinkError>,
 }
 
-/// What every lesson is given.
+/// The properties of every lesson.
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonProps {
-    /// The language. Another one leaves the lesson where it is.
+    /// The display language. Changing it preserves the lesson's state.
     pub lang: Lang,
-    /// The body of a permalink, from which the lesson begins; empty: anew.
+    /// The permalink body to start from. An empty string gives the initial state.
     #[prop_or_default]
     pub state: AttrValue,
-    /// Whether there is more than the chapter's demo has: going back, and a link.
+    /// Whether to show the controls that the chapter's demo lacks: undo, redo and the permalink.
     #[prop_or(true)]
     pub full: bool,
-    /// Hears what happens.
+    /// Called for each lesson event.
     #[prop_or_default]
     pub on_event: Callback<LessonEvent>,
 }
 
-/// What a lesson tells whoever shows it.
+/// An event that a lesson reports to its host.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
 pub enum LessonEvent {
-    /// The lesson is drawn and answers.
+    /// The lesson is rendered and interactive.
     Ready {
-        /// The lesson.
+        /// The slug of the lesson.
         lesson: &'static str,
     },
-    /// A step was made, taken back, or made again.
+    /// A step was taken, undone or redone.
     Step {
-        /// The lesson.
+        /// The slug of the lesson.
         lesson: &'static str,
-        /// How many steps lead here.
+        /// The number of steps taken so far.
         step: usize,
-        /// The slug of the last: `ok`, or the rule that refused it.
+        /// The outcome of the last step: `ok`, or the slug of the rule that rejected it.
         outcome: &'static str,
     },
-    /// A link could not be followed, or a lesson is not known.
+    /// A link could not be opened, or the lesson is unknown.
     Error {
-        /// The lesson that was asked for.
+        /// The lesson that was requested.
         lesson: String,
-        /// Why, in the reader's language.
+        /// The error message, in the reader's language.
         reason: String,
     },
-    /// The reader wants to see another lesson.
+    /// The reader asked to open another lesson.
     Open {
-        /// Its name.
+        /// The slug of the lesson to open.
         lesson: &'static str,
     },
 }
 
-/// An effect for each change of a value, but not for the first picture: that is no step.
+/// Runs an effect whenever `value` changes, but not on the first render, which is not a step.
 #[hook]
 pub fn use_change<T, F>(value: T, changed: F)
 where

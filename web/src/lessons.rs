@@ -16,7 +16,7 @@ use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_words::{Lang, bad_link, unknown_lesson};
 use yew::prelude::*;
 
-/// Every lesson, in the order in which one leads to the next.
+/// All lessons, in reading order.
 pub const LESSONS: &[Lesson] = &[
     volumes::LESSON,
     node_death::LESSON,
@@ -38,12 +38,12 @@ pub const ARTICLES: &[Article] = &[
     blackout::ARTICLE,
 ];
 
-/// What [`LessonView`] is given.
+/// Properties for [`LessonView`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonViewProps {
-    /// The lesson's name. A permalink names its own.
+    /// The slug of the lesson. A permalink overrides it.
     pub lesson: AttrValue,
-    /// A permalink code, or nothing.
+    /// A permalink code, or an empty string.
     #[prop_or_default]
     pub state: AttrValue,
     /// See [`LessonProps::lang`].
@@ -56,7 +56,8 @@ pub struct LessonViewProps {
     pub on_event: Callback<LessonEvent>,
 }
 
-/// Shows a lesson by its name or from a permalink. What cannot be followed is said, and the lesson begins anew.
+/// Renders a lesson by slug or from a permalink. If either is invalid, shows a notice and starts
+/// from the initial state.
 #[component]
 pub fn LessonView(props: &LessonViewProps) -> Html {
     let LessonViewProps { lesson, state, lang, full, on_event } = props.clone();
@@ -77,13 +78,14 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
             if let Some(notice) = notice {
                 <p class="notice" role="alert">{ notice }</p>
             }
-            // Another lesson or state is another world, and not the old one with new properties.
+            // The key remounts the component for a different lesson or state, instead of updating
+            // its properties.
             <key={format!("{} {}", opened.lesson.slug, opened.body)}>{ lesson }</>
         </div>
     }
 }
 
-/// Which lesson is shown, and from where it begins.
+/// The lesson to render, and the state that it starts from.
 struct Opened {
     lesson: Lesson,
     body: AttrValue,
@@ -96,7 +98,7 @@ impl PartialEq for Opened {
     }
 }
 
-/// Why it is not what was asked for.
+/// The reason that the requested lesson or state could not be opened.
 #[derive(Clone, Debug, PartialEq)]
 enum Fault {
     Link(LinkError),

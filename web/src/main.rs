@@ -1,4 +1,4 @@
-//! The page, as the browser starts it.
+//! The browser entry point of the page.
 
 use gloo::utils::{document, document_element};
 use tsunagu_web::page::{Page, PageProps, Route, THEMES};
@@ -11,8 +11,8 @@ fn main() {
     let lang = Lang::from_tag(&root.get_attribute("lang").unwrap_or_default());
     let asked = root.get_attribute("data-theme").unwrap_or_default();
     let theme = THEMES.into_iter().find(|theme| *theme == asked).unwrap_or(THEMES[0]);
-    let place = document().get_element_by_id("tsunagu").expect("index.html has the place");
-    // The first picture stands there already, and looks the same.
+    let place = document().get_element_by_id("tsunagu").expect("index.html should contain #tsunagu");
+    // Clear the prerendered HTML, which looks the same as the first render.
     place.set_inner_html("");
     Renderer::<Page>::with_root_and_props(place, PageProps { lang, theme, route: Route::now() }).render();
 }

@@ -1,4 +1,4 @@
-//! The page around the lessons: where one is, in which language, how bright.
+//! The page around the lessons: routing, language and theme.
 
 use crate::article::{Article, article};
 use crate::lesson::LessonEvent;
@@ -10,49 +10,50 @@ use tsunagu_ui::components::{Brand, Terminal};
 use tsunagu_words::{Lang, Listing, bad_link, why};
 use yew::prelude::*;
 
-/// What [`Page`] is given.
+/// Properties for [`Page`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PageProps {
-    /// The language at first.
+    /// The initial language.
     pub lang: Lang,
-    /// The theme at first: one of [`THEMES`].
+    /// The initial theme, one of [`THEMES`].
     #[prop_or("auto")]
     pub theme: &'static str,
-    /// Where it begins.
+    /// The initial route.
     #[prop_or_default]
     pub route: Route,
 }
 
-/// What can be chosen: as the host's system has it, or always one of the two.
+/// The available themes. `auto` follows the system setting.
 pub const THEMES: [&str; 3] = ["auto", "light", "dark"];
 
-/// What the part of an address behind `#` names.
+/// A route, parsed from the URL fragment.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Route {
     /// The front page.
     #[default]
     Front,
-    /// The field for a paste, alone.
+    /// The diagnosis input on its own.
     Why {
-        /// The permalink code of a lesson whose present stands in the field; empty: nothing does.
+        /// The permalink code of a lesson state whose terminal output prefills the input, or an
+        /// empty string.
         code: String,
     },
-    /// The field with what a link to an answer holds.
+    /// The diagnosis input, prefilled from a shared link.
     Shared {
-        /// All that stands behind `#`.
+        /// The whole URL fragment.
         fragment: String,
     },
-    /// A lesson by its name, or by a permalink code.
+    /// A lesson, by slug or by permalink code.
     Lesson {
-        /// Its name; empty when the code says it.
+        /// The slug, or an empty string if the code names the lesson.
         lesson: String,
-        /// A permalink code, or nothing.
+        /// A permalink code, or an empty string.
         state: String,
     },
 }
 
 impl Route {
-    /// Reads it. What is not known shows the first lesson, which says so.
+    /// Parses a URL fragment. An unknown name routes to the first lesson, which shows a notice.
     #[must_use]
     pub fn read(fragment: &str) -> Route {
         let fragment = fragment.trim_start_matches('#');
@@ -62,10 +63,10 @@ impl Route {
         if fragment.starts_with("why=") {
             return Route::Shared { fragment: fragment.to_owned() };
         }
-        // What stands behind `=` is read by whoever it is for.
+        // Anything after `=` is parsed by the component that it is meant for.
         match fragment.split('=').next().unwrap_or_default() {
             "" => Route::Front,
-            // A story of one's own was a lesson once; what its reader wants is here now.
+            // The former `own-case` lesson redirects to the diagnosis input.
             "why" | "own-case" => Route::Why { code: String::new() },
             code if code.starts_with("v1.own-case.") => Route::Why { code: String::new() },
             code if code.contains('.') => Route::Lesson { lesson: String::new(), state: code.to_owned() },
@@ -73,7 +74,7 @@ impl Route {
         }
     }
 
-    /// The one that the browser is at. Links of old name the lesson in the query.
+    /// Returns the browser's current route. Legacy links name the lesson in the query string.
     #[must_use]
     pub fn now() -> Route {
         let location = window().location();
@@ -84,7 +85,7 @@ impl Route {
     }
 }
 
-/// The whole page.
+/// The root component of the page.
 #[component]
 pub fn Page(props: &PageProps) -> Html {
     let route = use_state(|| props.route.clone());
@@ -103,7 +104,7 @@ pub fn Page(props: &PageProps) -> Html {
     });
     use_effect_with((*lang, *theme, route.clone()), |(lang, theme, route)| {
         let root = document_element();
-        // Both are only told to the root: there is nothing to do where that fails.
+        // These only set attributes on the root element, so failures are ignored.
         let _ = root.set_attribute("lang", lang.tag());
         let _ = root.set_attribute("data-theme", theme);
         document().set_title(&title(route, *lang));
@@ -194,7 +195,7 @@ pub fn Page(props: &PageProps) -> Html {
     }
 }
 
-/// The field, and in it the text that the address leads to; or above it, why there is none.
+/// Renders the diagnosis input, prefilled from the URL. If that failed, shows the error above it.
 fn answered(shown: Result<Option<String>, String>, lang: Lang) -> Html {
     let notice = shown.as_ref().err().cloned();
     let text = shown.ok().flatten().unwrap_or_default();
@@ -209,7 +210,7 @@ fn answered(shown: Result<Option<String>, String>, lang: Lang) -> Html {
     }
 }
 
-/// A lesson to go to: its question, and what it is called.
+/// Renders a link to a lesson, with its title and question.
 fn card(Article { lesson, thumbnail, question, .. }: &Article, current: bool, lang: Lang) -> Html {
     html! {
         <a key={lesson.slug} href={format!("#{}", lesson.slug)} aria-current={current.then_some("page")}>
@@ -220,7 +221,7 @@ fn card(Article { lesson, thumbnail, question, .. }: &Article, current: bool, la
     }
 }
 
-/// The lesson that a route leads to.
+/// Returns the article of the lesson that a route leads to.
 fn shown(route: &Route) -> Option<&'static Article> {
     let Route::Lesson { lesson, state } = route else { return None };
     let name = state.split('.').nth(1).unwrap_or(lesson);
@@ -235,7 +236,8 @@ fn title(route: &Route, lang: Lang) -> String {
     title.map_or("Tsunagu".to_owned(), |title| format!("{title} — Tsunagu"))
 }
 
-/// Keeps a choice for the next visit. Where storage is forbidden it lasts as long as the page.
+/// Saves a preference for the next visit. If local storage is blocked, it lasts only until the page
+/// is closed.
 fn remember(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().local_storage() {
         let _ = storage.set_item(&format!("tsunagu.{key}"), value);

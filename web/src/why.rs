@@ -1,4 +1,5 @@
-//! A field for what `kubectl` or `etcdctl` said, and beside it what waits, for what, and until when.
+//! An input for `kubectl` or `etcdctl` output, next to its diagnosis: what is stuck, why, and for
+//! how long.
 
 mod answer;
 mod etcd_members;
@@ -34,27 +35,28 @@ use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What [`Why`] is given.
+/// Properties for [`Why`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct WhyProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
-    /// Whether the field is what the reader came for: it then has the focus.
+    /// Whether to focus the input, because it is what the reader came for.
     #[prop_or_default]
     pub focus: bool,
-    /// What stands in the field at first; empty: what the reader left in it.
+    /// The initial text. If empty, the reader's previous draft is restored.
     #[prop_or_default]
     pub text: AttrValue,
 }
 
-/// The field and its answer. A document that has shown it can make no request any more.
+/// The input and its diagnosis. Once this is rendered, the document can no longer make network
+/// requests.
 #[component]
 pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let lang = *lang;
     let input = use_state(|| None::<Rc<Input>>);
     let example = use_state(AttrValue::default);
     let answers = use_node_ref();
-    // Of several objects that wait one is looked at, and of its causes one is pointed at.
+    // One of the waiting objects is selected, and one of its causes may be highlighted.
     let shown = use_state_eq(|| 0);
     let pointed = use_state_eq(|| None::<usize>);
     let (reply, busy) = use_judge((*input).clone(), lang, *shown);
@@ -71,7 +73,8 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let onpoint = use_callback(pointed.setter(), |at, pointed| pointed.set(at));
     let onchoose =
         use_callback((example.setter(), answers.clone()), |text: AttrValue, (example, answers)| {
-            // The pressed button goes away. In the field, the focus would bring up a phone's keyboard.
+            // The clicked button disappears, so move the focus to the results. Focusing the input
+            // would open a phone's keyboard.
             let _ = answers.cast::<HtmlElement>().map(|answers| answers.focus());
             example.set(text);
         });
@@ -127,8 +130,10 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     }
 }
 
-/// The worker's last reply, in which `None` is a failure; and whether a newer one is still to come.
-/// It is asked one thing at a time, so what is typed meanwhile is read once.
+/// Returns the worker's last reply, where `Some(None)` is a failure, and whether a newer one is
+/// pending.
+///
+/// Only one request is in flight at a time, so edits made in the meantime are analyzed together.
 #[hook]
 fn use_judge(input: Option<Rc<Input>>, lang: Lang, shown: usize) -> (Option<Option<Rc<Judged>>>, bool) {
     let wanted = input.map(|input| (input, Question::Answer { lang: lang.tag().into(), shown }));

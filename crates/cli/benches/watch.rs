@@ -1,4 +1,5 @@
-//! Starts a real API server for `tests/bench-watch.mjs`, which fills it and measures.
+//! Starts a real API server for `tests/bench-watch.mjs`, which populates it and takes the
+//! measurements.
 
 use std::error::Error;
 use std::process::{Command, ExitCode};

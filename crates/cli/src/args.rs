@@ -1,4 +1,4 @@
-//! What can be typed. The doc comments are the help.
+//! Command-line arguments. The doc comments are the `--help` text.
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand};
@@ -17,18 +17,18 @@ pub(crate) struct Cli {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Say why a pod waits, when that ends, and what helps, from what kubectl said
+    /// Explain why a pod is stuck, whether it will recover, and how to fix it
     ///
-    /// Reads anything that kubectl or etcdctl prints: get, describe, events, YAML, JSON, logs, as
-    /// it is or copied from a chat, also from a pipe: kubectl describe pod | tsunagu why. Asked
-    /// about an object it looks at the cluster itself, and changes nothing. The exit code is 0 when
-    /// there is an answer, 1 when nothing in the input could be judged, and 2 when it could not be read.
+    /// Reads kubectl or etcdctl output (get, describe, events, YAML, JSON, logs), either verbatim
+    /// or copied from a chat, from files or a pipe: kubectl describe pod | tsunagu why. Given an
+    /// object name, it queries the cluster instead and changes nothing. Exit codes: 0 diagnosed, 1
+    /// nothing in the input could be diagnosed, 2 the input could not be read.
     #[command(after_help = WHY)]
     Why(Why),
-    /// Show a cluster's disks and what waits for them in the browser, as it happens
+    /// Show a live view of a cluster's volumes and stuck workloads in the browser
     ///
-    /// Only reads. What happens is kept, so that one can go back in time and try each way out in
-    /// the model. Ends with Ctrl-C.
+    /// The cluster is only read. Changes are recorded, so you can go back in time and simulate each
+    /// fix. Press Ctrl-C to stop.
     #[command(after_help = WATCH)]
     Watch(Watch),
     /// Predict whether a drain, deletion, scaling or node failure is safe
@@ -37,26 +37,26 @@ pub(crate) enum Command {
     /// data or leaves a pod stuck), 2 usage or input error, 3 cannot tell.
     #[command(after_help = WHAT_IF)]
     WhatIf(WhatIf),
-    /// Print a script that completes commands and options in a shell
+    /// Print a shell completion script
     #[command(after_help = COMPLETIONS)]
     Completions {
-        /// The shell
+        /// The shell to generate completions for
         shell: Shell,
     },
 }
 
 #[derive(Args, Debug)]
 pub(crate) struct Why {
-    /// Files with what kubectl said, several are one situation, and - for standard input; or
-    /// objects in the cluster: pod/NAME, pvc/NAME, pv/NAME. Without any: standard input, and if
-    /// nothing is piped, everything that waits in the namespace
+    /// Files with kubectl output (several are combined; - for standard input), or objects in the
+    /// cluster: pod/NAME, pvc/NAME, pv/NAME. Defaults to standard input or, if nothing is piped, to
+    /// everything that is stuck in the namespace
     pub(crate) about: Vec<PathBuf>,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
-    /// Everything that waits in the whole cluster
+    /// Diagnose everything that is stuck in any namespace
     #[arg(short = 'A', long, conflicts_with_all = ["namespace", "about"])]
     pub(crate) all_namespaces: bool,
-    /// Print the answer as JSON
+    /// Print the diagnosis as JSON
     #[arg(long)]
     pub(crate) json: bool,
     #[command(flatten)]
@@ -65,7 +65,7 @@ pub(crate) struct Why {
 
 #[derive(Args, Debug)]
 pub(crate) struct Watch {
-    /// A saved recording, to look at instead of a cluster
+    /// A saved recording to view instead of a cluster
     #[arg(conflicts_with_all = ["namespace", "all_namespaces", "context", "kubeconfig", "save"])]
     pub(crate) file: Option<PathBuf>,
     #[command(flatten)]
@@ -73,16 +73,17 @@ pub(crate) struct Watch {
     /// Watch all namespaces
     #[arg(short = 'A', long, conflicts_with = "namespace")]
     pub(crate) all_namespaces: bool,
-    /// No page: print a line when something begins to wait (+), has a new outlook (~) or ceases to wait (-)
+    /// Instead of serving a page, print a line when an object gets stuck (+), its outlook changes
+    /// (~) or it is no longer stuck (-)
     #[arg(long, conflicts_with = "port")]
     pub(crate) plain: bool,
-    /// Write the recording to this new file, every minute and at the end
+    /// Save the recording to this new file every minute and on exit
     #[arg(long, value_name = "FILE")]
     pub(crate) save: Option<PathBuf>,
-    /// The port on 127.0.0.1; 0 takes a free one
+    /// The port to listen on at 127.0.0.1; 0 picks a free port
     #[arg(long, default_value_t = 0)]
     pub(crate) port: u16,
-    /// Print the page's address without opening a browser
+    /// Print the URL without opening a browser
     #[arg(long)]
     pub(crate) no_open: bool,
     #[command(flatten)]
@@ -95,10 +96,11 @@ pub(crate) struct WhatIf {
     pub(crate) verb: Verb,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
-    /// Instead of the cluster: a recording of `watch`, or the output of kubectl get -o yaml; - for standard input
+    /// Read a `watch` recording or the output of kubectl get -o yaml instead of the cluster; - for
+    /// standard input
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) from: Option<PathBuf>,
-    /// Print the answer as JSON
+    /// Print the result as JSON
     #[arg(long, global = true)]
     pub(crate) json: bool,
     #[command(flatten)]
@@ -107,46 +109,46 @@ pub(crate) struct WhatIf {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Verb {
-    /// A node is cordoned and its pods are evicted
+    /// Cordon a node and evict its pods
     Drain {
         /// One node: NAME, node/NAME or node NAME
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
-        /// As for kubectl: also delete pods that have no controller
+        /// As in kubectl: also delete pods that have no controller
         #[arg(long)]
         force: bool,
-        /// As for kubectl: also delete pods that have emptyDir volumes
+        /// As in kubectl: also delete pods that have emptyDir volumes
         #[arg(long)]
         delete_emptydir_data: bool,
-        /// As for kubectl: bypass PodDisruptionBudgets
+        /// As in kubectl: bypass PodDisruptionBudgets
         #[arg(long)]
         disable_eviction: bool,
         /// Always assumed; accepted so that a kubectl command line can be pasted
         #[arg(long)]
         ignore_daemonsets: bool,
     },
-    /// A node takes no new pods
+    /// Mark a node as unschedulable
     Cordon {
         /// One node: NAME, node/NAME or node NAME
         #[arg(required = true, num_args = 1..=2)]
         node: Vec<String>,
     },
-    /// A pod is deleted
+    /// Delete a pod
     Delete {
         /// pod/NAME
         #[arg(required = true, num_args = 1..=2)]
         pod: Vec<String>,
     },
-    /// A Deployment or StatefulSet gets another number of pods
+    /// Change the replica count of a Deployment or StatefulSet
     Scale {
         /// deployment/NAME or statefulset/NAME
         #[arg(required = true, num_args = 1..=2)]
         workload: Vec<String>,
-        /// How many
+        /// The new number of replicas
         #[arg(long, value_parser = clap::value_parser!(u32).range(..=500))]
         replicas: u32,
     },
-    /// A node or a whole zone loses power for good
+    /// Permanently power off a node or a whole zone
     Lose {
         /// NODE, or zone ZONE
         #[arg(required = true, num_args = 1..=2)]
@@ -154,35 +156,35 @@ pub(crate) enum Verb {
     },
 }
 
-/// Which cluster, as kubectl is told.
+/// The kubectl-style options that select a cluster.
 #[derive(Args, Debug)]
 pub(crate) struct ClusterArgs {
-    /// The namespace; without it, that of the context
+    /// The namespace; defaults to the namespace of the current context
     #[arg(short, long, global = true, value_parser = namespace)]
     pub(crate) namespace: Option<String>,
-    /// The context of the kubeconfig
+    /// The kubeconfig context to use
     #[arg(long, global = true)]
     pub(crate) context: Option<String>,
-    /// The kubeconfig; without it, $KUBECONFIG or ~/.kube/config
+    /// The kubeconfig file; defaults to $KUBECONFIG or ~/.kube/config
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) kubeconfig: Option<PathBuf>,
 }
 
 fn namespace(typed: &str) -> Result<String, &'static str> {
-    Name::new(typed).map(|_| typed.into()).map_err(|_| "a namespace has small letters, digits and -")
+    Name::new(typed).map(|_| typed.into()).map_err(|_| "a namespace must consist of lowercase letters, digits and '-'")
 }
 
-/// In which language.
+/// The option that selects the output language.
 #[derive(Args, Clone, Copy, Debug)]
 pub(crate) struct Spoken {
-    /// The language; without it, Japanese where LANG begins with ja, else English
+    /// The output language; defaults to Japanese if LANG starts with ja, otherwise English
     #[arg(long, global = true, value_parser = PossibleValuesParser::new(["ja", "en"]).map(|tag| Lang::from_tag(&tag)))]
     lang: Option<Lang>,
 }
 
 impl Spoken {
-    /// The language asked for, or that of the environment. The first of the three variables that
-    /// says something decides, as POSIX has it.
+    /// Returns the language from `--lang`, or else from the locale. As in POSIX, the first
+    /// non-empty variable among `LC_ALL`, `LC_MESSAGES` and `LANG` takes precedence.
     pub(crate) fn lang(self) -> Lang {
         let said = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
         let locale = || ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(said);

@@ -24,10 +24,10 @@ impl fmt::Display for Unread {
     }
 }
 
-/// What stands for standard input.
+/// The path that stands for standard input.
 const INPUT: &str = "-";
 
-/// The text of a file, or of standard input for `-`. Bytes that are no UTF-8 are replaced.
+/// Reads a file, or standard input for `-`, as text. Invalid UTF-8 is replaced.
 pub(crate) fn text(path: &Path) -> Result<String, Unread> {
     let mut bytes = Vec::new();
     let read = match path.as_os_str() == INPUT {
@@ -35,7 +35,7 @@ pub(crate) fn text(path: &Path) -> Result<String, Unread> {
         false => File::open(path).and_then(|mut file| file.read_to_end(&mut bytes)),
     };
     read.map_err(|error| Unread::new(path.display().to_string(), error))?;
-    // As Windows PowerShell writes what is redirected.
+    // Windows PowerShell writes redirected output as UTF-16.
     if let Some(wide) = bytes.strip_prefix(b"\xff\xfe") {
         let units: Vec<u16> = wide.as_chunks().0.iter().copied().map(u16::from_le_bytes).collect();
         return Ok(String::from_utf16_lossy(&units));

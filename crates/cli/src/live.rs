@@ -1,4 +1,4 @@
-//! Where a situation comes from: a cluster, a recording, or what kubectl printed.
+//! Loads the observed state from a cluster, a recording or kubectl output.
 
 use crate::args::ClusterArgs;
 use crate::files::{self, Unread};
@@ -7,9 +7,9 @@ use tsunagu_kubectl::Situation;
 use tsunagu_live::{Cluster, Recording};
 use tsunagu_words::{Lang, watch as words};
 
-/// Runs what talks to a cluster.
+/// Runs a future that talks to a cluster to completion.
 pub(crate) fn block_on<T>(work: impl Future<Output = Result<T, Unread>>) -> Result<T, Unread> {
-    // Each thread that has once answered for a large cluster keeps the memory for it.
+    // Limit the threads: each one that has diagnosed a large cluster retains the memory it used.
     let runtime = tokio::runtime::Builder::new_current_thread().max_blocking_threads(3).enable_all().build();
     let runtime = runtime.map_err(|error| Unread::new("tsunagu", error))?;
     let done = runtime.block_on(work);
@@ -17,7 +17,8 @@ pub(crate) fn block_on<T>(work: impl Future<Output = Result<T, Unread>>) -> Resu
     done
 }
 
-/// The cluster and how it is now: in all namespaces, in the one asked for, or in that of the context.
+/// Connects to the cluster and reads its current state in all namespaces, the requested namespace,
+/// or the namespace of the context.
 pub(crate) async fn read(args: &ClusterArgs, all_namespaces: bool) -> Result<(Cluster, Recording), Unread> {
     let unread = |error| Unread::new("cluster", format!("{error:#}"));
     let cluster =
@@ -27,7 +28,8 @@ pub(crate) async fn read(args: &ClusterArgs, all_namespaces: bool) -> Result<(Cl
     Ok((cluster, recording))
 }
 
-/// A line on what the user was not allowed to see, if there is any such thing.
+/// Returns a line that lists the resources the user may not read, or an empty string if there are
+/// none.
 pub(crate) fn forbidden(recording: &Recording, lang: Lang) -> String {
     match &recording.source().forbidden[..] {
         [] => String::new(),
@@ -39,8 +41,8 @@ pub(crate) fn recording(file: &Path, text: &str) -> Result<Recording, Unread> {
     Recording::open(text).map_err(|error| Unread::new(file.display().to_string(), format!("{error:#}")))
 }
 
-/// Several files are one situation; of a recording it is the last moment. Also says how many of its lines
-/// each file takes.
+/// Combines several files into one observed state. A recording yields its latest state. Also
+/// returns the number of lines that each file occupies in the combined input.
 pub(crate) fn from_files(paths: &[PathBuf]) -> Result<(Situation, Vec<u32>), Unread> {
     let texts = paths.iter().map(|path| files::text(path)).collect::<Result<Vec<_>, _>>()?;
     let seen = match &texts[..] {

@@ -28,7 +28,8 @@ fn main() -> ExitCode {
     said.unwrap_or_else(|unread| Output::unread(&[unread])).print()
 }
 
-/// What was typed. Installed under the name `kubectl-why` it is `kubectl why`.
+/// Returns the command-line arguments. When installed as `kubectl-why`, the binary acts as the
+/// `kubectl why` plugin.
 fn typed() -> Vec<OsString> {
     let mut words: Vec<OsString> = std::env::args_os().collect();
     let plugin = |name: &OsString| {

@@ -4,9 +4,9 @@ use anstyle::{AnsiColor, Color, Effects, Style};
 
 pub(crate) const BOLD: Style = Style::new().effects(Effects::BOLD);
 pub(crate) const DIM: Style = Style::new().effects(Effects::DIMMED);
-/// As it should be.
+/// A success or a healthy state.
 pub(crate) const GOOD: Style = coloured(AnsiColor::Green);
-/// Refused, or not as expected.
+/// A rejection or an unexpected result.
 pub(crate) const BAD: Style = coloured(AnsiColor::Red);
 
 const fn coloured(color: AnsiColor) -> Style {

@@ -1,4 +1,4 @@
-//! `tsunagu watch`: a cluster as it changes, in the browser or in the terminal.
+//! `tsunagu watch`: a live view of a cluster, in the browser or the terminal.
 
 use crate::args::Watch;
 use crate::files::{self, Unread};
@@ -20,7 +20,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
     if let Some(file) = args.save.as_ref().filter(|file| file.exists()) {
         return Err(Unread::new(
             file.display().to_string(),
-            "it exists already; remove it, or choose another name",
+            "file already exists; remove it or choose another name",
         ));
     }
     let (cluster, recording) = match &args.file {
@@ -57,7 +57,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
         let server = Server::bind(args.port).await?;
         writeln!(anstream::stdout(), "{}", server.address())?;
         if !args.no_open {
-            // Where there is no browser, the address has been printed.
+            // Ignore failures: the URL has already been printed.
             let _ = open::that_detached(server.address());
         }
         server.serve(session.clone()).await
@@ -100,7 +100,7 @@ fn write_private(file: &Path, text: &str) -> io::Result<()> {
     fs::rename(partial, file)
 }
 
-/// Ctrl-C, or the signal of `kill` and `timeout`.
+/// Waits for Ctrl-C or SIGTERM, which `kill` and `timeout` send.
 async fn interrupted() {
     #[cfg(unix)]
     if let Ok(mut terminated) = tokio::signal::unix::signal(tokio::signal::unix::SignalKind::terminate()) {

@@ -1,4 +1,4 @@
-//! `tsunagu what-if`: what an action would do, before anybody does it.
+//! `tsunagu what-if`: predicts the effect of an action without performing it.
 
 use crate::args::{Verb, WhatIf};
 use crate::files::Unread;
@@ -18,7 +18,7 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, Unread> {
     let (seen, namespace, err) = match &args.from {
         Some(file) => (live::from_files(std::slice::from_ref(file))?.0, String::new(), String::new()),
         None => {
-            // Pods of every namespace fill the nodes.
+            // Read all namespaces, because pods in any of them consume node resources.
             let (cluster, recording) = live::block_on(live::read(&args.cluster, true))?;
             (recording.latest(), cluster.namespace().into(), live::forbidden(&recording, lang))
         }
@@ -41,7 +41,7 @@ pub(crate) fn what_if(args: &WhatIf) -> Result<Output, Unread> {
     Ok(Output { out, err, code })
 }
 
-/// As for kubectl, an object is `kind/name` or `kind name`.
+/// Parses the action. As in kubectl, an object is given as `kind/name` or `kind name`.
 fn action(verb: &Verb, namespace: &str) -> Result<Action, Unread> {
     let (Verb::Drain { node: words, .. }
     | Verb::Cordon { node: words }

@@ -1,4 +1,4 @@
-//! `tsunagu why`: what waits, until when, and what helps.
+//! `tsunagu why`: reports what is stuck, whether it will recover, and how to fix it.
 
 use crate::args::Why;
 use crate::files::Unread;
@@ -17,7 +17,7 @@ use tsunagu_words::why::{Label, within};
 pub(crate) fn why(args: &Why) -> Result<Output, Unread> {
     let lang = args.spoken.lang();
     let (objects, mut files): (Vec<_>, Vec<_>) = match &args.about[..] {
-        // `pod web-0`, as kubectl takes it too.
+        // Like kubectl, also accept `pod web-0`.
         [kind, name] if !kind.exists() && kind.components().count() == 1 && is_object(&kind.join(name)) => {
             (vec![kind.join(name)], Vec::new())
         }
@@ -37,9 +37,9 @@ pub(crate) fn why(args: &Why) -> Result<Output, Unread> {
         let (_, recording) = live::block_on(live::read(cluster, args.all_namespaces))?;
         let namespace = recording.source().namespace.as_deref();
         let mut err = live::forbidden(&recording, lang);
-        let place = format!("the namespace {}\n{err}", namespace.unwrap_or_default());
+        let place = format!("namespace {}\n{err}", namespace.unwrap_or_default());
         let mut answers = answered(&recording.latest(), &objects, place.trim_end(), lang)?;
-        // For a certain answer, only logs add anything to what was read from the API server.
+        // If every diagnosis is conclusive, only logs can add to what was read from the API server.
         if err.is_empty() && answers.answers.iter().all(|one| one.ends != Ends::Unknown) {
             answers.ask.retain(|ask| ask.command.starts_with("kubectl logs"));
         }
@@ -62,22 +62,23 @@ pub(crate) fn why(args: &Why) -> Result<Output, Unread> {
     Ok(Output { out, err, code })
 }
 
-/// About these objects; without any, about all that waits.
+/// Diagnoses `objects`, or everything that is stuck if `objects` is empty.
 fn answered(seen: &Situation, objects: &[&str], place: &str, lang: Lang) -> Result<Answers, Unread> {
     if objects.is_empty() {
         return Ok(answer(seen, lang));
     }
     answer_about(seen, objects, lang)
-        .map_err(|object| Unread::new(object, format!("no such pod, pvc or pv was seen in {place}")))
+        .map_err(|object| Unread::new(object, format!("no such pod, PVC or PV found in {place}")))
 }
 
-/// Whether something typed is an object, and no file: `pod/web-0`.
+/// Returns whether an argument names an object, such as `pod/web-0`, rather than a file.
 fn is_object(typed: &Path) -> bool {
     let kind = typed.to_str().and_then(|typed| typed.split_once('/')).map(|(kind, _)| kind);
     kind.is_some_and(|kind| !kind.contains('.') && Kind::named(kind) != Kind::Other) && !typed.exists()
 }
 
-/// `3-4`, or among several inputs, each with its length, `get.txt:3-4`.
+/// Formats a line range as `3-4`, or as `get.txt:3-4` if there are several inputs. `inputs` holds
+/// the path and line count of each.
 fn place((mut first, mut last): Lines, inputs: &[(&Path, u32)]) -> String {
     let mut file = String::new();
     for (path, length) in inputs.iter().filter(|_| inputs.len() > 1) {
@@ -94,7 +95,7 @@ fn spoken(answers: &Answers, inputs: &[(&Path, u32)], lang: Lang) -> String {
     let pick = |ja: &'static str, en: &'static str| if lang == Lang::Ja { ja } else { en };
     let mut text = String::new();
     if answers.answers.is_empty() {
-        let none = pick("ここからは何も分かりません。", "Nothing in this can be judged.");
+        let none = pick("この入力には診断できる情報がありません。", "The input contains nothing that can be diagnosed.");
         let _ = writeln!(text, "{none}");
         let _ = writeln!(text, "  kubectl describe pod | tsunagu why");
     }
@@ -113,8 +114,8 @@ fn spoken(answers: &Answers, inputs: &[(&Path, u32)], lang: Lang) -> String {
         }
         if !inputs.is_empty() && answers.answers.iter().any(|answer| answer.ends == Ends::Unknown) {
             let again = pick(
-                "その出力を今の入力に足して、もう一度。クラスターに直接尋ねるなら: tsunagu why -n NAMESPACE",
-                "Add its output to this input and ask again, or ask the cluster: tsunagu why -n NAMESPACE",
+                "その出力を入力に追加して再実行してください。クラスターに直接問い合わせる場合: tsunagu why -n NAMESPACE",
+                "Add its output to the input and run again, or query the cluster directly: tsunagu why -n NAMESPACE",
             );
             let _ = writeln!(text, "{DIM}{again}{DIM:#}");
         }

@@ -11,12 +11,12 @@ use tsunagu_lab::differential::{self, Finding, Options, Report};
 const UNSAFE_DRAIN: u32 = 212;
 /// A PVC names a StorageClass that does not exist.
 const CLASS_TYPO: u32 = 239;
-/// The PVC of a pod on a dead node was deleted.
+/// The PVC of a pod on a powered-off node was deleted.
 const DEAD_NODE: u32 = 228;
 /// Scales a Deployment to zero.
 const SAFE_SCALE: u32 = 16;
 
-/// Calls every action safe, and fixes every pod by deleting all data.
+/// A fake binary that calls every action safe and fixes every pod by deleting all data.
 const RECKLESS: &str = r#"#!/bin/sh
 echo '{"answers": [{"object": "deployment/queue", "ends": "never", "cause": "class-unknown",
   "ways": [{"commands": ["kubectl delete deployments,pods,pvc --all -A --wait=false"]}]}]}'
@@ -49,8 +49,8 @@ fn the_control_plane_confirms_verdicts_and_fixes() {
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn wrong_answers_are_caught() {
     let binary = Path::new(env!("CARGO_TARGET_TMPDIR")).join("reckless.sh");
-    fs::write(&binary, RECKLESS).expect("a script");
-    fs::set_permissions(&binary, fs::Permissions::from_mode(0o755)).expect("an executable");
+    fs::write(&binary, RECKLESS).expect("write the script");
+    fs::set_permissions(&binary, fs::Permissions::from_mode(0o755)).expect("make the script executable");
     let report = run(binary, "differential-reckless", &[UNSAFE_DRAIN, CLASS_TYPO]);
     assert!(!report.passes(), "{report}");
     assert_eq!(report.seeds(&[Finding::FalseSafe]), [UNSAFE_DRAIN], "{report}");

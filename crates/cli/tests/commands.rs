@@ -1,5 +1,5 @@
-//! Each command: what it prints where, and with which exit code it ends.
-// A program that does not start is a failed test, so the test may unwrap.
+//! Tests the output streams and the exit code of each command.
+// A failure to start the binary should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
 mod support;
@@ -25,7 +25,7 @@ fn every_shell_gets_a_script_with_every_command() {
         let output = run(&["completions", shell]);
         assert_eq!((code(&output), err(&output)), (0, ""), "{shell}");
         for word in ["why", "what-if", "watch", "completions", "json"] {
-            assert!(out(&output).contains(word), "{shell} does not know {word}");
+            assert!(out(&output).contains(word), "{shell} completions lack {word}");
         }
     }
 }
@@ -46,7 +46,7 @@ fn help_goes_to_standard_output_and_mistakes_to_standard_error() {
     }
 }
 
-/// No test has a terminal; `CLICOLOR_FORCE` stands for one, and yields to `NO_COLOR`.
+/// Tests have no terminal, so `CLICOLOR_FORCE` stands in for one. `NO_COLOR` overrides it.
 #[test]
 fn colours_are_for_terminals_and_not_where_nobody_wants_them() {
     let coloured = |variables: &[(&str, &str)]| {
@@ -75,7 +75,7 @@ fn a_closed_pipe_is_no_failure() {
     }
 }
 
-/// What could not be written is said: a result that was lost must not look like a good one.
+/// A write error is reported, so that lost output does not look like success.
 #[cfg(target_os = "linux")]
 #[test]
 fn a_full_disk_is_a_failure() {

@@ -1,5 +1,5 @@
-//! What the README shows of the command line is what it prints.
-#![allow(dead_code, reason = "each test file uses its part of the support")]
+//! Checks that the command-line examples in the README match the actual output.
+#![allow(dead_code, reason = "each test file uses only some of the helpers")]
 
 mod support;
 
@@ -7,7 +7,7 @@ use support::{out, program};
 
 const README: &str = include_str!("../../../README.md");
 const PROGRAM: &str = "cargo run -q -p tsunagu -- ";
-/// A line that stands for any lines.
+/// A line that matches any number of lines.
 const MORE: &str = "…\n";
 
 #[test]
@@ -23,15 +23,15 @@ fn every_example_prints_what_stands_below_it() {
                 continue;
             }
             let words: Vec<&str> =
-                command.strip_prefix(PROGRAM).expect("an example of tsunagu").split(' ').collect();
-            let output = program(&words).output().expect("it runs");
+                command.strip_prefix(PROGRAM).expect("the example runs tsunagu").split(' ').collect();
+            let output = program(&words).output().expect("the binary runs");
             let mut rest = out(&output);
             for (at, piece) in expected.split(MORE).enumerate() {
                 let found = rest.find(piece).unwrap_or_else(|| panic!("{command} does not print\n{piece}"));
-                assert!(at > 0 || found == 0, "{command} begins with\n{rest}");
+                assert!(at > 0 || found == 0, "the output of {command} starts with\n{rest}");
                 rest = &rest[found + piece.len()..];
             }
-            assert!(rest.is_empty() || expected.ends_with(MORE), "{command} goes on with\n{rest}");
+            assert!(rest.is_empty() || expected.ends_with(MORE), "the output of {command} continues with\n{rest}");
             shown += 1;
         }
     }

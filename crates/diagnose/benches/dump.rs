@@ -1,4 +1,5 @@
-//! How long 10 MB take: recorded situations in ever more namespaces, in each form.
+//! Measures how long it takes to diagnose 10 MB of input in each format, made by copying recorded
+//! cases into many namespaces.
 
 #[path = "../tests/it/support.rs"]
 #[allow(dead_code, clippy::unwrap_used, reason = "shared with the tests")]
@@ -10,7 +11,7 @@ use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 fn main() {
-    // A dead node has the most ways out to try.
+    // A failed node has the most fixes to simulate.
     let cases =
         ["recorded/rolling-update", "recorded/node-dead-deployment-16-min"].into_iter().map(support::case);
     for (name, (form, text, _)) in
@@ -27,7 +28,7 @@ fn main() {
         let began = Instant::now();
         let count = answer(&read(&dump), Lang::En).answers.len();
         println!(
-            "{name:32}{form:8} {:.1} MB: {count} answers in {:.2?}",
+            "{name:32}{form:8} {:.1} MB: {count} diagnostics in {:.2?}",
             dump.len() as f64 / 1e6,
             began.elapsed()
         );

@@ -1,4 +1,4 @@
-//! What comes back to the person who pasted.
+//! The diagnostics that are reported to the user.
 
 pub(crate) mod action;
 
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_words::Lang;
 
-/// Why it waits. The slugs are a contract (DESIGN.md, section 3).
+/// The root cause of a problem. The serialized names are a stable interface.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 #[allow(missing_docs)]
@@ -44,31 +44,31 @@ pub enum Cause {
     QuorumAtRisk,
     MemberMismatch,
     Healthy,
-    /// Nothing tells.
+    /// The input does not show a cause.
     Unknown,
 }
 
-/// A link of the chain of causes.
+/// One step in the causal chain of a diagnostic.
 #[derive(Clone, Debug)]
 pub(crate) struct Because {
-    /// What is so.
+    /// The explanation of this step.
     pub(crate) sentence: Text,
-    /// The objects that it is about, as `kind/name`.
+    /// The objects involved, as `kind/name`.
     pub(crate) objects: Vec<String>,
-    /// Where the paste says it.
+    /// The input lines that support it.
     pub(crate) lines: Vec<Lines>,
 }
 
-/// A fix.
+/// A suggested fix.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Remedy {
-    /// What is to be done.
+    /// The description of the fix.
     pub(crate) sentence: Text,
-    /// What is to be typed; nothing where it is no matter of a command.
+    /// The commands to run. Empty if the fix cannot be expressed as commands.
     pub(crate) commands: Vec<String>,
-    /// Seconds until the pod runs: earliest and latest.
+    /// The earliest and latest time until the pod runs, in seconds.
     pub(crate) after: Option<[u64; 2]>,
-    /// What it costs, and when it must not be done.
+    /// The side effects of the fix, and when it must not be applied.
     pub(crate) risk: Option<Text>,
     /// See [`LocalizedRemedy::deletes`].
     pub(crate) deletes: Vec<String>,
@@ -82,63 +82,65 @@ pub(crate) struct Remedy {
     pub(crate) actions: Vec<Action>,
 }
 
-/// A command whose answer settles what the paste leaves open.
+/// A command whose output answers a question that the input leaves open.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Ask {
-    /// What is to be typed.
+    /// The command to run.
     pub(crate) command: String,
-    /// What it settles.
+    /// What its output shows.
     pub(crate) settles: Text,
 }
 
 impl Ask {
-    /// `None` where the command is not safe to type.
+    /// Returns `None` if the command is not safe to run.
     pub(crate) fn new(command: &str, settles: Text) -> Option<Ask> {
-        // Without a name kubectl shows all.
+        // Drop placeholder names. Without a name, kubectl lists all objects.
         let command = command.split(' ').filter(|word| !placeholder::is(word)).collect::<Vec<_>>().join(" ");
         is_safe(&command).then_some(Ask { command, settles })
     }
 }
 
-/// The answer about one object, in both languages.
+/// The diagnostic for one object, in both languages.
 #[derive(Clone, Debug)]
 pub(crate) struct Answer {
-    /// `kind/name`; `pod/?` when the paste does not name it.
+    /// The object as `kind/name`, or `pod/?` if the input does not name it.
     pub(crate) object: String,
-    /// Its namespace; empty where it has none, or none was seen.
+    /// The namespace of the object. Empty if it is cluster-scoped or the namespace is unknown.
     pub(crate) namespace: String,
-    /// What happens if nobody does anything.
+    /// Whether the problem resolves if no action is taken.
     pub(crate) ends: Ends,
-    /// When it ends by itself: seconds from the moment of the paste, earliest and latest.
+    /// The earliest and latest time at which it resolves on its own, in seconds after the input was
+    /// captured.
     pub(crate) within: Option<[u64; 2]>,
-    /// Why it waits.
+    /// The root cause.
     pub(crate) cause: Cause,
-    /// What waits for what.
+    /// The headline, which says what is blocked and by what.
     pub(crate) sentence: Text,
-    /// Whether it ends, and when.
+    /// A sentence that says whether and when the problem resolves.
     pub(crate) outlook: Text,
-    /// The chain of causes, from the object to the first cause.
+    /// The causal chain, from the object to the root cause.
     pub(crate) because: Vec<Because>,
     /// See [`LocalizedAnswer::deletes`].
     pub(crate) deletes: Vec<String>,
-    /// The ways out, least harm first.
+    /// The suggested fixes, least harmful first.
     pub(crate) ways: Vec<Remedy>,
-    /// What would settle what is open.
+    /// The commands that would answer the open questions.
     pub(crate) ask: Vec<Ask>,
 }
 
-/// All answers in one language, in the form of `tsunagu why --json`.
+/// All diagnostics in one language, in the format of `tsunagu why --json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Answers {
-    /// One for each object that waits, the most certain first; one that is healthy when none does.
+    /// One diagnostic per blocked object, most certain first, or a single healthy one if nothing is
+    /// blocked.
     pub answers: Vec<LocalizedAnswer>,
-    /// What was not seen, and would settle it.
+    /// The commands that would supply the missing information.
     pub ask: Vec<LocalizedAsk>,
-    /// Lines that were not understood.
+    /// The input lines that could not be parsed.
     pub unread: Vec<Lines>,
 }
 
-/// An answer in one language.
+/// A diagnostic in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub struct LocalizedAnswer {
@@ -150,12 +152,12 @@ pub struct LocalizedAnswer {
     pub sentence: String,
     pub outlook: String,
     pub because: Vec<LocalizedBecause>,
-    /// The PVs that will be deleted even if nobody acts, as `pv/NAME`.
+    /// The PVs that will be deleted even if no action is taken, as `pv/NAME`.
     pub deletes: Vec<String>,
     pub ways: Vec<LocalizedRemedy>,
 }
 
-/// A link of the chain of causes in one language.
+/// One step of the causal chain, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub struct LocalizedBecause {
@@ -208,7 +210,7 @@ impl ManualStep {
     }
 }
 
-/// An open question with its command, in one language.
+/// A next step and its command, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub struct LocalizedAsk {
@@ -246,7 +248,7 @@ impl Answer {
         }
     }
 
-    /// An answer that still says nothing of its reasons. How it ends is said in the plainest words.
+    /// Creates a diagnostic with the default outlook and no reasons or fixes.
     pub(crate) fn new(object: String, ends: Ends, cause: Cause, sentence: Text) -> Answer {
         let outlook = Answer::plain_outlook(ends);
         Answer {
@@ -266,11 +268,11 @@ impl Answer {
 
     pub(crate) fn plain_outlook(ends: Ends) -> Text {
         match ends {
-            Ends::Never => say!("このままでは終わりません。", "This does not end by itself."),
-            Ends::Itself => say!("待っていれば終わります。", "It ends by itself."),
+            Ends::Never => say!("対処しない限り復旧しません。", "This will not recover without action."),
+            Ends::Itself => say!("待てば自動的に解消します。", "This will resolve on its own."),
             Ends::Healthy => Text::default(),
             Ends::Unknown => {
-                say!("いつ終わるかは、ここからは分かりません。", "Whether it ends cannot be told from this.")
+                say!("自動的に解消するかどうかは、この入力からは判断できません。", "The input does not show whether this will resolve on its own.")
             }
         }
     }
@@ -278,7 +280,7 @@ impl Answer {
     pub(crate) fn within(mut self, earliest: u64, latest: u64) -> Answer {
         self.within = Some([earliest, latest]);
         let (ja, en) = (span(earliest, latest, Lang::Ja), span(earliest, latest, Lang::En));
-        self.outlook = say!("待っていれば{ja}終わります。", "It ends by itself {en}.");
+        self.outlook = say!("待てば{ja}自動的に解消します。", "This will resolve on its own {en}.");
         self
     }
 
@@ -292,7 +294,7 @@ impl Answer {
         self
     }
 
-    /// Advice that the model of the cluster cannot try, and so has no time.
+    /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time.
     pub(crate) fn advice(mut self, sentence: Text, commands: &[String], risk: Option<Text>) -> Answer {
         let commands =
             if commands.iter().all(|command| is_safe(command)) { commands.into() } else { Vec::new() };

@@ -1,7 +1,7 @@
-//! What was seen, as a world that the model continues.
+//! Converts the observed state into a cluster that the model can simulate.
 //!
-//! A question is about a few pods, in a cluster of perhaps thousands: only the [`Slice`] that they
-//! depend on is played, and the rest is what it takes away from the nodes.
+//! A question is about a few pods in a cluster that may have thousands. Only the [`Slice`] that
+//! they depend on is simulated. The rest counts only as load on the nodes.
 
 mod index;
 mod objects;
@@ -21,7 +21,7 @@ use tsunagu_model::cluster::{ClaimName, Driver, Forecast, ManyNodes, PodId, PodP
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
-/// The whole situation in the model's words; `None` if a name is none.
+/// Converts the whole observed state for the model. Returns `None` if a name is empty.
 pub(crate) fn world(situation: &Situation) -> Option<Seen> {
     let slice = Slice {
         pods: situation.pods.iter().collect(),
@@ -34,7 +34,7 @@ pub(crate) fn world(situation: &Situation) -> Option<Seen> {
 }
 
 impl<'s> Index<'s> {
-    /// A slice in the model's words; `None` if a name is none.
+    /// Converts a slice for the model. Returns `None` if a name is empty.
     pub(crate) fn world(&self, slice: &Slice<'s>) -> Option<Seen> {
         let mut world = Seen::at(NOW);
         self.storage(slice, &mut world)?;
@@ -59,11 +59,12 @@ impl<'s> Index<'s> {
         Some(world)
     }
 
-    /// Drivers, classes, volumes and claims.
+    /// Converts the drivers, StorageClasses, PVs and PVCs.
     fn storage(&self, slice: &Slice<'s>, world: &mut Seen) -> Option<()> {
         self.driver(tsunagu_kubectl::placeholder::DRIVER, world)?;
         for volume in &slice.volumes {
-            // A whole manifest without `csi` is of NFS, a local disk or the like: nothing is attached.
+            // A complete manifest without `csi` describes NFS, a local volume or similar, which is
+            // not attached.
             let plain = volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
             let driver = text(&volume.driver).unwrap_or(if plain {
                 NO_CSI
@@ -94,7 +95,7 @@ impl<'s> Index<'s> {
                 converted.owner = name(&pod.meta.name).map(ClaimOwner::Pod);
             }
         }
-        // A claim that only its volume names.
+        // Add the PVCs that only their PV names.
         for volume in world.volumes.iter().filter(|volume| volume.phase == VolumePhase::Bound) {
             let Some(ClaimName { namespace, name }) = volume.spec.claim_ref.clone() else { continue };
             if !world.claims.iter().any(|claim| claim.spec.name == name && claim.spec.namespace == namespace)
@@ -105,7 +106,8 @@ impl<'s> Index<'s> {
         Some(())
     }
 
-    /// Adds a driver, if it is new. What it can make no object says: whatever it is asked for.
+    /// Adds a driver if it is new. No object shows a driver's capabilities, so it is assumed to
+    /// support every request.
     fn driver(&self, text: &str, world: &mut Seen) -> Option<Name> {
         let name = driver_name(text)?;
         if !world.drivers.iter().any(|known| known.name == name) {
@@ -132,7 +134,8 @@ impl<'s> Index<'s> {
             None if one.is_attached() => Attachment::attached(volume, node),
             None => Attachment::attaching(volume, node, at(one.meta.made)),
         };
-        // The API may show a disk for one node at two; it really is at one of them.
+        // The API may show a single-node volume as attached to two nodes, but it really is attached
+        // to only one.
         if world.attachments.iter().any(|other| other.volume == found.volume && other.attached) {
             found.landed = Some(false);
         }
@@ -141,11 +144,11 @@ impl<'s> Index<'s> {
     }
 }
 
-/// The driver of volumes that have none.
+/// The driver name for volumes without a CSI driver.
 const NO_CSI: &str = "in-tree";
 
-/// Since when no pod wants a volume on a node, as far as a pod tells that is being deleted there, or
-/// that was seen to go.
+/// Returns since when no pod has needed a volume on a node, judging by a pod that is being deleted
+/// there or whose deletion was observed.
 fn unwanted(world: &Seen, one: &Attachment, released: Option<Millis>) -> Option<Millis> {
     let claim = world.claims.iter().find(|claim| claim.spec.volume.as_ref() == Some(&one.volume))?;
     let uses = |pod: &&Pod| {

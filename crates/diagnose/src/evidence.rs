@@ -1,5 +1,5 @@
-//! What the facts of a situation say together: which event is an object's last, where a pod is in its life,
-//! whether a node answers. All of it is about the present.
+//! Derives the current state of objects from the parsed input: the latest event of an object, the
+//! lifecycle state of a pod, whether a node is reachable. Nothing here is a prediction.
 
 mod claim;
 mod node;
@@ -19,10 +19,10 @@ use tsunagu_kubectl::observed::{
 };
 use tsunagu_kubectl::placeholder;
 
-/// How many events of one meaning are looked at for an object.
+/// The maximum number of events of one message kind that are considered per object.
 const MOST_ALIKE: usize = 16;
 
-/// What an answer is about.
+/// The object that a diagnostic is about.
 #[derive(Clone, Copy)]
 pub(crate) enum Subject<'s> {
     Pod(&'s Pod),
@@ -31,7 +31,7 @@ pub(crate) enum Subject<'s> {
 }
 
 impl<'s> Subject<'s> {
-    /// `object`: such as `pod/web-0`, `pvc/?`.
+    /// Looks up an object such as `pod/web-0` or `pvc/?`.
     pub(crate) fn named(seen: &'s Situation, namespace: &str, object: &str) -> Option<Subject<'s>> {
         let (kind, name) = object.trim_end_matches('?').split_once('/').unwrap_or(("pod", object));
         match Kind::named(kind) {
@@ -59,13 +59,13 @@ impl<'s> Subject<'s> {
     }
 }
 
-/// A situation with what is looked up again and again.
+/// The observed state, with indexes for frequent lookups.
 pub(crate) struct Evidence<'s> {
     pub(crate) seen: &'s Situation,
     pub(crate) index: Index<'s>,
-    /// By kind, name and namespace of their object.
+    /// The events, keyed by the kind, name and namespace of their object.
     pub(crate) events: BTreeMap<(Kind, &'s str, &'s str), Vec<&'s Event>>,
-    /// Workloads whose replica counts were seen, by kind, namespace and name.
+    /// The workloads whose replica counts are in the input, keyed by kind, namespace and name.
     pub(crate) workloads: BTreeMap<(Kind, &'s str, &'s str), &'s Workload>,
 }
 
@@ -83,7 +83,8 @@ impl<'s> Evidence<'s> {
         for event in &seen.events {
             evidence.events.entry((event.kind, &event.name, &event.namespace)).or_default().push(event);
         }
-        // A log says the same a thousand times. What counts of each message is when it began and how it stands.
+        // A log can repeat a message thousands of times. Keep only its first and most recent
+        // occurrences.
         for events in evidence.events.values_mut().filter(|events| events.len() > MOST_ALIKE) {
             events.sort_by_key(|event| (event.message.what as u8, Reverse(event.last.ago)));
             let alike = events.chunk_by(|one, other| one.message.what == other.message.what);
@@ -95,7 +96,7 @@ impl<'s> Evidence<'s> {
         evidence
     }
 
-    /// Whether something is not, or may not be, as it should.
+    /// Returns whether an object is, or may be, in an unhealthy state.
     pub(crate) fn waits(&self, subject: Subject<'_>) -> bool {
         match subject {
             Subject::Pod(pod) => match self.life(pod) {
@@ -116,7 +117,7 @@ impl<'s> Evidence<'s> {
         }
     }
 
-    /// Since when it has been pending or terminating.
+    /// Returns when the object became Pending or Terminating.
     pub(crate) fn waited(&self, subject: Subject<'_>) -> Option<When> {
         match subject {
             Subject::Pod(pod) if matches!(self.life(pod), Life::Unplaced | Life::Placed) => {
@@ -137,11 +138,11 @@ impl<'s> Evidence<'s> {
             .max_by_key(|when| when.ago)
     }
 
-    /// The events of an object.
+    /// Returns the events of an object.
     pub(crate) fn events_of<'a, T: Object>(&'a self, object: &'a T) -> impl Iterator<Item = &'s Event> {
         let Meta { namespace, name, .. } = object.meta();
         let name = if [placeholder::POD, placeholder::CLAIM].contains(&name.as_str()) { "" } else { name };
-        // A namespace that was not said fits every other.
+        // An unknown namespace matches any namespace.
         let named = self.events.range((T::KIND, name, "")..).take_while(move |((kind, of, within), _)| {
             (*kind, *of) == (T::KIND, name) && (namespace.is_empty() || within.is_empty())
         });
@@ -150,18 +151,18 @@ impl<'s> Evidence<'s> {
         named.map(|(_, events)| events).chain(own).flatten().copied()
     }
 
-    /// The newest event of an object that is so.
+    /// Returns the newest event of an object that matches `predicate`.
     pub(crate) fn newest(&self, object: &impl Object, is: impl Fn(&Event) -> bool) -> Option<&'s Event> {
         newest(self.events_of(object).filter(|event| is(event)))
     }
 
-    /// The newest event of an object that says one of these.
+    /// Returns the newest event of an object whose message is one of `kinds`.
     pub(crate) fn last(&self, object: &impl Object, says: &[What]) -> Option<&'s Event> {
         self.newest(object, |event| says.contains(&event.message.what))
     }
 
-    /// An event and its other occurrences on the same object. Messages that differ only in a request ID are
-    /// separate events, and one event may be in several outputs.
+    /// Returns an event and its other occurrences on the same object. Messages that differ only in
+    /// a request ID are separate events, and one event may appear in several outputs.
     pub(crate) fn occurrences<'a>(&'a self, event: &'a Event) -> Vec<&'a Event> {
         let Event { namespace, name, message, .. } = event;
         let pod = self.seen.pods.get(namespace, name).filter(|_| event.kind == Kind::Pod);
@@ -175,7 +176,7 @@ impl<'s> Evidence<'s> {
                 == (message.what, message.fault, message.get("volume"))
         };
         let mut found: Vec<&Event> = all.filter(|other| same(&other.message)).collect();
-        // After a longer pause, it was a separate incident.
+        // Occurrences before a longer gap belong to a separate incident.
         found.sort_by_key(|one| one.last.ago);
         let mut began = event.first.ago;
         found.retain(|one| {
@@ -188,7 +189,8 @@ impl<'s> Evidence<'s> {
         found
     }
 
-    /// Whether a volume may need an attachment. A whole manifest without `csi` is of NFS, a local disk or the like.
+    /// Returns whether a PV may need a VolumeAttachment. A complete manifest without `csi`
+    /// describes NFS, a local volume or similar.
     pub(crate) fn attachable(&self, volume: &Volume) -> bool {
         match text(&volume.driver) {
             Some(driver) => {
@@ -202,14 +204,15 @@ impl<'s> Evidence<'s> {
         self.index.attachments(volume).iter().copied().find(|one| text(&one.node) == Some(node))
     }
 
-    /// The attachment of a volume to another node than this.
+    /// Returns the VolumeAttachment of a PV to a node other than `node`.
     pub(crate) fn attached_elsewhere(&self, volume: &str, here: &str) -> Option<&'s Attachment> {
         let all = self.index.attachments(volume).iter().copied();
         all.filter(|one| text(&one.node) != Some(here) && (one.attached.is_none() || one.is_attached()))
             .max_by_key(|one| one.detach_error.is_some())
     }
 
-    /// An attachment whose detach has failed. Only then is a volume for one node given to a second.
+    /// Returns a VolumeAttachment whose detach has failed. That is the only way for a single-node
+    /// volume to be attached to a second node.
     pub(crate) fn left_behind(&self, volume: &Volume) -> Option<&'s Attachment> {
         let all = || self.index.attachments(&volume.meta.name).iter().copied();
         all().find(|one| one.detach_error.is_some()).or_else(|| {
@@ -228,7 +231,7 @@ impl<'s> Evidence<'s> {
     }
 }
 
-/// The newest of some events; of those equally old the last.
+/// Returns the newest event. Ties go to the one that appears last in the input.
 pub(crate) fn newest<'e>(events: impl Iterator<Item = &'e Event>) -> Option<&'e Event> {
     events.reduce(|best, event| {
         if event.older_than(best) || !best.older_than(event) && event.lines < best.lines {

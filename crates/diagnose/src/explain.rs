@@ -1,5 +1,5 @@
-//! A [`Diagnosis`] in words. Each link of the model's chain adds what it rests on, and says anew what the
-//! object waits for: the last link has the last word.
+//! Turns a [`Diagnosis`] into text. Each blocker in the model's chain adds its evidence and
+//! overwrites the headline, so the last blocker determines it.
 
 mod attachment;
 mod claim;
@@ -23,7 +23,7 @@ use tsunagu_model::cluster::{Link, Rule};
 use tsunagu_model::time::Millis;
 use tsunagu_words::{Lang, cluster as words};
 
-/// The answer about an object that waits.
+/// Builds the diagnostic for a blocked object.
 pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
     let diagnosis = Diagnosis::of(evidence, subject);
     let held_up = Question::HeldUp(subject.kind(), name(subject).into());
@@ -37,14 +37,14 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
                 .outcomes
                 .iter()
                 .find(|one| one.ends == Ends::Never && !one.chain.iter().any(|link| one.unseen(link)));
-            // That storage is not the problem is nothing to guess at.
+            // Never guess that storage is not the problem.
             if let Some(feared) = feared
                 .map(|one| tell(one, &one.chain, Ends::Never))
                 .filter(|one| one.cause != Cause::NotStorage)
             {
                 if answer.cause == Cause::Unknown {
                     let Text { ja, en } = feared.sentence;
-                    answer = answer.because(say!("考えられること: {ja}", "It may be this: {en}"), &[], &[]);
+                    answer = answer.because(say!("考えられる原因: {ja}", "Possible cause: {en}"), &[], &[]);
                 }
                 answer.cause = feared.cause;
             }
@@ -58,8 +58,8 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
                 None => {
                     if first.ends == Ends::Unknown {
                         answer.outlook = say!(
-                            "ほかの Pod との早い者勝ちです。先に取れれば終わり、取れなければ終わりません。",
-                            "It is in a race with another pod: it ends if it comes first, and else does not."
+                            "ほかの Pod と競合しています。先に確保できれば解消しますが、できなければ対処しない限り復旧しません。",
+                            "It is racing with another pod. It recovers only if it wins the race."
                         );
                     }
                     questions.push(first.hypothesis.untried.as_ref().unwrap_or(&held_up));
@@ -73,7 +73,7 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
                 answer = answer.within(from, to);
             }
             answer.ways = remedy::fixes(&evidence.index, first);
-            // The end is sure, but what helps may not be.
+            // The resolution is certain, but the right fix may not be.
             let headline = |one: &Outcome| match one.chain.iter().any(|link| one.unseen(link)) {
                 true => answer.sentence.clone(),
                 false => tell(one, &one.chain, ends).sentence,
@@ -81,14 +81,14 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
             let mut questions = diagnosis.deciding(headline);
             if !questions.is_empty() {
                 let Text { ja, en } = &answer.sentence;
-                answer.sentence = say!("おそらく: {ja}", "Most likely: {en}");
+                answer.sentence = say!("最も可能性が高い原因: {ja}", "Most likely: {en}");
             }
             questions.extend(&first.hypothesis.inferred);
             if let Some(Text { ja, en }) = questions.first().map(|question| question.whether()) {
                 answer = answer.because(
                     say!(
-                        "手を打つ前に、{ja}を確かめてください。ここには出ていません。",
-                        "Before you act, check {en}: this does not show it."
+                        "対処する前に、{ja}を確認してください。入力からは分かりません。",
+                        "Before applying a fix, check {en}. The input does not show this."
                     ),
                     &[],
                     &[],
@@ -108,7 +108,7 @@ pub(crate) fn answer(evidence: &Evidence<'_>, subject: Subject<'_>) -> Answer {
     answer
 }
 
-/// What follows from each answer to a question.
+/// Describes the outlook for each answer to a question.
 fn hangs_on(diagnosis: &Diagnosis, question: &Question, waited: Option<When>) -> Text {
     if let (Question::HeldUp(..), (_, Some([_, to]))) = (question, agreed(&diagnosis.outcomes)) {
         let [ja, en] = [Lang::Ja, Lang::En].map(|lang| span(0, to, lang));
@@ -131,32 +131,32 @@ fn hangs_on(diagnosis: &Diagnosis, question: &Question, waited: Option<When>) ->
         };
     }
     let [yes, no] = [true, false].map(|answer| match agreed(diagnosis.given(question, answer)) {
-        (Ends::Never, _) => say!("このままでは終わりません", "it does not end by itself"),
+        (Ends::Never, _) => say!("対処しない限り復旧しません", "it will not recover without action"),
         _ if diagnosis
             .given(question, answer)
             .next()
             .is_some_and(|likeliest| likeliest.ends == Ends::Never) =>
         {
-            say!("おそらく、このままでは終わりません", "it probably does not end by itself")
+            say!("おそらく対処しない限り復旧しません", "it will probably not recover without action")
         }
-        (Ends::Itself, Some([_, 0])) => say!("何も待っていません", "nothing waits"),
+        (Ends::Itself, Some([_, 0])) => say!("問題はありません", "nothing is blocked"),
         (ends, Some([from, to])) => {
             let [ja, en] = [Lang::Ja, Lang::En].map(|lang| span(from, to, lang));
             let ja = ja.trim_start();
             match (ends, question) {
                 (_, Question::PodFinishes(_) | Question::NodeJoins) => {
-                    say!("そのあと {ja}終わります", "it ends {en} after that")
+                    say!("その後 {ja}解消します", "it resolves {en} after that")
                 }
-                (Ends::Itself, _) => say!("{ja}終わります", "it ends {en}"),
-                _ => say!("ほかに問題がないかぎり {ja}終わります", "it ends {en}, unless more is wrong"),
+                (Ends::Itself, _) => say!("{ja}解消します", "it resolves {en}"),
+                _ => say!("ほかに問題がない限り {ja}解消します", "it resolves {en}, unless something else is wrong"),
             }
         }
-        (_, None) => say!("まだ分かりません", "it is still open"),
+        (_, None) => say!("まだ判断できません", "the outcome is still unknown"),
     });
     let whether = question.whether();
     Text {
-        ja: format!("{}で決まります。そうなら、{}。そうでなければ、{}。", whether.ja, yes.ja, no.ja),
-        en: format!("The rest depends on {}. If so, {}; if not, {}.", whether.en, yes.en, no.en),
+        ja: format!("結果は、{}によって変わります。該当する場合は、{}。該当しない場合は、{}。", whether.ja, yes.ja, no.ja),
+        en: format!("The outcome depends on {}. If so, {}; if not, {}.", whether.en, yes.en, no.en),
     }
 }
 
@@ -173,19 +173,19 @@ fn displayed(field: &Option<Fact<impl Display>>) -> TextFact {
     field.as_ref().map(|field| Fact::new(field.value.to_string(), field.line))
 }
 
-/// What can be said of an object without any cause.
+/// Builds a diagnostic that only states the status of an object, without a cause.
 fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Answer {
     let name = name(subject);
     let (sentence, status) = match subject {
         Subject::Pod(pod) => {
             let sentence = match evidence.life(pod) {
-                Life::Unplaced => say!("{name} にはまだノードがありません。", "{name} has no node yet."),
-                Life::Ending => say!("{name} は終了中です。", "{name} was deleted and is still there."),
+                Life::Unplaced => say!("{name} はまだスケジュールされていません。", "{name} has not been scheduled yet."),
+                Life::Ending => say!("{name} は Terminating のままです。", "{name} is still Terminating."),
                 Life::Running => say!(
-                    "{name} のノードが応答しなくなりました。",
-                    "The node of {name} has stopped answering."
+                    "{name} のノードに到達できません。",
+                    "The node running {name} is unreachable."
                 ),
-                _ if ends == Ends::Itself => say!("{name} は起動しているところです。", "{name} is starting."),
+                _ if ends == Ends::Itself => say!("{name} は起動中です。", "{name} is starting."),
                 _ => say!("{name} はまだ起動していません。", "{name} has not started yet."),
             };
             (sentence, displayed(&pod.status))
@@ -193,19 +193,19 @@ fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Ans
         Subject::Claim(claim) => {
             let sentence = match evidence.claim_life(claim) {
                 ClaimLife::Ending => {
-                    say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished.")
+                    say!("{name} は Terminating のままです。", "{name} is still Terminating.")
                 }
                 ClaimLife::Growing(_) => {
-                    say!("PVC {name} は大きくなっているところです。", "The claim {name} is growing.")
+                    say!("PVC {name} は拡張中です。", "PVC {name} is being expanded.")
                 }
                 _ => {
-                    say!("PVC {name} にはまだボリュームがありません。", "The claim {name} has no volume yet.")
+                    say!("PVC {name} はまだ PV にバインドされていません。", "PVC {name} is not bound to a PV yet.")
                 }
             };
             (sentence, displayed(&claim.status))
         }
         Subject::Volume(volume) => (
-            say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished."),
+            say!("{name} は Terminating のままです。", "{name} is still Terminating."),
             displayed(&volume.status),
         ),
     };
@@ -213,24 +213,24 @@ fn unexplained(evidence: &Evidence<'_>, subject: Subject<'_>, ends: Ends) -> Ans
     let answer = Answer::new(subject.kind().object(name), ends, cause, sentence);
     match status {
         Some(Fact { value: status, line }) => {
-            answer.because(say!("状態は {status} です。", "Its status is {status}."), &[], &[(line, line)])
+            answer.because(say!("ステータスは {status} です。", "Its status is {status}."), &[], &[(line, line)])
         }
         None => answer.because(
-            say!("今の状態は、ここにはありません。", "How it stands now is not shown."),
+            say!("現在のステータスは入力に含まれていません。", "The input does not show its current status."),
             &[],
             &[(subject.meta().line, subject.meta().line)],
         ),
     }
 }
 
-/// An answer that is being written.
+/// Builds a diagnostic from a chain of blockers.
 struct Teller<'a> {
     evidence: &'a Evidence<'a>,
     outcome: &'a Outcome,
-    /// The object that waits.
+    /// The kind of the blocked object.
     kind: Kind,
     name: &'a str,
-    /// ` -n shop`
+    /// The namespace flag for commands, such as ` -n shop`.
     space: String,
     answer: Answer,
 }
@@ -269,21 +269,22 @@ impl Teller<'_> {
         if teller.answer.because.is_empty() {
             teller.answer.because = state;
         }
-        // The chain is that of a pod which is yet to be made.
+        // The chain belongs to a replacement pod that has not been created yet.
         if chain.first().is_some_and(|link| {
             link.about.pod.is_some() && outcome.objects(&link.about).pod.name() == placeholder::NEXT_POD
         }) {
             let name = teller.name;
             teller.answer.sentence = say!(
-                "{name} は作り直されますが、そのあとが続きません。",
-                "{name} will be replaced, and the new pod will wait."
+                "{name} は再作成されますが、新しい Pod は起動できません。",
+                "{name} will be replaced, but the new pod will be blocked."
             )
             .and(&teller.answer.sentence);
         }
         teller.answer
     }
 
-    /// Explains a pod that a ResourceQuota keeps from being created. Returns `false` for any other link.
+    /// Explains a pod that a ResourceQuota prevents from being created. Returns `false` for any
+    /// other blocker.
     fn quota(&mut self, link: &Link, _: &crate::simulation::Objects) -> bool {
         let (Rule::QuotaExceeded, Some(quota)) = (link.rule, &link.about.name) else { return false };
         let (name, line) =
@@ -300,7 +301,7 @@ impl Teller<'_> {
         true
     }
 
-    /// What was last said of the object, where no link rests on it.
+    /// Adds the object's latest message as a reason. Used when no blocker provided one.
     fn last_message(&mut self) {
         let Some((message, at)) = self.outcome.hypothesis.message(self.kind, self.name) else { return };
         let words = &message.text;
@@ -308,8 +309,8 @@ impl Teller<'_> {
             What::Other => {}
             What::Scheduled => self.because(
                 say!(
-                    "置かれたばかりで、ここまでに失敗はありません。",
-                    "It got its node only just now, and nothing has failed so far."
+                    "スケジュールされたばかりで、今のところエラーはありません。",
+                    "It was only just scheduled, and nothing has failed so far."
                 ),
                 &[],
                 &[at],
@@ -317,13 +318,13 @@ impl Teller<'_> {
             What::Unschedulable => self.scheduler_says(self.name),
             What::MountTimeout => self.because(
                 say!(
-                    "kubelet はボリュームを待ちきれず、やり直しています。",
-                    "The kubelet gave up waiting for its volumes and begins again."
+                    "kubelet はボリュームのアタッチまたはマウントの待機がタイムアウトし、再試行しています。",
+                    "The kubelet timed out waiting for its volumes to attach or mount, and is retrying."
                 ),
                 &[],
                 &[at],
             ),
-            _ => self.because(say!("最後のイベント: {words}", "Its last event says: {words}"), &[], &[at]),
+            _ => self.because(say!("最新のイベント: {words}", "Latest event: {words}"), &[], &[at]),
         }
     }
 
@@ -331,11 +332,12 @@ impl Teller<'_> {
         (self.answer.cause, self.answer.sentence) = (cause, sentence);
     }
 
-    /// The same with a sentence about a claim, for which a pod may wait.
+    /// Like `set_cause`, for a sentence about a PVC. If the subject is a pod, first says that it is
+    /// waiting for the PVC.
     fn claim_waits(&mut self, short: &str, cause: Cause, sentence: Text) {
         let (name, Text { ja, en }) = (self.name, &sentence);
         let sentence = if self.kind == Kind::Pod {
-            say!("{name} は PVC {short} を待っています。{ja}", "{name} waits for its claim {short}. {en}")
+            say!("{name} は PVC {short} を待っています。{ja}", "{name} is waiting for PVC {short}. {en}")
         } else {
             sentence
         };
@@ -353,19 +355,19 @@ impl Teller<'_> {
         }
     }
 
-    /// Better words for a wait that does not end by itself.
+    /// Replaces the default outlook if the problem will not recover without action.
     fn unless(&mut self, outlook: Text) {
         if self.answer.ends == Ends::Never {
             self.answer.outlook = outlook;
         }
     }
 
-    /// A command that shows more of a cause that is sure.
+    /// Sets a command that shows more detail about a known cause.
     fn see_also(&mut self, command: String, shows: Text) {
         self.answer.ask = Vec::from_iter(crate::answer::Ask::new(&command, shows));
     }
 
-    /// The lines of the message from which the state of an object was taken.
+    /// Returns the lines of the message from which the state of an object was derived.
     fn message_lines(&self, kind: Kind, name: &str) -> Lines {
         self.outcome.hypothesis.message(kind, name).map_or((0, 0), |(_, lines)| lines)
     }

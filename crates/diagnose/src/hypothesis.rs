@@ -1,10 +1,12 @@
-//! The clusters that a paste may have come from.
+//! Enumerates the cluster states that are consistent with the input.
 //!
-//! The model needs a whole cluster, and a paste shows a part. Here the part around one object is made
-//! whole: by what messages imply (a Multi-Attach error: there is an attachment elsewhere), and where nothing
-//! tells, once with each answer to a [`Question`]. What the controllers make of that is the model's to say.
-//! One thing is judged here that no model can know: whether a driver or a kubelet is broken ([`Failure`]), by
-//! its errors and by how long it has taken.
+//! The model needs a complete cluster, but the input shows only part of one. This module completes
+//! the part around one object. It uses what messages imply (a Multi-Attach error means that there
+//! is an attachment to another node), and where there is no evidence, it builds one hypothesis for
+//! each answer to a [`Question`]. The model then predicts what the controllers do.
+//!
+//! One thing is decided here because no model can know it: whether a driver or a kubelet is failing
+//! ([`Failure`]), based on its errors and on how long it has taken.
 
 mod attachment;
 mod claim;
@@ -24,54 +26,58 @@ use tsunagu_kubectl::message::{Fault, Message, What};
 use tsunagu_kubectl::observed::{Event, Kind, Meta, Object, Situation};
 use tsunagu_model::cluster::{Goal, Operation, Timings};
 
-/// A question that comes after so many others is not tried both ways, and the answer stays open.
+/// The maximum number of questions that are explored both ways. Any further question leaves the
+/// diagnosis unknown.
 const MOST_QUESTIONS: usize = 6;
-/// How many other pods of a workload or a claim are played, attachments of a volume, volumes for a claim.
+/// The maximum number of related objects to simulate: other pods of a workload or PVC, attachments
+/// of a PV, or candidate PVs for a PVC.
 const MOST_NEIGHBOURS: usize = 8;
-/// How long the same error lasts until nobody calls it passing, in seconds.
+/// How long the same error must last to no longer count as transient, in seconds.
 pub(crate) const LASTING: u64 = 600;
 /// How long a CSI driver may take to start and register on a new node, in seconds.
 const REGISTERING: u64 = 120;
 /// Seconds from the start of a wait until the first attempt is over: the default timeout of the CSI sidecars.
 const FIRST_ATTEMPT: u64 = 15;
-/// How long a slow driver may take for a call before anybody doubts it, in seconds: the kubelet's own patience.
+/// How long a call to a slow driver may take before it is suspect, in seconds. This is the
+/// kubelet's own timeout.
 pub(crate) const SLOW_CALL: u64 = 120;
 
-/// One cluster that agrees with what was seen.
+/// One cluster state that is consistent with the input.
 #[derive(Default)]
 pub(crate) struct Hypothesis {
-    /// Its objects, in the order of their ids in the model. A fact that was not seen is in line 0.
+    /// The objects, in the order of their IDs in the model. Assumed facts have line number 0.
     pub(crate) cluster: Situation,
     pub(crate) failures: Vec<Failure>,
     pub(crate) timings: Timings,
-    /// By how many seconds a timer may be further on than the model has it: no object shows timers.
+    /// How many seconds a timer may be ahead of the model, because timers are not visible in any
+    /// object.
     pub(crate) head_start: u64,
-    /// What sets it apart from the others.
+    /// The assumptions that distinguish it from the other hypotheses.
     pub(crate) assumed: Vec<(Question, bool)>,
-    /// What had to be taken for granted, as there was more than can be played.
+    /// A question that was not explored both ways, because there were too many cases to simulate.
     pub(crate) untried: Option<Question>,
-    /// What all signs point to, and whoever acts should make sure of.
+    /// An inference that all evidence supports, but that the user should verify before acting.
     pub(crate) inferred: Option<Question>,
-    /// The message from which the state of an object was taken.
+    /// The messages from which the states of objects were derived.
     messages: Vec<(Kind, String, Message, Lines)>,
 }
 
-/// An operation that does not succeed, for a reason that is none of the controllers' rules.
+/// An operation that fails for a reason outside the rules of the controllers.
 #[derive(Clone)]
 pub(crate) struct Failure {
     pub(crate) operation: Operation,
     pub(crate) sign: Sign,
-    /// Whether it fails until somebody repairs it; else its next try succeeds.
+    /// Whether it keeps failing until it is repaired. Otherwise the next retry succeeds.
     pub(crate) lasts: bool,
 }
 
-/// What tells of a failure.
+/// The evidence for a failure.
 #[derive(Clone)]
 pub(crate) enum Sign {
     Message(Message, Lines),
-    /// The state of the object, or for how long it has been in it.
+    /// The state of the object, or how long it has been in that state.
     State,
-    /// Nothing does, and nothing rules it out.
+    /// There is no evidence for or against the failure.
     Unseen,
 }
 
@@ -82,7 +88,8 @@ impl From<&Event> for Sign {
 }
 
 impl Hypothesis {
-    /// All of them, the likeliest first, each with what the subject waits for in it.
+    /// Returns all hypotheses, most likely first, each with the goal that the subject is waiting
+    /// for.
     pub(crate) fn all(evidence: &Evidence<'_>, subject: Subject<'_>) -> Vec<(Hypothesis, Goal)> {
         let (mut all, mut open) = (Vec::new(), vec![Vec::new()]);
         while let Some(given) = open.pop() {
@@ -100,7 +107,7 @@ impl Hypothesis {
                 Subject::Volume(volume) => Goal::Volume(draft.waiting_volume(volume)),
             };
             draft.surroundings();
-            // Each question that came up for the first time is answered the other way in a later draft.
+            // Queue the opposite answer to each question that came up for the first time.
             let answers: Vec<bool> = draft.so_far.assumed.iter().map(|(_, answer)| *answer).collect();
             open.extend((given.len()..answers.len()).map(|at| [&answers[..at], &[!answers[at]]].concat()));
             all.push((draft.so_far, goal));
@@ -123,25 +130,25 @@ impl Hypothesis {
     }
 }
 
-/// A hypothesis that is being made.
+/// Builds one hypothesis.
 struct Draft<'s> {
     evidence: &'s Evidence<'s>,
     seen: &'s Situation,
     namespace: &'s str,
-    /// The answers to the first questions that come up.
+    /// The answers to the first questions, in the order in which they come up.
     given: &'s [bool],
-    /// A claim that a pod mounts and that is not to be made up.
+    /// A PVC that a pod references and that must not be assumed to exist.
     missing_claim: Option<String>,
     so_far: Hypothesis,
 }
 
 impl Draft<'_> {
-    /// Yes, and in another hypothesis no.
+    /// Assumes yes first, and no in a later hypothesis.
     fn probably(&mut self, question: Question) -> bool {
         self.either(question, true)
     }
 
-    /// No, and in another hypothesis yes.
+    /// Assumes no first, and yes in a later hypothesis.
     fn possibly(&mut self, question: Question) -> bool {
         self.either(question, false)
     }
@@ -170,7 +177,8 @@ impl Draft<'_> {
         self.failure(operation, sign, true);
     }
 
-    /// What was not seen to work may fail.
+    /// Adds a hypothesis in which an operation fails, because the input does not show that it
+    /// works.
     fn may_fail(&mut self, operation: Operation, question: Question) {
         if self.possibly(question) {
             self.fails(operation, Sign::Unseen);
@@ -203,7 +211,7 @@ impl Draft<'_> {
             _ if event.message.what == What::SandboxFailed => brief,
             Fault::AttachmentDeleted => brief && duration.is_some(),
             Fault::Other => first_attempt || event.message.cut_off(),
-            // These name a state that no retry changes.
+            // These errors describe a state that no retry can change.
             _ => false,
         }
     }
@@ -221,7 +229,7 @@ impl Draft<'_> {
         node.is_none_or(|node| node.meta.made.ago < Some(REGISTERING))
     }
 
-    /// Records the error in an event. One that may be transient is tried both ways.
+    /// Records the error in an event. An error that may be transient is explored both ways.
     fn error(&mut self, operation: Operation, event: &Event) {
         let question = match operation {
             Operation::Attach(..) | Operation::Detach(_) => {
@@ -231,13 +239,14 @@ impl Draft<'_> {
         };
         let lasts = !self.may_be_transient(operation, event) || self.probably(question);
         if !lasts && event.outdated() {
-            // It would have been retried long ago, so any wait has another cause.
+            // It would have been retried long ago, so any remaining delay has another cause.
             return self.may_fail(operation, Question::HeldUp(event.kind, event.name.clone()));
         }
         self.failure(operation, event.into(), lasts);
     }
 
-    /// Somebody's finalizer keeps an object. Those of Kubernetes, as for a snapshot, usually go within a minute.
+    /// Records that a finalizer blocks the deletion of an object. Built-in finalizers, such as
+    /// those for snapshots, are usually removed within a minute.
     fn finalizer<T: Object>(&mut self, operation: Operation, object: &T) {
         let Meta { name, deleted, .. } = object.meta();
         let young = deleted.as_ref().and_then(|since| since.value.most()).is_some_and(|ago| ago < 60);

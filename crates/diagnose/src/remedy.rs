@@ -1,8 +1,9 @@
-//! Fixes. Each is a list of typed [`Action`]s, from which both its commands and its simulation are derived.
+//! Suggests fixes. Each is a list of typed [`Action`]s, from which both its commands and its
+//! simulation are derived.
 //!
-//! [`claim`], [`pod`] and [`failure`] propose plans against the cause of a wait. [`protection`] adds the steps
-//! that keep data. The simulation then decides whether a plan works, how long it takes, what it loses and how
-//! it ranks.
+//! [`claim`], [`pod`] and [`failure`] propose plans that address the root cause. [`protection`]
+//! adds the steps that preserve data. The simulation then decides whether a plan works, how long it
+//! takes, what it loses and how it ranks.
 
 mod claim;
 mod context;
@@ -29,10 +30,10 @@ use std::collections::BTreeSet;
 use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, VolumeStatus, lines};
 use tsunagu_model::cluster::{Command, Goal, LossKind, PodId, When};
 
-/// How many causes one fix may address.
+/// The maximum number of causes that one fix may address.
 const MAX_STEPS: usize = 3;
 
-/// The fixes that end or shorten a wait, least harmful first.
+/// Returns the fixes that resolve a problem or speed up its recovery, least harmful first.
 pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Remedy> {
     let assumed = Context { input: index.seen, outcome };
     if outcome.ends != Ends::Never && assumed.proposals().is_empty() {
@@ -46,8 +47,8 @@ pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Remedy> {
     fixes
 }
 
-/// Makes data loss the headline if the object's volumes will be deleted even when nobody acts, and makes sure
-/// that the first fix prevents it.
+/// Makes data loss the headline if the object's volumes will be deleted even without any action,
+/// and makes sure that the first fix prevents it.
 pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, answer: &mut Answer) {
     let (context, before) = (Context { input: index.seen, outcome }, outcome.forecast.world());
     if context.cluster().claims.iter().all(|claim| claim.meta.deleted.is_none() && claim.owner.is_none()) {
@@ -83,7 +84,7 @@ pub(crate) fn note_released_volume(index: &Index<'_>, outcome: &Outcome, answer:
             continue;
         }
         let note = say!(
-            "PV {name} には、以前の PVC {claim} のデータが残っています。先にその spec.claimRef.uid を消さないかぎり、今の PVC は空のボリュームになります。",
+            "PV {name} には、以前の PVC {claim} のデータが残っています。先にその PV の spec.claimRef.uid を削除しない限り、現在の PVC には空のボリュームが割り当てられます。",
             "PV {name} still has the data of an earlier PVC {claim}. The current PVC gets an empty volume unless you remove that PV's spec.claimRef.uid first."
         );
         for fix in &mut answer.ways {
@@ -93,7 +94,8 @@ pub(crate) fn note_released_volume(index: &Index<'_>, outcome: &Outcome, answer:
     }
 }
 
-/// The command that keeps a PV from being deleted; `None` if the loss is of another kind.
+/// Returns the command that keeps a PV from being deleted, or `None` if the loss is of another
+/// kind.
 pub(crate) fn retain_command(input: &tsunagu_kubectl::observed::Situation, loss: &Loss) -> Option<String> {
     let claim = ObjectRef::of(&tsunagu_kubectl::observed::Claim::default());
     let retain = Action::RetainVolume(VolumeRef { name: loss.volume.clone(), claim });
@@ -102,12 +104,12 @@ pub(crate) fn retain_command(input: &tsunagu_kubectl::observed::Situation, loss:
 
 pub(crate) fn rebinding() -> Text {
     say!(
-        "残した PV を再バインドするには、その spec.claimRef を消し、spec.volumeName にその PV を指定した PVC を作ります。",
+        "保持した PV を再バインドするには、その spec.claimRef を削除し、spec.volumeName にその PV を指定した PVC を作成します。",
         "To rebind a retained PV, remove its spec.claimRef and create a PVC that names it in spec.volumeName."
     )
 }
 
-/// Joins sentences, leaving out repetitions.
+/// Joins sentences, omitting duplicates.
 fn join(sentences: impl IntoIterator<Item = Text>) -> Option<Text> {
     sentences.into_iter().reduce(|all, next| if all.en.contains(&next.en) { all } else { all.and(&next) })
 }
@@ -118,7 +120,7 @@ enum Intent {
     KeepData,
     /// Continues on another volume. The old PV is still retained.
     AbandonVolume,
-    /// Completes a deletion that somebody has requested, without protective steps.
+    /// Completes a deletion that was already requested, without protective steps.
     FinishDeletion,
 }
 
@@ -185,7 +187,7 @@ impl Plan {
 /// A simulated plan.
 struct Candidate {
     proposed: Plan,
-    /// The same with its protective steps.
+    /// The plan with its protective steps.
     protected: Plan,
     trial: Trial,
     losses: Vec<Loss>,
@@ -197,7 +199,8 @@ impl Candidate {
         self.trial.stuck.is_none()
     }
 
-    /// Sorts the least harmful first. Keeping data ranks above starting the pod.
+    /// Returns a key that sorts the least harmful first. Preserving data ranks above starting the
+    /// pod.
     fn harm(&self) -> impl Ord + use<> {
         let loses = |kind| self.losses.iter().any(|loss| loss.kind == kind && !loss.ephemeral);
         (
@@ -215,7 +218,7 @@ impl Candidate {
 }
 
 impl Context<'_> {
-    /// What might help against the root cause of the wait.
+    /// Returns the plans that might address the root cause.
     fn proposals(&self) -> Vec<Plan> {
         let mut plans = Vec::new();
         match self.outcome.cause_link() {
@@ -296,7 +299,7 @@ impl Context<'_> {
         Some(Candidate { proposed, protected, trial, losses, manual })
     }
 
-    /// Whether the goal is reached, and sooner than by waiting.
+    /// Returns whether the goal is reached sooner than it would be without action.
     fn helps(&self, candidate: &Candidate) -> bool {
         let (When::Within(_, latest) | When::Perhaps(_, latest)) = candidate.trial.ready else {
             return false;
@@ -304,8 +307,8 @@ impl Context<'_> {
         self.outcome.within.is_none_or(|[_, by_itself]| latest.as_secs() < by_itself)
     }
 
-    /// Adds up to `steps` plans against the causes that remain, until the workload recovers. Plans that are
-    /// `sufficient` on their own are not used.
+    /// Adds up to `steps` plans for the remaining causes, until the workload recovers. Plans that
+    /// are `sufficient` on their own are not used.
     fn extend(&self, start: &Candidate, sufficient: &[Plan], steps: usize) -> Option<Candidate> {
         let (world, goal) = start
             .trial
@@ -393,7 +396,7 @@ impl Context<'_> {
         if !script.deferred.is_empty() {
             plan.warn(say!(
                 "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
-                "Commands that depend on the manual work are left out: run the diagnosis again afterwards."
+                "Commands that depend on the manual steps are omitted. Run the diagnosis again afterwards."
             ));
         }
         if script.namespace_unknown {

@@ -11,18 +11,20 @@ pub(crate) fn is_plain(word: &str) -> bool {
         && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._/=:,@".contains(&byte))
 }
 
-/// Whether a command may be offered. Its names come from a paste, which may be a stranger's: none
-/// may mean anything to a shell, or be an option.
+/// Returns whether a command is safe to suggest. Its names come from untrusted input, so none may
+/// have a special meaning to a shell or be an option.
 pub(crate) fn is_safe(command: &str) -> bool {
     command.split(' ').all(|word| is_plain(word) || OPTIONS.contains(&word))
 }
 
-/// ` -n shop`, if the namespace is known. Even `default` need not be that of the current context.
+/// Returns ` -n shop` if the namespace is known. This includes `default`, which need not be the
+/// namespace of the current context.
 pub(crate) fn in_namespace(namespace: &str) -> String {
     if namespace.is_empty() { String::new() } else { format!(" -n {namespace}") }
 }
 
-/// ` --context prod`: the options that direct kubectl to the cluster from which the input came.
+/// Returns the options that direct kubectl to the cluster that the input came from, such as
+/// ` --context prod`.
 pub(crate) fn cluster_options(input: &Situation) -> String {
     let options = [("kubeconfig", &input.kubeconfig), ("context", &input.context)];
     options
@@ -31,7 +33,7 @@ pub(crate) fn cluster_options(input: &Situation) -> String {
         .collect()
 }
 
-/// One word for a shell, whatever it holds.
+/// Quotes any text as a single shell word.
 pub(crate) fn quoted(word: &str) -> String {
     if is_plain(word) { word.into() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }

@@ -1,5 +1,5 @@
-//! The model plays each [`Hypothesis`] on. Where all end alike, that is the answer; else it hangs on
-//! the questions that set them apart.
+//! Simulates each [`Hypothesis`] forward. If all of them resolve the same way, that is the
+//! diagnosis. Otherwise it depends on the questions that distinguish them.
 
 pub(crate) mod coverage;
 pub(crate) mod data_loss;
@@ -18,46 +18,47 @@ use tsunagu_model::cluster::{
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
 
-/// Long enough for each controller to look once, and too short for any call to end.
+/// Long enough for every controller to reconcile once, but too short for any call to complete.
 const A_GLANCE: Millis = Millis(300);
 
-/// What happens if nobody does anything.
+/// Whether a problem resolves if no action is taken.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Ends {
-    /// It waits for ever.
+    /// It will not recover without action.
     Never,
-    /// It ends by itself.
+    /// It resolves on its own.
     Itself,
-    /// Nothing waits.
+    /// Nothing is blocked.
     Healthy,
-    /// What was seen does not decide it.
+    /// The input is not enough to tell.
     #[default]
     Unknown,
 }
 
-/// What the model makes of one hypothesis.
+/// The result of simulating one hypothesis.
 pub(crate) struct Outcome {
     pub(crate) hypothesis: Rc<Hypothesis>,
     pub(crate) goal: Goal,
     pub(crate) forecast: Rc<Forecast>,
     pub(crate) ends: Ends,
-    /// Seconds, where it ends by itself.
+    /// The earliest and latest time to resolution in seconds, if it resolves on its own.
     pub(crate) within: Option<[u64; 2]>,
-    /// From the goal to the first cause.
+    /// The blockers, from the goal to the root cause.
     pub(crate) chain: Vec<Link>,
-    /// The world of which the chain speaks.
+    /// The simulated state that `chain` refers to.
     pub(crate) world: World,
 }
 
 impl Outcome {
-    /// `None` for a hypothesis that contradicts itself.
+    /// Simulates a hypothesis. Returns `None` if it is inconsistent.
     fn of(hypothesis: Hypothesis, goal: Goal) -> Option<Outcome> {
         let seen = convert::world(&hypothesis.cluster)?;
         Outcome::simulate(hypothesis, seen, goal)
     }
 
-    /// The same wait in the cluster as its manifests show it. `None` without them, or if they do not explain it.
+    /// Simulates the same goal in the cluster as its manifests describe it. Returns `None` if there
+    /// are no manifests, or if they lead to a different resolution.
     pub(crate) fn observed(&self, index: &convert::Index<'_>) -> Option<Outcome> {
         let (hypothesis, seen) = self.hypothesis.observed(index)?;
         Outcome::simulate(hypothesis, seen, self.goal).filter(|observed| observed.ends == self.ends)
@@ -81,17 +82,18 @@ impl Outcome {
         };
         let mut world = forecast.world().clone();
         let mut chain = world.why_not(goal);
-        // Some links show only once the controllers have begun; the wait for a pod is over by then.
+        // Some blockers appear only once the controllers have started, but `WaitForFirstConsumer`
+        // is over by then.
         if chain.first().is_none_or(|link| link.rule != Rule::WaitsForFirstConsumer) {
             world.apply(&Command::Advance(A_GLANCE)).ok()?;
             chain = world.why_not(goal);
         }
-        // The binder's complaint stands until it comes round to a volume that fits.
+        // The PV controller's error remains until its next sync finds a matching PV.
         chain.pop_if(|link| {
             ends == Ends::Itself
                 && matches!(link.rule, Rule::UnknownClass | Rule::NoClass | Rule::NoProvisioner)
         });
-        // What it waits for now is not yet what it will wait for without end.
+        // The current blocker is not yet the permanent one.
         if ends == Ends::Never && !chain.last().is_some_and(|link| link.ends.never()) {
             let mut later = world.clone();
             later.apply(&Command::Settle(HORIZON)).ok()?;
@@ -111,7 +113,7 @@ impl Outcome {
         })
     }
 
-    /// What a goal waits for in a later state of this simulation.
+    /// Returns the outcome for a goal in a later state of this simulation.
     pub(crate) fn at(&self, world: World, goal: Goal) -> Outcome {
         let (hypothesis, forecast) = (self.hypothesis.clone(), self.forecast.clone());
         let mut chain = world.why_not(goal);
@@ -124,32 +126,35 @@ impl Outcome {
         Outcome { hypothesis, forecast, goal, chain, world, ..*self }
     }
 
-    /// What a sentence calls a pod.
+    /// Returns the name of a pod for use in messages.
     pub(crate) fn pod_name(&self, id: cluster::PodId) -> &str {
         self.hypothesis.cluster.pods.iter().nth(id.index()).map_or(placeholder::NEXT_POD, Pod::name)
     }
 
-    /// The objects of a link, with its other pod for the pod.
+    /// Returns the objects of a blocker, with its other pod in place of the pod.
     pub(crate) fn other(&self, link: &Link) -> Objects {
         self.objects(&About { pod: link.about.other, ..link.about.clone() })
     }
 
-    /// Whether a link is a failure that was only tried, and of which nothing was seen.
+    /// Returns whether a blocker is a failure that was only hypothesized, with no evidence in the
+    /// input.
     pub(crate) fn unseen(&self, link: &Link) -> bool {
         let failure = link.about.operation.and_then(|operation| self.hypothesis.failure(operation));
         failure.is_some_and(|failure| matches!(failure.sign, Sign::Unseen))
     }
 
-    /// The link against which somebody can act. It is the last, but for what only adds to that: the update that
-    /// keeps a pod, the nodes that a disk rules out when the others are full.
+    /// Returns the blocker that the user can act on. This is the last one, ignoring secondary
+    /// blockers: a rollout that keeps a pod, or the nodes that a volume rules out when the others
+    /// are at their volume limit.
     pub(crate) fn cause_link(&self) -> Option<&Link> {
         let mut links = self.chain.iter().rev().filter(|link| link.rule != Rule::RolloutWaits);
         links.clone().find(|link| link.rule == Rule::TooManyVolumes).or_else(|| links.next())
     }
 
-    /// The volume that a link's claim names, or else that comes nearest to it; and what keeps them apart.
+    /// Returns the PV that the blocker's PVC names, or else the closest match, and the rule that
+    /// prevents binding.
     pub(crate) fn misfit(&self, link: &Link) -> Option<(VolumeId, &Volume, Rule)> {
-        // One that was made since is none to speak of.
+        // Ignore PVs that were provisioned during the simulation.
         let seen = |name, rule| {
             let id = self.world.volume_named(name)?;
             Some((id, self.hypothesis.cluster.volumes.iter().nth(id.index())?, rule))
@@ -162,7 +167,8 @@ impl Outcome {
         if let Some(name) = &claim.spec.volume {
             return seen(name, link.rule);
         }
-        // The scheduler also passes over a free volume for its node, of which the binder knows nothing.
+        // The scheduler also rejects an available PV because of its node affinity, which the PV
+        // controller does not check.
         let released = |volume: &cluster::Volume| {
             link.rule == Rule::NoVolumeToBind
                 && volume.phase == VolumePhase::Released
@@ -173,14 +179,16 @@ impl Outcome {
             .world
             .passed_over(id)
             .filter(|(volume, _)| released(volume) || by_hand && volume.phase != VolumePhase::Bound);
-        // A PV of another class may be meant for someone else. The later a check, the more the PV has passed.
+        // A PV of another StorageClass may be meant for someone else. The later the failed check,
+        // the closer the match.
         let (volume, rule) = others
             .filter(|(volume, _)| volume.spec.class == claim.spec.class)
             .max_by_key(|(_, rule)| *rule)?;
         seen(&volume.spec.name, rule)
     }
 
-    /// What a link speaks of, as the paste has it. What the model has made since has no name.
+    /// Returns the referenced objects as they appear in the input. Objects created during the
+    /// simulation have no name.
     pub(crate) fn objects(&self, about: &About) -> Objects {
         let cluster = &self.hypothesis.cluster;
         let pod = about.pod.map(|id| cluster.pods.iter().nth(id.index()));
@@ -203,7 +211,8 @@ impl Outcome {
         objects
     }
 
-    /// Of one that is gone only the name is left, in a pod or an attachment.
+    /// Returns a node of the input. For a deleted node, only the name remains, in a pod or a
+    /// VolumeAttachment.
     pub(crate) fn node(&self, id: NodeId) -> Node {
         let cluster = &self.hypothesis.cluster;
         cluster.nodes.iter().nth(id.index()).cloned().unwrap_or_else(|| {
@@ -220,7 +229,7 @@ impl Outcome {
         })
     }
 
-    /// The node of a link, if that does not answer, is out of service or gone.
+    /// Returns the blocker's node if it is NotReady, out of service or deleted.
     pub(crate) fn dead_node(&self, link: &Link) -> Option<NodeId> {
         link.about.node.filter(|id| {
             link.rule != Rule::Stalled
@@ -228,12 +237,12 @@ impl Outcome {
         })
     }
 
-    /// The volumes of a link's pod.
+    /// Returns the PVs of the blocker's pod.
     pub(crate) fn volumes(&self, link: &Link) -> Vec<&cluster::Volume> {
         self.claims(link).filter_map(|id| self.world.volume(self.world.claim(id)?.volume?)).collect()
     }
 
-    /// The claims of a link's pod.
+    /// Returns the PVCs of the blocker's pod.
     pub(crate) fn claims(&self, link: &Link) -> impl Iterator<Item = ClaimId> {
         let pod = link.about.pod.and_then(|id| self.world.pod(id)).into_iter();
         pod.flat_map(|pod| {
@@ -241,7 +250,7 @@ impl Outcome {
         })
     }
 
-    /// The nodes that reach all volumes of a link's pod.
+    /// Returns the nodes from which all PVs of the blocker's pod are accessible.
     pub(crate) fn nodes_near(&self, link: &Link) -> Vec<NodeId> {
         let volumes = self.volumes(link);
         let near = self.world.nodes().filter(|(_, node)| {
@@ -251,7 +260,7 @@ impl Outcome {
     }
 }
 
-/// The objects of a link; blank where it has none of a kind.
+/// The objects of a blocker. Kinds that it does not refer to have default values.
 pub(crate) struct Objects {
     pub(crate) pod: Pod,
     pub(crate) claim: Claim,
@@ -259,9 +268,10 @@ pub(crate) struct Objects {
     pub(crate) node: Node,
 }
 
-/// What the model makes of all hypotheses about one object.
+/// The results of simulating all hypotheses about one object.
 pub(crate) struct Diagnosis {
-    /// The likeliest first; none if one could not be played, for the rest might agree by chance.
+    /// The outcomes, most likely first. Empty if any hypothesis could not be simulated, because the
+    /// rest might agree by chance.
     pub(crate) outcomes: Vec<Outcome>,
 }
 
@@ -280,12 +290,13 @@ impl Diagnosis {
         agreed(&self.outcomes).0
     }
 
-    /// The outcomes in which a question has this answer.
+    /// Returns the outcomes that assume this answer to a question.
     pub(crate) fn given(&self, question: &Question, answer: bool) -> impl Iterator<Item = &Outcome> + Clone {
         self.outcomes.iter().filter(move |one| one.hypothesis.answer_to(question) == Some(answer))
     }
 
-    /// The questions whose answer makes a difference to something; first those where it does with all else as is likeliest.
+    /// Returns the questions whose answer affects `property`. Those that affect the most likely
+    /// outcome come first.
     pub(crate) fn deciding<T: PartialEq>(&self, something: impl Fn(&Outcome) -> T) -> Vec<&Question> {
         let mut questions: Vec<&Question> = Vec::new();
         for (question, _) in self.outcomes.iter().flat_map(|one| &one.hypothesis.assumed) {
@@ -306,7 +317,7 @@ impl Diagnosis {
         questions
     }
 
-    /// The beginning of the chain, as far as it is the same in all.
+    /// Returns the prefix of the causal chain that all outcomes share.
     pub(crate) fn certain(&self) -> &[Link] {
         let Some(first) = self.outcomes.first().filter(|first| first.hypothesis.untried.is_none()) else {
             return &[];
@@ -323,7 +334,8 @@ impl Diagnosis {
     }
 }
 
-/// How all of these end, unless they differ; and within how many seconds those do that end by themselves.
+/// Returns the resolution that the outcomes share, or `Unknown` if they differ, and the time range
+/// in seconds of those that resolve on their own.
 pub(crate) fn agreed<'o>(
     outcomes: impl IntoIterator<Item = &'o Outcome> + Clone,
 ) -> (Ends, Option<[u64; 2]>) {

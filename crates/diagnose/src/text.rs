@@ -6,12 +6,12 @@ use tsunagu_kubectl::placeholder::{
 };
 use tsunagu_words::Lang;
 
-/// The same in both languages.
+/// A message in both Japanese and English.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Text {
-    /// Japanese.
+    /// The Japanese text.
     pub(crate) ja: String,
-    /// English.
+    /// The English text.
     pub(crate) en: String,
 }
 
@@ -21,12 +21,12 @@ impl Text {
         Text { ja, en }
     }
 
-    /// With one more sentence.
+    /// Appends another sentence.
     pub(crate) fn and(self, next: &Text) -> Text {
         Text { ja: self.ja + &next.ja, en: format!("{} {}", self.en, next.en) }
     }
 
-    /// In one of them.
+    /// Returns the text in `lang`.
     #[must_use]
     pub(crate) fn get(&self, lang: Lang) -> &str {
         match lang {
@@ -36,7 +36,7 @@ impl Text {
     }
 }
 
-/// A sentence in both languages, Japanese first; both see the same variables.
+/// Builds a `Text` from two format strings, Japanese first. Both capture the same variables.
 macro_rules! say {
     ($ja:literal, $en:literal $(,)?) => {
         $crate::text::Text::new(format!($ja), format!($en))
@@ -44,10 +44,10 @@ macro_rules! say {
 }
 pub(crate) use say;
 
-/// `in about 4 minutes`, `within 2 minutes`.
+/// Formats a range of seconds, such as `in 4 to 6 minutes` or `within 2 minutes`.
 pub(crate) fn span(earliest: u64, latest: u64, lang: Lang) -> String {
     let minutes = |seconds: u64| seconds.div_ceil(60);
-    // No more exact than the timings are.
+    // Round up, because the timings are not more precise than this.
     let latest = latest.max(1).next_multiple_of(5);
     let close = latest <= 90;
     match (lang, earliest < 60) {
@@ -60,7 +60,7 @@ pub(crate) fn span(earliest: u64, latest: u64, lang: Lang) -> String {
     }
 }
 
-/// `a, b, c (+7)`
+/// Formats the first three names and counts the rest: `a, b, c (+7)`.
 pub(crate) fn listed(names: &[&str]) -> String {
     match names.split_at_checked(3) {
         Some((first, rest)) if !rest.is_empty() => format!("{} (+{})", first.join(", "), rest.len()),
@@ -68,38 +68,39 @@ pub(crate) fn listed(names: &[&str]) -> String {
     }
 }
 
-/// Where a sentence has the kind in front of the name, that says enough.
+/// The Japanese and English description of each placeholder. A placeholder that follows its kind is
+/// dropped.
 const WORDS: [(&str, &str, &str); 18] = [
     ("claim \u{1}claim", "", "claim"),
     ("class \u{1}class", "", "class"),
     ("volume \u{1}volume", "", "volume"),
     ("PVC \u{1}claim", "この PVC", "the PVC"),
-    ("クラス \u{1}class", "そのクラス", ""),
+    ("ストレージクラス \u{1}class", "その StorageClass", ""),
     (POD, "この Pod", "the pod"),
     (OTHER_POD, "別の Pod", "another pod"),
-    (NEXT_POD, "代わりの Pod", "the replacement"),
-    (CLAIM, "この PVC", "the claim"),
-    (OTHER_CLAIM, "別の PVC", "another claim"),
-    (VOLUME, "その PV", "the volume"),
-    (CLASS, "そのクラス", "the class"),
+    (NEXT_POD, "代わりの Pod", "the replacement pod"),
+    (CLAIM, "この PVC", "the PVC"),
+    (OTHER_CLAIM, "別の PVC", "another PVC"),
+    (VOLUME, "その PV", "the PV"),
+    (CLASS, "その StorageClass", "the StorageClass"),
     (DRIVER, "ドライバー", "the driver"),
     (NODE, "Pod のノード", "the pod's node"),
     (OTHER_NODE, "もう一方のノード", "the other node"),
     (SPARE_NODE, "別のノード", "another node"),
-    (LOST_NODE, "応答のなかったノード", "the unreachable node"),
+    (LOST_NODE, "到達不能なノード", "the unreachable node"),
     (CORDONED_NODE, "cordon されたノード", "the cordoned node"),
 ];
 
-/// A sentence in Japanese and in English, with words for what has no name.
+/// Replaces the placeholders in a Japanese and an English sentence with their descriptions.
 fn worded(mut ja: String, mut en: String) -> (String, String) {
     if !ja.contains('\u{1}') && !en.contains('\u{1}') {
         return (ja, en);
     }
-    // A name keeps its small letter: "web-0 waits", but "The pod waits".
+    // Capitalize a description but not a real name: "web-0 is waiting", but "The pod is waiting".
     let capital = placeholder::is(&en) && en.ends_with('.');
     (ja, en) = (ja.replace('\u{2}', ""), en.replace('\u{2}', ""));
     for (name, japanese, english) in WORDS {
-        // Blanks set off Latin letters only.
+        // Japanese text has spaces only around Latin characters.
         if !japanese.starts_with(|letter: char| letter.is_ascii()) {
             ja = ja.replace(&format!(" {name}"), name);
         }

@@ -1,4 +1,4 @@
-//! Which objects of a situation get an answer, and in which order.
+//! Selects the objects to diagnose and orders the diagnostics.
 
 mod etcd;
 mod healthy;
@@ -13,10 +13,10 @@ use crate::text::say;
 use std::collections::HashMap;
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Meta, Observation, Pod, Situation, text};
 
-/// How many pods, claims and volumes of a paste are answered for, each.
+/// The maximum number of diagnostics per kind: pods, PVCs and PVs.
 const MOST: usize = 200;
 
-/// Answers for everything that waits; where nothing does, one that says so.
+/// Diagnoses every blocked object. If there is none, reports what is healthy.
 pub(crate) fn answers(seen: &Situation) -> Vec<Answer> {
     let evidence = Evidence::new(seen);
     let mut answers = etcd::answers(&evidence);
@@ -26,12 +26,12 @@ pub(crate) fn answers(seen: &Situation) -> Vec<Answer> {
     let count = seen.pods.iter().filter(|pod| evidence.waits(Subject::Pod(pod))).count();
     if count > MOST {
         let sentence = say!(
-            "待っている Pod は {count} 個あり、最初の {MOST} 個にだけ答えました。",
-            "{count} pods wait, and only the first {MOST} are answered."
+            "ブロックされている Pod が {count} 個あります。最初の {MOST} 個だけを診断しました。",
+            "{count} pods are blocked. Only the first {MOST} were diagnosed."
         );
         answers.push(
             Answer::new("pods".into(), Ends::Unknown, Cause::Unknown, sentence)
-                .outlook(say!("ほかの Pod は、名前で尋ねてください。", "Ask about another by its name.")),
+                .outlook(say!("ほかの Pod を診断するには、名前を指定してください。", "To diagnose another pod, specify its name.")),
         );
     }
     answers.extend(rejected::creations(&evidence).take(MOST));
@@ -39,7 +39,7 @@ pub(crate) fn answers(seen: &Situation) -> Vec<Answer> {
     ranked(if answers.is_empty() { healthy::healthy(&evidence) } else { answers })
 }
 
-/// Answers for what waits and has to do with storage, however much it is.
+/// Diagnoses every object that is blocked on storage, with no limit on the count.
 pub(crate) fn storage_waits(seen: &Situation) -> Vec<Answer> {
     let evidence = Evidence::new(seen);
     let pods = seen
@@ -51,7 +51,7 @@ pub(crate) fn storage_waits(seen: &Situation) -> Vec<Answer> {
     ranked(answers)
 }
 
-/// The answer about one object, such as `pod/web-0`; nothing when it was not seen.
+/// Diagnoses one object, such as `pod/web-0`. Returns `None` if it is not in the input.
 pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
     let (evidence, subject) = (Evidence::new(seen), Subject::named(seen, "", object)?);
     let answer = wait(&evidence, subject).unwrap_or_else(|| match subject {
@@ -81,7 +81,7 @@ pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
     Some(of(subject.meta(), answer))
 }
 
-/// The answer about an object with which something is the matter.
+/// Diagnoses an object. Returns `None` if it has no problem.
 fn wait(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Answer> {
     let answer = match subject {
         _ if evidence.waits(subject) => explain::answer(evidence, subject),
@@ -95,21 +95,22 @@ fn is_terminating_or_lost(claim: &Claim) -> bool {
     matches!(claim.status.value(), Some(ClaimStatus::Lost | ClaimStatus::Terminating))
 }
 
-/// An answer with the namespace of its object.
+/// Sets the namespace of a diagnostic to that of its object.
 fn of(object: &Meta, answer: Answer) -> Answer {
     Answer { namespace: object.namespace.clone(), ..answer }
 }
 
-/// Those of these pods that wait; then claims and volumes, unless a pod's answer tells of them.
+/// Diagnoses the blocked pods among `pods`, then the PVCs and PVs that their diagnostics do not
+/// mention.
 fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, most: usize) -> Vec<Answer> {
     let (waiting, mut answers): (Vec<&Pod>, Vec<Answer>) =
         pods.filter_map(|pod| Some((pod, wait(evidence, Subject::Pod(pod))?))).take(most).unzip();
-    // For each object that an answer tells of, the namespaces in which one does.
+    // Maps each object that a diagnostic mentions to the namespaces in which it is mentioned.
     let mut told: HashMap<String, Vec<&str>> = HashMap::new();
     for (pod, answer) in waiting.iter().zip(&answers) {
         let linked =
             answer.because.iter().flat_map(|link| &link.objects).filter(|one| **one != answer.object);
-        // One that is Lost or being deleted has a trouble of its own.
+        // A Lost or Terminating PVC is a problem of its own.
         let troubled = |name: &&str| {
             evidence.seen.claims.get(&pod.meta.namespace, name).is_some_and(is_terminating_or_lost)
         };
@@ -154,7 +155,7 @@ fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, mos
     answers
 }
 
-/// Data loss comes first, then certain diagnoses, uncertain ones, and healthy objects.
+/// Sorts diagnostics: data loss first, then certain diagnoses, uncertain ones, and healthy objects.
 fn ranked(mut answers: Vec<Answer>) -> Vec<Answer> {
     let order = [Ends::Never, Ends::Itself, Ends::Unknown, Ends::Healthy];
     answers.sort_by_key(|answer| {

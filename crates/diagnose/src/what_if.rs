@@ -1,6 +1,7 @@
-//! Predicts whether an action is safe, before anyone runs it.
+//! Predicts whether an action is safe before it is run.
 //!
-//! The verdict is "safe" only if every simulation run succeeds and nothing involved is outside the model.
+//! The verdict is "safe" only if every simulation run succeeds and nothing involved is outside the
+//! model.
 
 mod gaps;
 mod report;
@@ -19,7 +20,7 @@ use tsunagu_kubectl::observed::{Kind, Situation};
 use tsunagu_words::Lang;
 use tsunagu_words::watch::Label;
 
-/// Something that is done to a cluster, or happens to it.
+/// An operation on a cluster, or a failure in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     /// `kubectl drain NODE --ignore-daemonsets`
@@ -89,7 +90,7 @@ pub struct WhatIf {
     pub protect: Vec<String>,
     /// How to use a retained PV again, if one would lose its PVC.
     pub rebind: Option<String>,
-    /// Why the action would be refused or would not complete.
+    /// The reasons why the action would be rejected or would not complete.
     pub blockers: Vec<String>,
     /// The pods that would stop or be added, worst first.
     pub pods: Vec<PodOutcome>,
@@ -145,7 +146,7 @@ impl Action {
 }
 
 impl PodOutcome {
-    /// A short label for when it runs, such as `within 2 min` or `never`.
+    /// Returns a short label for when the pod runs, such as `within 2 min` or `never`.
     #[must_use]
     pub fn when(&self, lang: Lang) -> String {
         let label = match (self.runs, self.within) {
@@ -162,7 +163,8 @@ impl PodOutcome {
 /// Simulates an action. Incomplete input gives [`Verdict::Unknown`].
 ///
 /// # Errors
-/// A message in `lang` if the input has no Kubernetes objects, or the action's target is missing or ambiguous.
+/// Returns a message in `lang` if the input has no Kubernetes objects, or the action's target is
+/// missing or ambiguous.
 pub fn what_if(seen: &Situation, action: &Action, lang: Lang) -> Result<WhatIf, String> {
     if seen.is_empty() && seen.listed.is_empty() {
         return Err(say!("入力に Pod もノードもありません。", "the input contains no pods or nodes")

@@ -1,7 +1,8 @@
-//! What the components of Kubernetes say, in the words of all versions that people still run.
+//! Parses the messages of Kubernetes components, in the wording of every version that is still in
+//! use.
 //!
-//! A message is known by its form: the fixed words, with `{name}` where something is filled in.
-//! Letters are compared without regard to case, for several changed it over time.
+//! A message is recognized by its pattern: literal text with `{name}` placeholders. Matching is
+//! case-insensitive, because the capitalization of several messages has changed over time.
 
 #[cfg(test)]
 mod docs;
@@ -19,10 +20,10 @@ use crate::redact::redact;
 use patterns::{EVENT_REASONS, FAULTS, MESSAGES};
 use std::sync::LazyLock;
 
-/// A driver's error with nothing around it.
+/// A driver error without any prefix.
 const RPC_ERROR: &str = "rpc error: code = {_} desc = {error}";
 
-/// The longest fixed words of each form: a text without them need not be compared.
+/// Returns the longest literal in a pattern. A text that does not contain it cannot match.
 fn longest(form: &'static str) -> &'static str {
     let words = form.split('{').map(|part| part.split_once('}').map_or(part, |(_, words)| words));
     words.max_by_key(|words| words.len()).unwrap_or_default()
@@ -33,24 +34,24 @@ static KNOWN: LazyLock<Phrases> =
 static ERRORS: LazyLock<Phrases> =
     LazyLock::new(|| Phrases::new(FAULTS.iter().map(|form| longest(form.form))));
 
-/// A message: what it says, and with which names.
+/// A parsed message: its meaning and the names that it mentions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Message {
-    /// What it says.
+    /// The meaning of the message.
     pub what: What,
-    /// Why, when it tells of a failure.
+    /// The reason, if the message reports a failure.
     pub fault: Fault,
-    /// Its text, in one line.
+    /// The text, on one line.
     pub text: String,
-    /// What was filled in, by name.
+    /// The values of the placeholders, by name.
     filled: Vec<(&'static str, String)>,
 }
 
 impl Message {
-    /// Parses a message. All free text in an answer or a share link comes through here, so credentials
-    /// are redacted first.
+    /// Parses a message. All free text in a diagnostic or a share link passes through here, so
+    /// credentials are redacted first.
     pub fn read(text: &str) -> Message {
-        // Logs write quotation marks inside a text with a backslash.
+        // Logs escape quotation marks with a backslash.
         let plain =
             if text.contains('\\') { text.replace("\\\"", "\"").replace("\\n", " ") } else { text.into() };
         let text = redact(&plain.split_ascii_whitespace().collect::<Vec<_>>().join(" "));
@@ -71,8 +72,8 @@ impl Message {
         Message { what, fault, text, filled }
     }
 
-    /// Reads that of an event. Where it is only a driver's error, as from external-provisioner 6.0 on,
-    /// the event's reason tells what failed.
+    /// Parses the message of an event. If it is only a driver error, as in external-provisioner 6.0
+    /// and later, the event's reason shows what failed.
     pub(crate) fn of_event(reason: &str, text: &str) -> Message {
         let mut message = Message::read(text);
         if message.what == What::Other
@@ -85,7 +86,7 @@ impl Message {
         message
     }
 
-    /// What was filled in under this name.
+    /// Returns the value of a placeholder, unless it is empty.
     pub fn get(&self, name: &str) -> Option<&str> {
         self.filled
             .iter()
@@ -93,7 +94,8 @@ impl Message {
             .map(|(_, value)| value.as_str())
     }
 
-    /// The pods that a Multi-Attach error names. Logs write the namespace in front.
+    /// Returns the pods that a Multi-Attach error names, without the namespace prefix that logs
+    /// add.
     pub fn pods(&self) -> Vec<&str> {
         let words = self.get("pods").unwrap_or_default().split([',', ' ', '|', '`']);
         words
@@ -103,7 +105,7 @@ impl Message {
             .collect()
     }
 
-    /// Kind and name of the Secret or ConfigMap that a pod lacks.
+    /// Returns the kind and name of the Secret or ConfigMap that a pod is missing.
     pub fn missing_object(&self) -> Option<(&'static str, &str)> {
         let missing = self.what == What::ConfigMissing
             || self.what == What::MountFailed && matches!(self.fault, Fault::Secret | Fault::ConfigMap);
@@ -115,11 +117,11 @@ impl Message {
         ))
     }
 
-    /// What stands in a restated message for free text.
+    /// The text that replaces free text in a reformatted message.
     pub const LEFT_OUT: &str = "(details left out)";
 
-    /// The same message in the words of its form. `fill` is given each place's name and what stood there;
-    /// of an error only the words stay by which its [`Fault`] is known.
+    /// Rebuilds the message from its pattern. `fill` receives the name and value of each
+    /// placeholder. Of an error, only the text that identifies its [`Fault`] is kept.
     pub fn restated(&self, fill: &dyn Fn(&str, &str) -> String) -> Option<String> {
         let small = self.text.to_ascii_lowercase();
         let restate = |form: &'static str, error: &str| {
@@ -146,13 +148,13 @@ impl Message {
         own.chain(bare).find_map(|form| restate(form, &fault))
     }
 
-    /// Whether its error is too short to be all that was said.
+    /// Returns whether the error is too short to be complete.
     pub fn cut_off(&self) -> bool {
         let error = self.error();
         self.fault == Fault::Other && (error.len() < 12 || error.starts_with("rpc error"))
     }
 
-    /// What the failing side said itself, without what stands around it.
+    /// Returns the underlying error, without the text that wraps it.
     pub fn error(&self) -> &str {
         let error = self
             .filled
@@ -164,17 +166,18 @@ impl Message {
     }
 }
 
-/// The driver's own words in `rpc error: code = … desc = …`; any other error as it is.
+/// Returns the description in `rpc error: code = … desc = …`. Any other error is returned
+/// unchanged.
 pub(crate) fn rpc_description(error: &str) -> &str {
     error.rsplit_once("desc = ").map_or(error, |(_, inner)| inner)
 }
 
-/// Whether a text has a form, and what is filled in there.
+/// Matches a text against a pattern, and returns the values of the placeholders.
 fn fit(form: &'static str, small: &str, text: &str) -> Option<Vec<(&'static str, String)>> {
     let mut filled = Vec::new();
     let mut rest = form;
     let mut at = 0;
-    // What to fill in next, and where it begins.
+    // The next placeholder to capture, and its start offset.
     let mut open: Option<(&'static str, usize)> = None;
     loop {
         let (words, name, behind) = match rest.split_once('{') {
@@ -187,11 +190,11 @@ fn fit(form: &'static str, small: &str, text: &str) -> Option<Vec<(&'static str,
         if !words.is_empty() {
             let found = at + small.get(at..)?.find(words)?;
             if let Some((name, begin)) = open.take() {
-                // A name in quotation marks ends at the first of them.
+                // A quoted name ends at the first quotation mark.
                 if words.starts_with('"') && text[begin..found].contains('"') {
                     return None;
                 }
-                // A blank in it is where the line was wrapped.
+                // A space in a quoted name comes from line wrapping.
                 let value = &text[begin..found];
                 filled.push((
                     name,

@@ -1,6 +1,6 @@
-//! What a paste says about the cluster: objects with what was seen of them, and events.
+//! The observed state of a cluster: the objects and events that were parsed from the input.
 //!
-//! What was not seen is `None`. That is never the same as healthy.
+//! A field that is not in the input is `None`, which never means healthy.
 
 mod objects;
 mod reconcile;

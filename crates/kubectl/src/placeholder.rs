@@ -1,5 +1,6 @@
-//! Names for what a paste speaks of without naming it. No real name has their first letter, so none of
-//! them can get into a command, and a sentence has plain words in their place.
+//! Placeholder names for objects that the input refers to without naming them. They start with a
+//! control character that no real name has, so they cannot end up in a command, and messages
+//! replace them with a description.
 
 /// The pod being diagnosed.
 pub const POD: &str = "\u{1}pod";
@@ -27,7 +28,7 @@ pub const SPARE_NODE: &str = "\u{1}spare-node";
 pub const LOST_NODE: &str = "\u{1}lost-node";
 /// A cordoned node.
 pub const CORDONED_NODE: &str = "\u{1}cordoned-node";
-/// The host of a volume that no node reaches. No sentence has it.
+/// The host of a volume that no node can access. It never appears in a message.
 pub const NOWHERE: &str = "\u{1}nowhere";
 
 /// Whether `name` is a placeholder.
@@ -35,17 +36,17 @@ pub fn is(name: &str) -> bool {
     name.starts_with('\u{1}')
 }
 
-/// The name, or what stands for it where it is empty.
+/// Returns `name`, or the placeholder if it is empty.
 pub fn or<'n>(name: &'n str, unnamed: &'static str) -> &'n str {
     if name.is_empty() { unnamed } else { name }
 }
 
-/// The name as the paste has it: empty where it has none.
+/// Returns the name as it appears in the input, which is empty for a placeholder.
 pub fn as_seen(name: &str) -> &str {
     if is(name) { "" } else { name }
 }
 
-/// One of several that a sentence calls alike.
+/// Returns a distinct placeholder that has the same description as `unnamed`.
 pub fn nth(unnamed: &str, number: usize) -> String {
     unnamed.to_owned() + &"\u{2}".repeat(number)
 }

@@ -1,8 +1,8 @@
-//! A world of the model as `kubectl` would show it at that moment: objects as YAML, the tables of
-//! `get`, `describe`, and the events of the last hour. Whatever is read here can be tested against
-//! what the model itself says.
+//! Renders a simulated cluster as `kubectl` would show it: objects as YAML, `get` tables,
+//! `describe` output, and the events of the last hour. This lets tests compare the parser's results
+//! with the model's own state.
 //!
-//! Left out: fields that nobody reads to find out why something waits.
+//! Fields that are irrelevant to diagnosing a blocked object are omitted.
 
 mod describe;
 mod events;
@@ -19,17 +19,17 @@ use tsunagu_model::cluster::{EVENT_TTL, Event, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
-/// A world with what happened in it so far.
+/// A snapshot of a simulated cluster and its events.
 #[derive(Debug)]
 pub struct Kubectl {
     seen: Seen,
     events: Vec<EventRow>,
-    /// The latest version of each workload has a name of its own; this tells pods that wait why.
+    /// The namespace, name and scheduler message of each unschedulable pod.
     unplaced: Vec<(Name, Name, String)>,
 }
 
 impl Kubectl {
-    /// What `kubectl` shows of a world; `history` is all that happened in it.
+    /// Captures the current state of `world`. `history` is every event that has occurred in it.
     #[must_use]
     pub fn new(world: &World, history: &[Event]) -> Kubectl {
         let recent = |one: &EventRow| one.at + EVENT_TTL > world.now();
@@ -49,7 +49,7 @@ impl Kubectl {
         self.seen.nodes.iter().filter(|node| node.gone.is_none())
     }
 
-    /// When something was written, as far as it happened and is not there from the beginning.
+    /// Returns the time of an object's first event, as an approximation of its creation time.
     fn made(&self, kind: &str, namespace: &Name, name: &Name) -> Option<Millis> {
         let of = |one: &&EventRow| {
             one.kind == kind && one.name == name.as_str() && one.namespace == namespace.as_str()
@@ -70,7 +70,7 @@ impl Kubectl {
         let stateful = tsunagu_model::cluster::WorkloadKind::StatefulSet;
         Some(match self.seen.workloads.iter().find(is)?.spec.kind == stateful {
             true => ("StatefulSet", owner.workload.to_string()),
-            // A ReplicaSet has a hash of its template in its name.
+            // The name of a ReplicaSet includes the hash of its pod template.
             false => ("ReplicaSet", format!("{}-5d7fd556{:02}", owner.workload, owner.revision)),
         })
     }

@@ -40,7 +40,7 @@ pub fn redact(text: &str) -> String {
     redacted + &text[copied..]
 }
 
-/// The length of the JWT or Ceph key at the start of `text`, whose first word is `word`.
+/// Returns the length of the JWT or Ceph key at the start of `text`, whose first word is `word`.
 fn bare_token(text: &str, word: &str) -> Option<usize> {
     if word.starts_with("eyJ") && word.contains('.') {
         return Some(word.len());
@@ -50,7 +50,7 @@ fn bare_token(text: &str, word: &str) -> Option<usize> {
         .map(str::len)
 }
 
-/// The position in `rest` of a credential that only the syntax around `word` marks.
+/// Returns the position in `rest` of a credential that only the syntax around `word` identifies.
 fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
     let after = |delimiters: &[char], start| {
         let range = value(rest, start, false);
@@ -90,7 +90,7 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
     }
 }
 
-/// The position in `rest` of the value of the parameter `name`, if that is a credential.
+/// Returns the position in `rest` of the value of the parameter `name`, if that is a credential.
 fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>> {
     let separator = separator(name, rest)?;
     let unescaped =
@@ -128,7 +128,7 @@ fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>
     (!taint && (marked && !before.ends_with('/') || looks_random(value))).then_some(range)
 }
 
-/// What separates a parameter's name from its value at the start of `rest`.
+/// Returns the separator between a parameter's name and its value at the start of `rest`.
 fn separator<'t>(name: &str, rest: &'t str) -> Option<&'t str> {
     let unquoted = rest.trim_start_matches(['\\', '"', '\'']);
     // iscsiadm takes `-n name -v value`, and a protobuf map prints as `key:"name" value:"value"`.
@@ -146,8 +146,8 @@ fn separator<'t>(name: &str, rest: &'t str) -> Option<&'t str> {
     Some(&rest[..rest.len() - value.len()])
 }
 
-/// The value that begins at byte `start`, without its quotation marks. In a comma-separated list of
-/// `mount_options`, it may contain spaces if another option follows.
+/// Returns the range of the value that begins at byte `start`, without its quotation marks. In a
+/// comma-separated list of `mount_options`, it may contain spaces if another option follows.
 fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
     let text = &text[start..];
     for (open, close) in [("\\\"", "\\\""), ("\"", "\""), ("'", "'"), ("{", "}")] {
@@ -181,7 +181,7 @@ fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
     start..start + length
 }
 
-/// The length of `user:password` or of a token before the `@` of a URL without its scheme.
+/// Returns the length of `user:password` or of a token before the `@` of a URL without its scheme.
 fn user_info(url: &str) -> Option<usize> {
     let (info, host) = url.split([' ', '\n', '"', '\'']).next()?.rsplit_once('@')?;
     // Unescaped secret keys contain slashes, but so does `host:port/path@revision`.

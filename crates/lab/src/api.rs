@@ -1,4 +1,4 @@
-//! Writing to the API server. Objects are JSON here, so that what is written reads as a manifest.
+//! Writes to the API server. Objects are plain JSON, so that the code reads like a manifest.
 
 use k8s_openapi::api::{apps::v1 as apps, coordination::v1::Lease, core::v1 as core, storage::v1 as storage};
 use k8s_openapi::api::{batch::v1::Job, policy::v1::PodDisruptionBudget, scheduling::v1::PriorityClass};
@@ -60,7 +60,7 @@ impl Kind {
         erase(&())
     }
 
-    /// An object without a namespace.
+    /// Returns the key of a cluster-scoped object.
     pub(crate) fn named(self, name: &str) -> Key {
         self.within("", name)
     }
@@ -74,7 +74,7 @@ impl Kind {
     }
 }
 
-/// Which object.
+/// Identifies an object by kind, namespace and name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Key {
     pub(crate) kind: Kind,
@@ -93,7 +93,7 @@ impl Api {
         }
     }
 
-    /// Kind and name are added to the body.
+    /// Creates an object. The API version, kind and name are added to `body`.
     pub(crate) async fn create(&self, key: &Key, mut body: Value) -> kube::Result<()> {
         let ApiResource { api_version, kind, .. } = key.kind.resource();
         (body["apiVersion"], body["kind"]) = (api_version.into(), kind.into());
@@ -102,12 +102,12 @@ impl Api {
         self.of(key).create(&PostParams::default(), &object).await.map(drop)
     }
 
-    /// Creates what is not there yet.
+    /// Creates the object unless it already exists.
     pub(crate) async fn ensure(&self, key: &Key, body: Value) -> kube::Result<()> {
         unless(409, self.create(key, body).await)
     }
 
-    /// Patches what is there, and creates what is not.
+    /// Patches the object, or creates it if it does not exist.
     pub(crate) async fn upsert(&self, key: &Key, body: Value) -> kube::Result<()> {
         match self.patch(key, body.clone()).await {
             Err(kube::Error::Api(status)) if status.code == 404 => self.create(key, body).await,
@@ -115,7 +115,7 @@ impl Api {
         }
     }
 
-    /// A strategic merge patch, as `kubectl patch` sends.
+    /// Applies a strategic merge patch, as `kubectl patch` does.
     pub(crate) async fn patch(&self, key: &Key, patch: Value) -> kube::Result<()> {
         self.of(key).patch(&key.name, &PatchParams::default(), &Patch::Strategic(patch)).await.map(drop)
     }
@@ -159,7 +159,7 @@ impl Api {
     }
 }
 
-/// Takes one HTTP status for a success.
+/// Treats an API error with the HTTP status `code` as success.
 pub(crate) fn unless(code: u16, result: kube::Result<()>) -> kube::Result<()> {
     match result {
         Err(kube::Error::Api(status)) if status.code == code => Ok(()),
@@ -167,12 +167,12 @@ pub(crate) fn unless(code: u16, result: kube::Result<()>) -> kube::Result<()> {
     }
 }
 
-/// The present, as both `Time` and `MicroTime` are read.
+/// Returns the current time in a format that parses as both `Time` and `MicroTime`.
 pub(crate) fn now() -> String {
     format!("{:.6}", Timestamp::now())
 }
 
-/// Reading JSON as Go does: what is left out is empty.
+/// JSON accessors that, as in Go, return the zero value for a missing field.
 pub(crate) trait Json {
     fn text(&self) -> &str;
     fn items(&self) -> std::slice::Iter<'_, Value>;

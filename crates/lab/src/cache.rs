@@ -1,4 +1,4 @@
-//! Reading from the API server: one watch for each kind, shared by all who are played.
+//! Reads from the API server, with one watch per kind that all fakes share.
 
 use crate::api::{Api, Json, Key, Kind};
 use crate::control_plane::Speed;
@@ -33,9 +33,10 @@ pub(crate) struct Object {
     pub(crate) metadata: ObjectMeta,
     pub(crate) spec: Value,
     pub(crate) status: Value,
-    /// The other fields, of kinds that have no `spec`.
+    /// The remaining fields, for kinds that have no `spec`.
     pub(crate) rest: Value,
-    /// Finer than `creationTimestamp`, which counts seconds.
+    /// When the object was first observed. This is more precise than `creationTimestamp`, which has
+    /// a resolution of one second.
     pub(crate) first_seen: Instant,
 }
 
@@ -60,7 +61,7 @@ impl Object {
         self.metadata.finalizers.iter().flatten().any(|one| one == finalizer)
     }
 
-    /// Null where it has none of this type.
+    /// Returns the condition of type `kind`, or null if there is none.
     pub(crate) fn condition(&self, kind: &str) -> &Value {
         self.status["conditions"].items().find(|one| one["type"] == kind).unwrap_or(&Value::Null)
     }
@@ -79,7 +80,7 @@ impl Object {
         self.metadata.owner_references.iter().flatten().any(|owner| owner.kind == kind)
     }
 
-    /// Of a volume: what `volumesInUse` and `volumesAttached` call it.
+    /// Returns the name of this PV in a node's `volumesInUse` and `volumesAttached`.
     pub(crate) fn unique_name(&self) -> String {
         let csi = &self.spec["csi"];
         format!("kubernetes.io/csi/{}^{}", csi["driver"].text(), csi["volumeHandle"].text())
@@ -88,12 +89,12 @@ impl Object {
 
 type Objects = BTreeMap<Key, Arc<Object>>;
 
-/// Unlike a reflector's store it keeps its objects in order, and all kinds together.
+/// A cache of the watched objects. Unlike a reflector store, it is sorted and holds all kinds.
 #[derive(Clone)]
 pub(crate) struct Cache(watch::Receiver<Objects>, Speed);
 
 impl Cache {
-    /// Watches for as long as the present runtime lives.
+    /// Starts the watches, which run until the current runtime shuts down.
     pub(crate) fn start(api: &Api, speed: Speed) -> Cache {
         let (objects, cache) = watch::channel(Objects::new());
         for kind in WATCHED {
@@ -116,7 +117,8 @@ impl Cache {
         self.all(Kind::Attachment).filter(move |one| one.spec["source"]["persistentVolumeName"] == volume)
     }
 
-    /// Until it is worth looking again: a second, or less when something has changed; whether it has.
+    /// Waits until the next reconciliation is due: one second, or less if an object changes.
+    /// Returns whether anything changed.
     pub(crate) async fn tick(&mut self) -> bool {
         sleep(self.1.limit(Duration::from_millis(250), 100)).await;
         timeout(self.1.limit(Duration::from_millis(750), 200), self.0.changed()).await.is_ok()

@@ -1,4 +1,5 @@
-//! The real processes, in a folder of their own. Only the API server has a port, on loopback.
+//! Runs the real control plane processes in a temporary directory. Only the API server listens on a
+//! TCP port, on loopback.
 
 use crate::programs::Programs;
 use anyhow::{Context, Result, bail, ensure};
@@ -17,17 +18,19 @@ pub(crate) const API_SERVER: &str = "kube-apiserver";
 pub(crate) const CONTROLLER_MANAGER: &str = "kube-controller-manager";
 pub(crate) const SCHEDULER: &str = "kube-scheduler";
 
-/// Is told the processes that run, a line at each change. Its input ends when we do, however that
-/// happens (Ctrl-C, an abort, `kill -9`), so no signal has to be caught.
+/// A shell script that kills the processes and removes the directory. It receives a line with the
+/// running PIDs on every change. Its stdin closes however this process exits (Ctrl-C, abort,
+/// `kill -9`), so no signal handler is needed.
 const JANITOR: &str = r#"pids=
 while read -r line; do pids=$line; done
 [ -n "$pids" ] && kill -9 $pids && sleep 1
 rm -rf "$0""#;
 
-/// How the controllers are started. All else is the default of their version.
+/// Options for the control plane components. Everything else keeps the default of their version.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Flags {
-    /// They hold leases, and end when they lose them. It costs an idle cluster most of its writes.
+    /// Enables leader election: the controllers hold leases and exit when they lose them. This
+    /// accounts for most writes in an idle cluster.
     pub(crate) leader_elect: bool,
     pub(crate) disable_force_detach: bool,
     pub(crate) speed: Speed,
@@ -97,7 +100,7 @@ pub(crate) struct ControlPlane {
 }
 
 impl ControlPlane {
-    /// The folder with its keys and `admin.kubeconfig`; nothing runs yet.
+    /// Creates the directory with the keys and `admin.kubeconfig`, without starting any process.
     pub(crate) fn new(programs: &Programs, flags: Flags) -> Result<ControlPlane> {
         let port = TcpListener::bind("127.0.0.1:0")?.local_addr()?.port();
         let folder = std::env::temp_dir().join(format!("tsunagu-lab-{}", random::<4>()?));
@@ -141,7 +144,8 @@ impl ControlPlane {
         Ok(path)
     }
 
-    /// Files and sockets are named from the folder, in which each program runs.
+    /// Returns the arguments of `binary`. Paths of files and sockets are relative to the directory,
+    /// which is the working directory of each process.
     fn arguments(&self, program: &str) -> String {
         let Flags { leader_elect, disable_force_detach, .. } = self.flags;
         let client = format!("--kubeconfig=admin.kubeconfig --secure-port=0 --leader-elect={leader_elect}");
@@ -168,7 +172,7 @@ impl ControlPlane {
         }
     }
 
-    /// Starts a program; one that runs is ended first.
+    /// Starts a binary, first killing it if it is already running.
     pub(crate) fn start(&mut self, program: &'static str) -> Result<()> {
         self.running.remove(program).into_iter().for_each(end);
         let log = File::options().create(true).append(true).open(self.log(program))?;
@@ -188,21 +192,21 @@ impl ControlPlane {
         self.tell_janitor()
     }
 
-    /// A program that has ended by itself.
+    /// Returns the name of a process that has exited on its own, if any.
     pub(crate) fn ended(&mut self) -> Option<&'static str> {
         self.running.iter_mut().find_map(|(name, child)| child.try_wait().ok()?.map(|_| *name))
     }
 
-    /// Fails with the last words of a program that has ended.
+    /// Fails if a process has exited. The error contains the last line of its log.
     pub(crate) fn check(&mut self) -> Result<()> {
         let Some(program) = self.ended() else { return Ok(()) };
         let log = fs::read_to_string(self.log(program))?;
-        bail!("{program} has ended: {}", log.trim().lines().last().unwrap_or("it said nothing"))
+        bail!("{program} exited: {}", log.trim().lines().last().unwrap_or("no log output"))
     }
 
-    /// Stops etcd where it stands, or lets it go on: to its clients that is a lost quorum.
+    /// Suspends or resumes etcd. To its clients, a suspended etcd looks like a lost quorum.
     pub(crate) fn freeze_etcd(&self, frozen: bool) -> Result<()> {
-        let pid = self.running.get(ETCD).context("etcd does not run")?.id();
+        let pid = self.running.get(ETCD).context("etcd is not running")?.id();
         let line = format!("kill -{} {pid}", if frozen { "STOP" } else { "CONT" });
         ensure!(Command::new("sh").args(["-c", &line]).status()?.success(), "`{line}` failed");
         Ok(())
@@ -214,7 +218,7 @@ impl ControlPlane {
 
     fn tell_janitor(&mut self) -> Result<()> {
         let pids: Vec<String> = self.running.values().map(|child| child.id().to_string()).collect();
-        Ok(writeln!(self.janitor.stdin.as_ref().context("the janitor has gone")?, "{}", pids.join(" "))?)
+        Ok(writeln!(self.janitor.stdin.as_ref().context("the cleanup process has exited")?, "{}", pids.join(" "))?)
     }
 }
 
@@ -222,12 +226,12 @@ impl Drop for ControlPlane {
     fn drop(&mut self) {
         std::mem::take(&mut self.running).into_values().for_each(end);
         let _ = self.tell_janitor();
-        // Waiting closes its input.
+        // `wait` closes the script's stdin, which triggers the cleanup.
         let _ = self.janitor.wait();
     }
 }
 
-/// Nothing of theirs is kept, so none is asked politely.
+/// Kills a process. No state is kept, so a graceful shutdown is unnecessary.
 fn end(mut child: Child) {
     let _ = child.kill();
     let _ = child.wait();

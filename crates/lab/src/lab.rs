@@ -1,4 +1,4 @@
-//! The control plane and the player together.
+//! A running lab: the real control plane together with the fakes.
 
 use crate::api::{Api, Json, Kind};
 use crate::control_plane::{API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER, Speed};
@@ -18,14 +18,16 @@ use tokio::runtime::{self, Runtime};
 use tsunagu_model::cluster::{Driver, Limit, NodeSpec};
 use tsunagu_model::place::{Name, Zone};
 
-/// Far more than anything takes that is waited for, also on a busy machine.
+/// The timeout for all waits. It is far longer than any of them should take, even on a busy
+/// machine.
 const PATIENCE: Duration = Duration::from_secs(240);
 
-/// A running cluster. Its processes and files go when it is dropped, or when this process ends in
-/// any way, so it may be kept in a `static`.
+/// A running cluster. Its processes and files are removed when it is dropped or when this process
+/// exits for any reason, so it can be kept in a `static`.
 ///
-/// Its methods block and may be called from many threads, but not from asynchronous code. They fail
-/// with what `kubectl` or the API server said, or with the last line of a program that has ended.
+/// Its methods block. They may be called from multiple threads, but not from async code. Errors
+/// contain the message from `kubectl` or the API server, or the last log line of a process that has
+/// exited.
 pub struct Lab {
     runtime: Runtime,
     api: Api,
@@ -37,8 +39,8 @@ pub struct Lab {
 }
 
 impl Lab {
-    /// A cluster that is ready for pods: `node-a` and `node-b` in `zone-1`, `node-c` in `zone-2`, and
-    /// these classes, of which none is the default:
+    /// Starts a cluster that is ready for pods. It has `node-a` and `node-b` in `zone-1`, `node-c`
+    /// in `zone-2`, and the following StorageClasses, none of which is the default:
     ///
     #[doc = concat!("```yaml\n", include_str!("classes.yaml"), "```")]
     pub fn start(programs: &Programs) -> Result<Lab> {
@@ -53,7 +55,8 @@ impl Lab {
         Ok(lab)
     }
 
-    /// Only etcd and the API server: what is written stays as it is, statuses too.
+    /// Starts only etcd and the API server. No controller runs, so objects and their statuses stay
+    /// as written.
     pub fn api_server(programs: &Programs) -> Result<Lab> {
         Lab::serving(programs, Flags::default())
     }
@@ -80,12 +83,13 @@ impl Lab {
         Ok(lab)
     }
 
-    /// Controllers at work, and neither nodes nor drivers.
+    /// Starts the full control plane, without nodes or CSI drivers.
     pub(crate) fn empty(programs: &Programs, flags: Flags) -> Result<Lab> {
         let lab = Lab::serving(programs, flags)?;
         lab.plane().start(CONTROLLER_MANAGER)?;
         lab.plane().start(SCHEDULER)?;
-        // They have no port to ask at. A pod that the one has made and the other has refused shows both at work.
+        // The controllers have no health port. A pod that the controller manager creates and the
+        // scheduler rejects shows that both are running.
         let (probe, labels) = (Kind::Deployment.within("kube-system", "probe"), json!({"app": "probe"}));
         let template = json!({"metadata": {"labels": labels}, "spec": {"containers": [{"name": "app", "image": "app"}]}});
         lab.block_on(
@@ -94,20 +98,22 @@ impl Lab {
         )?;
         let pods = || lab.player().cache.all(Kind::Pod);
         lab.until(|| {
-            pods().find(|pod| !pod.condition("PodScheduled").is_null()).context("no pod is scheduled")
+            pods().find(|pod| !pod.condition("PodScheduled").is_null()).context("the scheduler has not processed the probe pod")
         })?;
         lab.block_on(lab.api.delete(&probe, &DeleteParams::background()))?;
-        lab.until(|| pods().next().is_none().then_some(()).context("no garbage is collected"))?;
+        lab.until(|| pods().next().is_none().then_some(()).context("the probe pod has not been garbage collected"))?;
         Ok(lab)
     }
 
-    /// The kubeconfig of somebody who may do everything. The programs' logs lie beside it.
+    /// Returns the path of the cluster admin's kubeconfig. The component logs are in the same
+    /// directory.
     pub fn kubeconfig(&self) -> &Path {
         &self.kubeconfig
     }
 
-    /// The kubeconfig of somebody with the role `edit` in one namespace, who sees no nodes, volumes,
-    /// attachments or classes. The namespace is made if it is not there. Not for [`Lab::api_server`].
+    /// Creates a kubeconfig for a user with the `edit` role in one namespace, who cannot read
+    /// nodes, PVs, VolumeAttachments or StorageClasses. The namespace is created if needed. Does
+    /// not work with [`Lab::api_server`].
     pub fn kubeconfig_of(&self, namespace: &str) -> Result<PathBuf> {
         self.block_on(self.api.ensure(&Kind::Namespace.named(namespace), json!({})))?;
         let metadata = json!({"namespace": namespace, "name": "developer"});
@@ -126,74 +132,80 @@ impl Lab {
         self.plane().write_kubeconfig(&format!("developer-of-{namespace}"), token.trim(), namespace)
     }
 
-    /// Where `kubectl` is.
+    /// Returns the path of the `kubectl` binary.
     pub fn kubectl_path(&self) -> &Path {
         &self.kubectl
     }
 
-    /// What `kubectl` prints for the admin. The line is split at white space, and knows no quotes.
+    /// Runs `kubectl` as the admin and returns its output. `args` is split on whitespace; quoting
+    /// is not supported.
     pub fn kubectl(&self, line: &str) -> Result<String> {
         printed(line, self.command(line).output()?)
     }
 
-    /// `kubectl apply` of YAML or JSON.
+    /// Runs `kubectl apply` on YAML or JSON manifests.
     pub fn apply(&self, manifests: &str) -> Result<()> {
-        // Validation would have the API server build its OpenAPI document, which takes seconds.
+        // Validation would make the API server build its OpenAPI document, which takes seconds.
         let line = "apply --server-side --force-conflicts --validate=false -f -";
         let mut child =
             self.command(line).stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn()?;
-        let written = child.stdin.take().context("kubectl has no input")?.write_all(manifests.as_bytes());
+        let written = child.stdin.take().context("kubectl has no stdin")?.write_all(manifests.as_bytes());
         printed(line, child.wait_with_output()?)?;
         Ok(written?)
     }
 
-    /// Repeats [`Lab::kubectl`] until it prints a text, for four minutes at most; all that it printed then.
+    /// Retries [`Lab::kubectl`] for up to four minutes until its output contains `text`, and
+    /// returns that output.
     pub fn wait_for(&self, line: &str, text: &str) -> Result<String> {
         self.until(|| {
             let printed = self.kubectl(line)?;
-            ensure!(printed.contains(text), "`kubectl {line}` does not print `{text}`, but\n{printed}");
+            ensure!(printed.contains(text), "the output of `kubectl {line}` does not contain `{text}`:\n{printed}");
             Ok(printed)
         })
     }
 
-    /// One more node, with 16 cores, 16 GiB and all drivers; returns when it takes pods.
+    /// Adds a node with 16 cores, 16 GiB of memory and all drivers, and waits until it is
+    /// schedulable.
     pub fn add_node(&self, name: &str, zone: &str) -> Result<()> {
         let limit =
             |(driver, told): (Driver, _)| (Limit { driver: driver.name.clone(), told, real: None }, driver);
         let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
-        let zone = Zone::new(zone).map_err(|bad| anyhow!("`{zone}` is no name of a zone: {bad:?}"))?;
+        let zone = Zone::new(zone).map_err(|bad| anyhow!("invalid zone name `{zone}`: {bad:?}"))?;
         let spec = NodeSpec { zone: Some(zone), room: 16, limits, ..NodeSpec::new(named(name)?) };
         self.block_on(self.player().add_node(spec, drivers))?;
         self.until_untainted(name)
     }
 
-    /// Silences a machine or revives it. A silent node is `NotReady` after 40 to 60 s.
+    /// Powers a machine off or on, or disconnects it. An unreachable node becomes `NotReady` after
+    /// 40 to 60 seconds.
     pub fn switch(&self, node: &str, to: Power) -> Result<()> {
         self.player().switch(node, to)
     }
 
-    /// From now on the driver refuses a call about an object: `namespace/shop`, `pvc/data -n shop`,
-    /// `pv/old` or `node/node-a`. The answer may begin with a gRPC code: `NotFound: no such disk`.
+    /// Makes the driver fail `call` for an object from now on: `namespace/shop`,
+    /// `pvc/data -n shop`, `pv/old` or `node/node-a`. `error` may start with a gRPC code:
+    /// `NotFound: no such disk`.
     pub fn fail(&self, call: Call, object: &str, answer: &str) -> Result<()> {
         let line = format!("annotate --overwrite {object}");
         printed(&line, self.command(&line).arg(format!("{}={answer}", call.annotation())).output()?).map(drop)
     }
 
-    /// Takes [`Lab::fail`] back. A sidecar notices at its next try.
+    /// Undoes [`Lab::fail`]. A sidecar notices on its next retry.
     pub fn mend(&self, call: Call, object: &str) -> Result<()> {
         self.kubectl(&format!("annotate {object} {}-", call.annotation())).map(drop)
     }
 
-    /// Fails when one of the real programs has ended.
+    /// Fails if one of the control plane processes has exited.
     pub fn check(&self) -> Result<()> {
         self.plane().check()
     }
 
-    /// A new Node is tainted until the node controller has seen it.
+    /// Waits until a new Node has no taints. It is tainted until the node lifecycle controller has
+    /// observed it.
     pub(crate) fn until_untainted(&self, name: &str) -> Result<()> {
         let node = || self.player().cache.get(&Kind::Node.named(name));
         let free = || node().filter(|node| node.spec["taints"].items().len() == 0);
-        self.until(|| free().map(drop).with_context(|| format!("{name} takes no pods")))
+        self.until(|| free().map(drop).with_context(|| format!("{name} is not schedulable")))
     }
 
     pub(crate) fn player(&self) -> &Arc<Player> {
@@ -219,7 +231,7 @@ impl Lab {
                         (start.elapsed() / 4).clamp(Duration::from_millis(100), Duration::from_secs(2)),
                     );
                 }
-                last => return last.with_context(|| format!("after {} s", PATIENCE.as_secs())),
+                last => return last.with_context(|| format!("timed out after {} s", PATIENCE.as_secs())),
             }
         }
     }
@@ -237,7 +249,7 @@ impl Lab {
 async fn connect(kubeconfig: &Path) -> Result<Api> {
     let file = Kubeconfig::read_from(kubeconfig)?;
     let mut config = kube::Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?;
-    // That of the environment does not lead to our loopback.
+    // A proxy from the environment cannot reach the loopback address.
     config.proxy_url = None;
     Ok(Api(config.try_into()?))
 }
@@ -247,7 +259,7 @@ fn printed(line: &str, output: Output) -> Result<String> {
     Ok(String::from_utf8(output.stdout)?)
 }
 
-/// Those behind `classes.yaml`, and how many volumes of each a node takes.
+/// Returns the drivers used by `classes.yaml`, each with its volume limit per node.
 pub(crate) fn drivers() -> Result<[(Driver, Option<u32>); 3]> {
     Ok([
         (Driver::disk(named("disk.csi.example")?), Some(25)),
@@ -257,5 +269,5 @@ pub(crate) fn drivers() -> Result<[(Driver, Option<u32>); 3]> {
 }
 
 pub(crate) fn named(name: &str) -> Result<Name> {
-    Name::new(name).map_err(|bad| anyhow!("`{name}` is no name: {bad:?}"))
+    Name::new(name).map_err(|bad| anyhow!("invalid name `{name}`: {bad:?}"))
 }

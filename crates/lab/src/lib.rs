@@ -1,7 +1,8 @@
-//! A real Kubernetes control plane on this machine, without containers or root.
+//! Runs a real Kubernetes control plane on this machine, without containers or root.
 //!
-//! etcd, the API server, the controller manager and the scheduler are the real programs. Kubelets and
-//! CSI drivers with their sidecars are played, and can be made to fail. `docs/lab.md` shows it by hand.
+//! etcd, the API server, the controller manager and the scheduler are the real binaries. Kubelets,
+//! CSI drivers and their sidecars are fakes that support fault injection. `docs/lab.md` describes
+//! interactive use.
 //!
 //! ```no_run
 //! use tsunagu_lab::{Call, Lab, Power, Programs};
@@ -17,8 +18,8 @@
 //! # }
 //! ```
 //!
-//! A test that needs it is `#[ignore]`d and stands in a file `tests/cluster*.rs` of any package:
-//! `cargo xtask test cluster` runs those, or says why they are skipped.
+//! Tests that need the lab are marked `#[ignore]` and live in `tests/cluster*.rs` of any package.
+//! `cargo xtask test cluster` runs them or reports why they are skipped.
 
 mod api;
 mod cache;

@@ -1,4 +1,5 @@
-//! `cargo xtask cluster`. A program of its own, so that xtask need not compile a Kubernetes client.
+//! Implements `cargo xtask cluster`. It is a separate binary so that xtask does not have to compile
+//! a Kubernetes client.
 
 use anyhow::{Context, Result, bail, ensure};
 use clap::Parser;
@@ -10,12 +11,7 @@ use tsunagu_story::Story;
 
 const STORIES: &str = "tests/stories";
 
-const TRY: &str = "
-kubectl get nodes,storageclasses
-kubectl annotate --overwrite node node-a lab/power=off
-kubectl annotate namespace default lab/fail-attach='Unavailable: the array is restarting'
-
-docs/lab.md has all switches. Ctrl-C ends the cluster and leaves nothing.";
+const TRY: &str = "\nkubectl get nodes,storageclasses\nkubectl annotate --overwrite node node-a lab/power=off\nkubectl annotate namespace default lab/fail-attach='Unavailable: the array is restarting'\n\nSee docs/lab.md for all fault injection annotations. Press Ctrl-C to stop the cluster and remove its files.";
 
 fn main() -> Result<()> {
     let words: Vec<String> = env::args().skip(1).collect();
@@ -47,7 +43,7 @@ fn serve() -> Result<()> {
     let programs = Programs::find()?;
     eprintln!("Starting Kubernetes {}", programs.version());
     let lab = Lab::start(&programs)?;
-    eprintln!("It runs. In another terminal:\n");
+    eprintln!("The cluster is running. In another terminal, run:\n");
     println!("export KUBECONFIG='{}'", lab.kubeconfig().display());
     lab.kubectl_path().parent().inspect(|folder| println!("export PATH=\"$PATH:{}\"", folder.display()));
     eprintln!("{TRY}");
@@ -57,15 +53,16 @@ fn serve() -> Result<()> {
     }
 }
 
-/// Plays stories on every version at once, and keeps what the clusters did for `tests/recorded.rs`.
+/// Runs stories on all Kubernetes versions in parallel and saves the recordings for
+/// `tests/recorded.rs`.
 fn record(paths: &[&str]) -> Result<()> {
     let mut scripts = Vec::new();
     for path in paths.iter().map(Path::new) {
         for file in if path.is_dir() { tsunagu_story::files(path)? } else { vec![path.to_owned()] } {
             let name = file.display().to_string();
-            ensure!(name.starts_with(STORIES), "{name} is not below {STORIES}");
+            ensure!(name.starts_with(STORIES), "{name} is not under {STORIES}");
             let story = Story::read(&name, &fs::read(&file).context(name.clone())?)?;
-            // One that is asked for by name is played however long it takes.
+            // A story that is named explicitly runs however long it takes.
             match Script::of(&story, if path.is_dir() { LONGEST } else { Duration::MAX }) {
                 Ok(script) => scripts.push(script),
                 Err(reason) => ensure!(path.is_dir(), "{name}: {reason}"),
@@ -74,7 +71,7 @@ fn record(paths: &[&str]) -> Result<()> {
     }
     let minutes = scripts.iter().map(Script::length).max().unwrap_or_default().as_secs() / 60 + 1;
     eprintln!(
-        "Playing {} stories on Kubernetes {}; the longest takes {minutes} min",
+        "Running {} stories on Kubernetes {}; the longest takes {minutes} min",
         scripts.len(),
         VERSIONS.join(" and ")
     );
@@ -84,16 +81,17 @@ fn record(paths: &[&str]) -> Result<()> {
         stories::play(programs, &scripts, |script, recording| {
             let kept = recording.and_then(|recording| keep(programs.version(), script, &recording));
             broken.fetch_or(kept.is_err(), Ordering::Relaxed);
-            let told = kept.map_or_else(|error| format!("{error:#}"), |count| format!("departures: {count}"));
+            let told = kept.map_or_else(|error| format!("{error:#}"), |count| format!("discrepancies: {count}"));
             eprintln!("{} {}: {told}", programs.version(), script.file);
         });
     };
     thread::scope(|scope| versions.iter().for_each(|programs| drop(scope.spawn(|| play(programs)))));
-    ensure!(!broken.into_inner(), "not all stories were played to their end");
+    ensure!(!broken.into_inner(), "some stories did not run to completion");
     Ok(())
 }
 
-/// Puts a recording into its version's file, which has a line for each story; how often it departs.
+/// Saves a recording in the file for its Kubernetes version, which has one line per story. Returns
+/// the number of discrepancies.
 fn keep(version: &str, script: &Script, recording: &Recording) -> Result<usize> {
     let path = format!("tests/vectors/kubernetes-{version}.jsonl");
     let file = fs::File::options().create(true).append(true).open(&path).context(path.clone())?;

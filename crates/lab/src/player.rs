@@ -1,7 +1,8 @@
-//! What has no real part here: machines with their kubelets, and CSI drivers with their sidecars.
+//! The fake components: machines with their kubelets, and CSI drivers with their sidecars.
 //!
-//! Each reads and writes what the real one does. Of the model they take the descriptions of nodes
-//! and drivers, and no decision: a judge that asked the model would always agree with it.
+//! Each fake reads and writes the same API objects as the real component. They use the model's node
+//! and driver specs but none of its logic, because an oracle that consulted the model would always
+//! agree with it.
 
 mod attacher;
 mod kubelet;
@@ -27,7 +28,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 use tsunagu_model::cluster::{Driver, NodeSpec, Quantity};
 
-/// How long a driver's controller takes to answer.
+/// The latency of a call to a driver's controller plugin.
 const CALL: Duration = Duration::from_secs(2);
 
 pub(crate) struct Player {
@@ -37,24 +38,25 @@ pub(crate) struct Player {
     truth: Mutex<Truth>,
 }
 
-/// What is so, whatever the API server knows.
+/// The actual state of the fake infrastructure, which may differ from what the API server reports.
 #[derive(Default)]
 struct Truth {
     drivers: HashMap<String, Driver>,
     machines: HashMap<String, Arc<Machine>>,
-    /// Which volume is attached to which machine.
+    /// The attached volumes, each with the machine it is attached to.
     disks: Vec<(String, Arc<Machine>)>,
-    /// Of each event, when it was first told and how often.
+    /// The first timestamp and the count of each event, by event name.
     events: HashMap<String, (String, u32)>,
-    /// Of each of the sidecars' jobs, when it may be tried again; `None` while it runs.
+    /// The retry backoff of each sidecar job, or `None` while the job is running.
     jobs: HashMap<String, Option<Backoff>>,
 }
 
 struct Machine {
     spec: NodeSpec,
-    /// Those whose node plugin runs there.
+    /// The drivers whose node plugin runs on this machine.
     drivers: Vec<Driver>,
-    /// And how often it has lost it: a kubelet may not have looked in between.
+    /// The power state and the number of power-offs, so that the kubelet notices an outage between
+    /// two syncs.
     power: Mutex<(Power, u32)>,
 }
 
@@ -73,11 +75,11 @@ impl Machine {
     }
 }
 
-/// Something that a sidecar has to do, under a name by which it is done once at a time.
+/// A sidecar work item and its key. Only one job with a given key runs at a time.
 type Job = (String, BoxFuture<'static, Result<()>>);
 
 impl Player {
-    /// Plays for as long as the present runtime lives.
+    /// Starts the fakes, which run until the current runtime shuts down.
     pub(crate) fn start(api: Api, speed: Speed) -> Arc<Player> {
         let player =
             Arc::new(Player { cache: Cache::start(&api, speed), api, speed, truth: Mutex::default() });
@@ -91,7 +93,7 @@ impl Player {
         self.api.create(&Kind::CsiDriver.named(driver.name.as_str()), body).await
     }
 
-    /// A new machine registers. One that had its name before is gone for good.
+    /// Registers a new machine. It permanently replaces any earlier machine with the same name.
     pub(crate) async fn add_node(self: &Arc<Self>, spec: NodeSpec, drivers: Vec<Driver>) -> kube::Result<()> {
         let machine = Arc::new(Machine { spec, drivers, power: Mutex::new((Power::On, 0)) });
         kubelet::register(self, &machine).await?;
@@ -101,11 +103,11 @@ impl Player {
     }
 
     pub(crate) fn switch(&self, node: &str, to: Power) -> Result<()> {
-        self.machine(node).with_context(|| format!("there is no machine `{node}`"))?.switch(to);
+        self.machine(node).with_context(|| format!("no such machine: `{node}`"))?.switch(to);
         Ok(())
     }
 
-    /// Takes a disk off a machine, as the driver does, or a person at the provider's console.
+    /// Detaches a disk from a machine, as the driver or an operator in the cloud console would.
     pub(crate) fn unplug(&self, volume: &str, node: &str) {
         self.truth().disks.retain(|(disk, machine)| disk != volume || machine.name() != node);
     }
@@ -156,7 +158,8 @@ impl Player {
         }
     }
 
-    /// Unless it runs or has just failed: the sidecars wait 1 s, 2 s, 4 s, up to 5 minutes.
+    /// Spawns a job unless it is already running or backing off. The sidecars retry after 1 s, 2 s,
+    /// 4 s and so on, up to 5 minutes.
     fn begin(self: &Arc<Self>, (name, job): Job) {
         let longest = self.speed.limit(Duration::from_secs(300), 1000);
         let fresh = move || Backoff::up_to(longest);
@@ -164,14 +167,15 @@ impl Player {
             self.truth().jobs.entry(name.clone()).or_insert(Some(fresh())).take_if(|backoff| backoff.due());
         let (Some(backoff), player) = (due, self.clone()) else { return };
         tokio::spawn(async move {
-            // A second also after success, in which the cache hears of it.
+            // Wait one second even after a success, so that the cache can catch up.
             let mut backoff = if job.await.is_ok() { fresh() } else { backoff };
             backoff.step();
             player.truth().jobs.insert(name, Some(backoff));
         });
     }
 
-    /// Records an event; the same again is counted. As with the real recorder, one may get lost.
+    /// Records an event, or increments the count of an identical one. As with the real event
+    /// recorder, delivery is best effort.
     async fn event(&self, about: &Object, source: &str, reason: &str, message: &str) {
         let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one((&about.uid, reason, message));
         let name = format!("{}.{hash:016x}", about.name());
@@ -202,7 +206,7 @@ impl Player {
     }
 }
 
-/// A delay that doubles from one second on.
+/// An exponential backoff that starts at one second and doubles.
 struct Backoff {
     until: Instant,
     next: Duration,
@@ -223,22 +227,23 @@ impl Backoff {
     }
 }
 
-/// A driver's no, as gRPC words it.
+/// Builds a driver error in gRPC's format.
 fn rpc(code: &str, description: &str) -> anyhow::Error {
     anyhow::anyhow!("rpc error: code = {code} desc = {description}")
 }
 
-/// `storage` of a list of resources.
+/// Returns the `storage` quantity of a resource list.
 fn size(resources: &Value) -> Option<Quantity> {
     Quantity::parse(resources["storage"].text()).ok()
 }
 
-/// Of a claim or a volume.
+/// Returns whether a PVC or PV has the access mode `mode`.
 fn has_mode(object: &Object, mode: &str) -> bool {
     object.spec["accessModes"].items().any(|one| one == mode)
 }
 
-/// No lock here is held over half a change, so one that a panic left is as good as before.
+/// Locks a mutex, ignoring poisoning. No lock in this crate is held across a partial update, so the
+/// data is still consistent after a panic.
 pub(crate) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -1,32 +1,33 @@
-//! Where the real programs come from.
+//! Finds or installs the Kubernetes binaries.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fmt};
 
-/// The versions of Kubernetes that the model is held against; the first is the usual one.
+/// The Kubernetes versions that the model is tested against. The first is the default.
 pub const VERSIONS: [&str; 2] = ["1.34.3", "1.33.4"];
 const ETCD: &str = "3.4.16";
 const NEEDED: [&str; 5] = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl"];
 
-/// etcd, `kubectl` and the three programs of a control plane of one version.
+/// The etcd, `kubectl` and control plane binaries of one Kubernetes version.
 #[derive(Clone, Debug)]
 pub struct Programs {
     folders: Vec<PathBuf>,
     version: String,
 }
 
-/// Why the programs cannot be had here, and what to install: a reason to skip, not a failure.
+/// Explains why the binaries are unavailable and what to install. Tests treat this as a reason to
+/// skip, not as a failure.
 #[derive(Clone, Debug)]
 pub struct Missing(String);
 
 impl Programs {
-    /// Those of the version in `TSUNAGU_KUBERNETES`; without it those on the `PATH`, else those of
-    /// the first of [`VERSIONS`].
+    /// Finds the binaries of the version in `TSUNAGU_KUBERNETES`. If that is unset, uses the
+    /// binaries on the `PATH`, or else the first of [`VERSIONS`].
     ///
     /// # Errors
-    /// As [`Programs::of`].
+    /// See [`Binaries::for_version`].
     pub fn find() -> Result<Programs, Missing> {
         match env::var("TSUNAGU_KUBERNETES") {
             Ok(version) => Programs::of(&version),
@@ -34,25 +35,25 @@ impl Programs {
         }
     }
 
-    /// Those of a version such as `1.34.3`: from the `PATH`, or installed once by micromamba into
-    /// `~/.cache/tsunagu` (or `TSUNAGU_CACHE`).
+    /// Finds the binaries of a version such as `1.34.3` on the `PATH`, or installs them once with
+    /// micromamba into `~/.cache/tsunagu` (or `TSUNAGU_CACHE`).
     ///
     /// # Errors
-    /// When they are neither there nor to be installed.
+    /// If the binaries are not present and cannot be installed.
     pub fn of(version: &str) -> Result<Programs, Missing> {
         if !version.split('.').all(|part| part.parse::<u16>().is_ok()) {
-            return Err(Missing(format!("`{version}` is not a version such as {}", VERSIONS[0])));
+            return Err(Missing(format!("invalid version `{version}`: expected a version such as {}", VERSIONS[0])));
         }
         let there = Programs::on_path().filter(|programs| programs.version == version);
         there.map_or_else(|| install(version), Ok).map_err(|why| {
             let needed = NEEDED.join(", ");
             Missing(format!(
-                "Kubernetes {version} is not here ({why}): install micromamba, or put {needed} on the PATH"
+                "Kubernetes {version} is not available ({why}): install micromamba, or put {needed} on the PATH"
             ))
         })
     }
 
-    /// The version that they say they have, without a `v`.
+    /// Returns the version that the binaries report, without the `v` prefix.
     #[must_use]
     pub fn version(&self) -> &str {
         &self.version
@@ -86,16 +87,16 @@ fn lookup(folders: &[PathBuf], program: &str) -> Option<PathBuf> {
 
 fn install(version: &str) -> Result<Programs, String> {
     let own = env::var_os("TSUNAGU_CACHE").map(PathBuf::from);
-    let cache = own.or_else(|| Some(env::home_dir()?.join(".cache/tsunagu"))).ok_or("there is no home")?;
-    // Tests that start side by side install once.
+    let cache = own.or_else(|| Some(env::home_dir()?.join(".cache/tsunagu"))).ok_or("no home directory")?;
+    // The lock keeps concurrent tests from installing twice.
     let _lock = lock(&cache).map_err(|error| format!("{}: {error}", cache.display()))?;
     let prefix = cache.join(format!("kubernetes-{version}"));
     let installed = || Programs::within(vec![prefix.join("bin")]);
     if let Some(programs) = installed() {
         return Ok(programs);
     }
-    Command::new("micromamba").arg("--version").output().map_err(|_| "there is no micromamba")?;
-    eprintln!("Installing Kubernetes {version} into {}, once", prefix.display());
+    Command::new("micromamba").arg("--version").output().map_err(|_| "micromamba not found")?;
+    eprintln!("Installing Kubernetes {version} into {} (first run only)", prefix.display());
     let output = Command::new("micromamba")
         .args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"])
         .arg(&prefix)
@@ -105,7 +106,7 @@ fn install(version: &str) -> Result<Programs, String> {
         .map_err(|error| format!("micromamba: {error}"))?;
     let said = String::from_utf8_lossy(&output.stderr);
     installed()
-        .ok_or_else(|| format!("micromamba: {}", said.trim().lines().last().unwrap_or("installed nothing")))
+        .ok_or_else(|| format!("micromamba: {}", said.trim().lines().last().unwrap_or("nothing was installed")))
 }
 
 fn lock(cache: &Path) -> std::io::Result<File> {

@@ -1,7 +1,9 @@
-//! Stories on the real control plane, and what the model says to the same moves at the same moments.
+//! Runs stories on the real control plane and compares them with the model, given the same actions
+//! at the same times.
 //!
-//! A story is read as a [`Script`]; [`play`] makes a [`Recording`] of it, which holds only what the
-//! cluster did; [`Script::compare`] holds that against the model, then or on any later day.
+//! A story is first converted to a [`Script`]. [`run`] produces a [`Recording`], which holds only
+//! what the cluster did. [`Script::compare`] checks a recording against the model, immediately or
+//! at any later time.
 
 mod compare;
 mod manifest;
@@ -23,18 +25,19 @@ use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
-/// A story that takes longer is played only when that is asked for.
+/// Stories that take longer than this run only on request.
 pub const LONGEST: Duration = Duration::from_secs(30 * 60);
 
-/// A control plane takes half a GB, and some hundredths of a core when idle.
+/// The maximum number of concurrent control planes. Each uses about 0.5 GB of memory and a few
+/// percent of a core when idle.
 const CONTROL_PLANES: usize = 10;
-/// Stories on one of them, and the time between their starts. More at once would wait for the
-/// controllers' rate limits.
+/// The maximum number of stories per control plane, followed by the delay between their starts.
+/// More at once would run into the controllers' rate limits.
 const COMPANY: usize = 16;
 const APART: Duration = Duration::from_secs(5);
 
-/// Plays all scripts side by side, in real time, on control planes that it starts and ends. Each is
-/// handed to `done` when it is over: with its recording, or with what broke.
+/// Runs all scripts concurrently and in real time, starting and stopping control planes as needed.
+/// Calls `on_done` with the recording or the error when each script finishes.
 pub fn play<'s>(
     programs: &Programs,
     scripts: &'s [Script],
@@ -42,11 +45,11 @@ pub fn play<'s>(
 ) {
     let (done, mut running) = (&done, Vec::new());
     thread::scope(|scope| {
-        // One after the other: many starts at once would delay what is being timed.
+        // Stagger the starts: many at once would distort the measured times.
         for company in companies(scripts) {
             let lab = Arc::new(Lab::empty(programs, company[0].flags));
             for (number, script) in company.into_iter().enumerate() {
-                // The control plane ends with the last of its stories.
+                // The control plane shuts down when its last story finishes.
                 let lab = lab.clone();
                 scope.spawn(move || match &*lab {
                     Ok(lab) => done(script, stage::play(lab, number, script)),
@@ -63,7 +66,8 @@ pub fn play<'s>(
     });
 }
 
-/// Who shares a control plane; the longest first and together, so that most can end early.
+/// Groups the scripts that share a control plane. The longest scripts go first and together, so
+/// that most control planes can shut down early.
 fn companies(scripts: &[Script]) -> Vec<Vec<&Script>> {
     let mut scripts: Vec<&Script> = scripts.iter().collect();
     scripts.sort_by_key(|script| std::cmp::Reverse(script.length()));

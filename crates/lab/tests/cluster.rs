@@ -1,4 +1,5 @@
-//! The lab itself: each switch shows in the real control plane, and nothing is left behind.
+//! Tests the lab itself: each injected fault is visible in the real control plane, and nothing is
+//! left behind.
 
 use anyhow::{Context, Result};
 use std::io::{BufRead, BufReader};
@@ -11,7 +12,7 @@ use tsunagu_lab::{Call, Lab, Power, Programs};
 use tsunagu_story::Story;
 
 static LAB: LazyLock<Lab> =
-    LazyLock::new(|| Lab::start(&Programs::find().expect("the programs")).expect("a cluster"));
+    LazyLock::new(|| Lab::start(&Programs::find().expect("the binaries are available")).expect("the cluster starts"));
 
 fn pod_with_a_disk(namespace: &str, node: &str) -> Result<()> {
     LAB.apply(&format!(
@@ -51,7 +52,7 @@ fn each_call_in_the_life_of_a_disk_fails_until_it_is_mended() -> Result<()> {
 
     LAB.kubectl("delete pod web -n calls --wait=false")?;
     LAB.wait_for("get pod web -n calls -o yaml", "phase: Succeeded")?;
-    assert!(LAB.kubectl("wait pod/web -n calls --for=delete --timeout=3s").is_err(), "it cannot unmount");
+    assert!(LAB.kubectl("wait pod/web -n calls --for=delete --timeout=3s").is_err(), "the failing unmount blocks the deletion");
     LAB.mend(Unmount, "namespace/calls")?;
     shows(Detach, "get volumeattachments -o json")?;
     LAB.kubectl("delete pvc data -n calls")?;
@@ -92,10 +93,10 @@ fn nothing_is_left_even_after_kill_9() -> Result<()> {
         .stdout(Stdio::piped())
         .stderr(Stdio::null())
         .spawn()?;
-    let mut lines = BufReader::new(lab.stdout.take().context("a pipe")?).lines();
-    let line = lines.next().context("it did not start")??;
-    let folder = line.split('\'').nth(1).and_then(|file| Path::new(file).parent()).context("a path")?;
-    // Where there is no /proc, only the folder is looked at.
+    let mut lines = BufReader::new(lab.stdout.take().context("stdout is piped")?).lines();
+    let line = lines.next().context("the lab did not start")??;
+    let folder = line.split('\'').nth(1).and_then(|file| Path::new(file).parent()).context("no kubeconfig path in the output")?;
+    // Without /proc, only the directory is checked.
     let processes = || {
         let all = std::fs::read_dir("/proc").into_iter().flatten().flatten();
         let folders = all.filter_map(|process| process.path().join("cwd").read_link().ok());
@@ -109,11 +110,12 @@ fn nothing_is_left_even_after_kill_9() -> Result<()> {
         std::thread::sleep(Duration::from_millis(100));
         !folder.exists() && processes() == 0
     });
-    assert!(gone, "{} or its processes are still there", folder.display());
+    assert!(gone, "{} or its processes still exist", folder.display());
     Ok(())
 }
 
-/// Short stories in which no two controllers race. How long things took is not asked of a busy machine.
+/// Runs short stories in which no controllers race. Timing is not checked, because the machine may
+/// be busy.
 #[test]
 #[ignore = "needs a control plane: cargo xtask test cluster"]
 fn short_stories_end_as_the_model_says() -> Result<()> {

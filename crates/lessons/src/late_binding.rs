@@ -1,8 +1,9 @@
-//! The guide's steps as one run: a session works on a volume and ends, and the next one goes on with it
-//! in another sandbox. One of the steps can be left out, or the node be drained halfway.
+//! Runs the guide's steps end to end: one session works on a volume and ends, and the next
+//! continues with that volume in another sandbox. One step can be skipped, or the node can be
+//! drained halfway.
 //!
-//! Controllers act at once, with one exception: a container whose agent still works has its grace period,
-//! and the next session has begun before that is over.
+//! Controllers act immediately, with one exception. A container whose agent is still working gets
+//! its grace period, and the next session starts before that period ends.
 
 pub mod latency;
 pub mod matrix;
@@ -22,10 +23,10 @@ use tsunagu_model::sandbox::{
 };
 use tsunagu_model::variants;
 
-/// The lesson's name in links and pages.
+/// The lesson's name in permalinks and pages.
 pub const LESSON: &str = "late-binding";
 
-/// A step of the orchestrator's, in its order.
+/// A step of the orchestrator, in order.
 #[derive(
     Clone,
     Copy,
@@ -41,31 +42,31 @@ pub const LESSON: &str = "late-binding";
     VariantArray,
 )]
 pub enum Step {
-    /// The claim is written with a finalizer.
+    /// Creates the claim with a finalizer.
     #[strum(serialize = "claim-finalizer")]
     ClaimFinalizer,
-    /// The pod gets a finalizer.
+    /// Adds a finalizer to the pod.
     #[strum(serialize = "pod-finalizer")]
     PodFinalizer,
-    /// The volume is mounted into the pod, which runs already.
+    /// Mounts the volume into the running pod.
     #[strum(serialize = "mount")]
     Mount,
-    /// `.ready` tells the agent that it may begin.
+    /// Writes `.ready`, which tells the agent to start.
     #[strum(serialize = "ready")]
     Ready,
-    /// The session ends: the agent is told to. The guide has no such step.
+    /// Tells the agent to exit at the end of the session. The guide omits this step.
     #[strum(serialize = "stop-agent")]
     StopAgent,
-    /// `umount -l`, as the guide has it.
+    /// Runs `umount -l`, as the guide does.
     #[strum(serialize = "unmount")]
     Unmount,
-    /// The finalizers are cleared, and the pod goes.
+    /// Removes the finalizers, so that the pod is deleted.
     #[strum(serialize = "release")]
     Release,
 }
 
 impl Step {
-    /// All, in their order.
+    /// All steps, in order.
     pub const ALL: [Step; 7] = variants();
 
     /// The name in `data-*` attributes.
@@ -75,20 +76,20 @@ impl Step {
     }
 }
 
-/// In what a run differs from the careful one.
+/// How a run deviates from the correct sequence of steps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Change {
-    /// In nothing.
+    /// There is no deviation.
     #[default]
     None,
-    /// A step is left out.
+    /// One step is skipped.
     LeftOut(Step),
-    /// Every step is made, but the node is drained while the agent works.
+    /// All steps are performed, but the node is drained while the agent is working.
     Drained,
 }
 
 impl Change {
-    /// All, the careful run first.
+    /// Returns all variations, starting with the correct run.
     pub fn all() -> impl Iterator<Item = Change> {
         let left_out = Step::ALL.into_iter().map(Change::LeftOut);
         [Change::None].into_iter().chain(left_out).chain([Change::Drained])
@@ -109,58 +110,60 @@ impl Change {
     }
 }
 
-/// What came of it.
+/// The result of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum Outcome {
-    /// The next session has all files.
+    /// The next session has all the files.
     #[strum(serialize = "ok")]
     Kept,
-    /// The kubelet removed the files of the volume.
+    /// The kubelet deleted the files of the volume.
     #[strum(serialize = "files-wiped")]
     FilesWiped,
-    /// Two pods could write to the volume at once.
+    /// Two pods could write to the volume at the same time.
     #[strum(serialize = "two-writers")]
     TwoWriters,
-    /// The first session's work was never on the volume.
+    /// The first session's work never reached the volume.
     #[strum(serialize = "work-lost")]
     WorkLost,
-    /// The first session never began to work.
+    /// The first session never started working.
     #[strum(serialize = "never-began")]
     NeverBegan,
-    /// The first session's claim and pod stay for ever.
+    /// The first session's claim and pod are never removed.
     #[strum(serialize = "never-ends")]
     NeverEnds,
 }
 
 impl Outcome {
-    /// Its name; `ok` where nothing went wrong.
+    /// Returns the outcome's slug, which is `ok` if nothing went wrong.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 }
 
-/// The world after a step, and what happened since the one before.
+/// The state after a step, and the events since the previous step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// The world.
+    /// The state after the step.
     pub world: World,
-    /// What happened.
+    /// The events of the step.
     pub events: Vec<Event>,
 }
 
-/// A run: a moment after each of [`Step::ALL`], and one in which the next session works.
+/// A run, with one frame after each of [`GuideStep::ALL`] and a final frame in which the next
+/// session is working.
 ///
-/// As a [`Model`] it is asked for a change and plays everything anew, so a timeline can go back.
+/// As a [`Model`], it takes a variation as its command and reruns everything, so that a timeline
+/// can undo it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
-    /// How it differs from the careful one.
+    /// How the run deviates from the correct one.
     pub change: Change,
-    /// What came after what.
+    /// The frames, in order.
     pub moments: Vec<Moment>,
 }
 
-/// How many files are on the volume before the first session.
+/// The number of files on the volume before the first session.
 const FILES: u32 = 2;
 
 impl Default for Run {
@@ -170,11 +173,11 @@ impl Default for Run {
 }
 
 impl Run {
-    /// Plays it.
+    /// Simulates a run.
     #[must_use]
     pub fn new(change: Change) -> Run {
         let mut player = Player { world: board::board(), events: Vec::new() };
-        // Whoever leaves a step out asks no guard.
+        // An orchestrator that skips a step does not check the guards either.
         for &guard in Rule::GUARDS {
             let _ = player.world.apply(&Command::Pass { guard, past: true });
         }
@@ -188,21 +191,21 @@ impl Run {
         Run { change, moments }
     }
 
-    /// The world at the end.
+    /// Returns the state at the end of the run.
     #[must_use]
     pub fn end(&self) -> &World {
-        // There is a moment for each step.
+        // There is at least one frame per step.
         &self.moments[self.moments.len() - 1].world
     }
 
-    /// The pod of the next session; the first one's, should there be no other.
+    /// Returns the pod of the next session, or that of the first session if there is no other.
     #[must_use]
     pub fn next_pod(&self) -> PodId {
         let world = self.end();
         world.claim_ids().last().and_then(|claim| world.pod_of(claim)).unwrap_or(POD)
     }
 
-    /// What came of it: what costs most first.
+    /// Returns the most severe outcome of the run.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
         let worlds = || self.moments.iter().map(|moment| &moment.world);
@@ -242,14 +245,14 @@ impl Model for Run {
     }
 }
 
-/// The orchestrator, and everybody who acts by himself.
+/// Drives the orchestrator and the components that act on their own.
 struct Player {
     world: World,
     events: Vec<Event>,
 }
 
 impl Player {
-    /// What is refused does not happen, and the orchestrator goes on.
+    /// Applies a command. If it is rejected, the orchestrator just continues.
     fn ask(&mut self, command: &Command) {
         if let Ok(events) = self.world.apply(command) {
             let tells = |event: &Event| !matches!(event, Event::WentPast { .. } | Event::NothingToDo);
@@ -257,7 +260,7 @@ impl Player {
         }
     }
 
-    /// Everything that is due, but the end of a container whose agent still works.
+    /// Runs all due actions, except stopping a container whose agent is still working.
     fn wait(&mut self) {
         let graced = |world: &World, command: &Command| match *command {
             Command::Stop { pod } => matches!(world.pod(pod).agent, Agent::Working(_)),
@@ -280,7 +283,8 @@ impl Player {
                 if change == Change::Drained {
                     let node = self.world.pod(POD).node.unwrap_or(NodeId::nth(0));
                     self.ask(&Command::Drain { node });
-                    // The session was not to end, so nobody unmounts before the grace period is over.
+                    // The session was not meant to end, so nothing unmounts the volume within the
+                    // grace period.
                     self.ask(&Command::Settle);
                 }
                 self.ask(&Command::DeleteClaim { claim: SESSION, cascade: Cascade::Background });
@@ -318,7 +322,7 @@ impl Player {
         self.wait();
     }
 
-    /// The guide's way to resume: a new claim, and the same volume.
+    /// Resumes as the guide does, with a new claim and the same volume.
     fn next_session(&mut self) {
         self.claim(true);
         let next = ClaimId::nth(self.world.claims().len() as u32 - 1);

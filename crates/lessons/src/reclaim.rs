@@ -1,4 +1,5 @@
-//! A claim is deleted and made again: where are its data? The lesson `reclaim`, in a small cluster.
+//! The scenario of the `reclaim` lesson: what happens to the data when a PVC is deleted and
+//! recreated.
 
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
@@ -13,42 +14,43 @@ use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
-/// The lesson's name in links.
+/// The lesson's name in permalinks.
 pub const LESSON: &str = "reclaim";
 
-/// What the reader presses.
+/// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Press {
-    /// Delete the claim, or write it again when it is gone.
+    /// Deletes the PVC, or recreates it if it is gone.
     Claim,
-    /// Delete the pod, or write it again when it is gone.
+    /// Deletes the pod, or recreates it if it is gone.
     Pod,
-    /// Take the `claimRef` of the first volume away, once its claim is gone.
+    /// Clears the `claimRef` of the original PV after its PVC is gone.
     ClearClaimRef,
 }
 
-/// Where the data are.
+/// Where the original data is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Data {
-    /// On the volume of the claim.
+    /// On the PV that is bound to the PVC.
     Claimed,
-    /// There, while the claim is Terminating.
+    /// On the PV of a Terminating PVC.
     Terminating,
-    /// Gone with the first claim.
+    /// Deleted along with the original PVC.
     Deleted,
-    /// On a volume that is Released.
+    /// On a Released PV.
     Released,
-    /// On a volume that is Available to the next claim.
+    /// On an Available PV, to which the next PVC can bind.
     Available,
 }
 
-/// The first volume.
+/// The PV that holds the original data.
 pub const FIRST: VolumeId = VolumeId::nth(0);
 
-/// Long enough for all that a press brings about.
+/// Long enough for all effects of an action to complete.
 const SOON: Millis = Millis::minutes(5);
 
-/// A pod that has written to its claim, whose class says what becomes of its volumes.
+/// Returns a cluster with one pod that has written to its PVC. The StorageClass has the given
+/// reclaim policy.
 #[must_use]
 pub fn world(reclaim: Reclaim) -> World {
     let class = Class {
@@ -64,7 +66,7 @@ pub fn world(reclaim: Reclaim) -> World {
     let disk = Driver { topology: None, ..Driver::disk(Name::made("disk")) };
     let given =
         Given { drivers: [disk].into(), classes: [class].into(), nodes: [node].into(), ..Given::default() };
-    // Nothing here is given twice or leads nowhere, so nothing is refused.
+    // This cannot fail, because there are no duplicate or unknown names.
     let mut world = World::new(given).unwrap_or_else(|_| unreachable!());
     let write = Command::Write {
         pod: PodId::nth(0),
@@ -98,34 +100,35 @@ fn pod() -> PodSpec {
     PodSpec::new(Name::made("web"), [Name::made("data")].into())
 }
 
-/// The claim that is there now.
+/// Returns the PVC that currently exists.
 #[must_use]
 pub fn claim_now(world: &World) -> Option<ClaimId> {
     world.claims().find(|(_, claim)| !claim.gone).map(|(id, _)| id)
 }
 
-/// The pod that is there now.
+/// Returns the pod that currently exists.
 #[must_use]
 pub fn pod_now(world: &World) -> Option<PodId> {
     world.pods().find(|(_, pod)| !pod.gone).map(|(id, _)| id)
 }
 
 impl Press {
-    /// Does it, lets the controllers do what follows, and tells all that happened.
+    /// Performs the action, runs the controllers until the cluster is stable, and returns all
+    /// events.
     pub fn play(self, world: &mut World) -> Vec<Event> {
         let command = match self {
             Press::Claim => claim_now(world).map_or(Command::CreateClaim(claim()), Command::DeleteClaim),
             Press::Pod => pod_now(world).map_or(Command::CreatePod(pod()), Command::DeletePod),
             Press::ClearClaimRef => Command::ClearClaimRef(FIRST, false),
         };
-        // What is refused changes nothing, and the picture says how things stand.
+        // A rejected command changes nothing, and the diagram still shows the current state.
         let done = [command, Command::Settle(SOON)].map(|command| world.apply(&command));
         done.into_iter().flatten().flatten().collect()
     }
 }
 
 impl Data {
-    /// Where they are in this world.
+    /// Returns where the original data is in this state.
     #[must_use]
     pub fn of(world: &World) -> Data {
         let phase = world.volume(FIRST).map(|volume| volume.phase);
@@ -181,8 +184,8 @@ mod tests {
     fn a_retained_volume_is_not_given_to_a_claim_of_the_same_name() {
         let (world, data) = after(Reclaim::Retain, &[Claim, Pod, Claim, Pod]);
         assert_eq!(data, Data::Released);
-        let claim = claim_now(&world).and_then(|id| world.claim(id)).expect("a claim");
-        let volume = claim.volume.expect("a new volume");
+        let claim = claim_now(&world).and_then(|id| world.claim(id)).expect("the PVC exists");
+        let volume = claim.volume.expect("the PVC is bound");
         assert_ne!(volume, FIRST);
         assert!(world.contents(volume).is_empty());
         assert_eq!(world.contents(FIRST).len(), 1);
@@ -192,7 +195,7 @@ mod tests {
     fn without_its_claim_ref_it_is() {
         let (world, data) = after(Reclaim::Retain, &[Claim, Pod, ClearClaimRef, Claim, Pod]);
         assert_eq!(data, Data::Claimed);
-        let pod = pod_now(&world).expect("a pod");
+        let pod = pod_now(&world).expect("the pod exists");
         assert_eq!(world.sees(pod, &Name::made("data")).map(|words| words.len()), Some(1));
     }
 
@@ -200,7 +203,7 @@ mod tests {
     fn a_link_round_trips_and_unknown_values_are_rejected() {
         let presses = [Press::Claim, Press::Pod, Press::ClearClaimRef];
         let link = link(Reclaim::Retain, &presses);
-        let (lesson, body) = permalink::decode(&link).expect("a link");
+        let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
         assert_eq!((lesson, read(body)), (LESSON, Ok((Reclaim::Retain, presses.into()))));
         let unknown_policy = permalink::create(LESSON, &(2_u8, presses.as_slice()));
         assert_eq!(read(permalink::body(&unknown_policy)), Err(LinkError::InvalidState));

@@ -9,27 +9,28 @@ use serde::{Deserialize, Serialize};
 use static_provisioning::{Field, Request, VOLUMES};
 use tsunagu_model::volume::AccessMode;
 
-/// The lesson's name in links.
+/// The lesson's name in permalinks.
 pub const LESSON: &str = "rule-book";
 
 /// The maximum length of a size in a link, in characters.
 const MAX_SIZE_LEN: usize = 40;
 
-/// What the reader presses.
+/// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Press {
-    /// A volume, by its place in [`VOLUMES`]: is it the one? That changes nothing.
+    /// Guesses that the PV with this index in [`VOLUMES`] is the match. This does not change the
+    /// PVC.
     Ask(usize),
-    /// The size is written anew.
+    /// Sets the requested size.
     Size(String),
-    /// The claim asks for this access mode alone, by its place in [`AccessMode::ALL`].
+    /// Requests only the access mode with this index in [`AccessMode::ALL`].
     Mode(usize),
-    /// An option of what stands around.
+    /// Selects an option for one of the other fields.
     Choose(Field, usize),
 }
 
 impl Request {
-    /// Writes it.
+    /// Applies an action to the request.
     pub fn press(&mut self, press: &Press) {
         match press {
             Press::Ask(_) => {}
@@ -39,7 +40,7 @@ impl Request {
         }
     }
 
-    /// What is written after these.
+    /// Returns the request that results from these actions.
     #[must_use]
     pub fn after(presses: &[Press]) -> Request {
         let mut request = Request::default();
@@ -92,7 +93,7 @@ mod tests {
         }
         for count in 0..=presses.len() {
             let link = link(&presses[..count]);
-            let (lesson, body) = permalink::decode(&link).expect("a link");
+            let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
             assert_eq!((lesson, read(body)), (LESSON, Ok(presses[..count].to_vec())), "{link}");
         }
     }

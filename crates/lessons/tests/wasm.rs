@@ -1,4 +1,5 @@
-//! The model as a page runs it, where numbers have other sizes than on the machine that the other tests run on.
+//! Runs the model in a browser, where integer sizes differ from those on the host that runs the
+//! other tests.
 #![cfg(target_arch = "wasm32")]
 
 use tsunagu_lessons::permalink;

@@ -1,4 +1,4 @@
-//! Everything that is said to the API server.
+//! All communication with the API server.
 
 use crate::Time;
 use crate::object::{Object, WATCHED, Watched};
@@ -14,24 +14,24 @@ use std::path::Path;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tokio::time::{sleep, timeout};
 
-/// Objects in one answer of the server, as kubectl asks for them.
+/// The number of objects per list page, the same as kubectl's default.
 const PAGE: u32 = 500;
-/// How long the server may take to say its version, and to send a page.
+/// The timeouts for a version request and for one list page.
 const PING: Duration = Duration::from_secs(10);
 const LIST: Duration = Duration::from_secs(60);
 
-/// A cluster that has answered.
+/// A connection to a cluster whose API server has responded.
 #[derive(Clone)]
 pub struct Cluster {
     client: Client,
     source: Source,
-    /// How far its clock is ahead of ours, in milliseconds.
+    /// How far the server's clock is ahead of the local clock, in milliseconds.
     skew: Time,
 }
 
-/// What a watch brings.
+/// An update from the watches.
 pub(crate) enum Update {
-    /// Everything, after a beginning or a gap.
+    /// A full list of objects, sent at the start and after a reconnect.
     Listed(Vec<Object>),
     Applied(Object),
     Deleted(Object),
@@ -41,7 +41,7 @@ impl Cluster {
     /// Connects as kubectl would with `--kubeconfig` and `--context`.
     ///
     /// # Errors
-    /// When there is no such configuration, or its server does not answer.
+    /// If the configuration cannot be loaded or the API server does not respond.
     pub async fn connect(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<Cluster> {
         let chosen = context.is_some();
         let (config, context) = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
@@ -59,13 +59,14 @@ impl Cluster {
         let kubeconfig = kubeconfig.map(|path| path.display().to_string());
         let source = Source { context, chosen, kubeconfig, ..Source::default() };
         let mut cluster = Cluster { client: config.try_into()?, source, skew: 0 };
-        let date = cluster.ping().await.with_context(|| format!("{address} does not answer"))?;
-        // The date has whole seconds, and took a while to come.
+        let date = cluster.ping().await.with_context(|| format!("cannot connect to {address}"))?;
+        // Ignore a small skew: the `Date` header has a resolution of one second, and the response
+        // took time to arrive.
         cluster.skew = date.map(|date| date - cluster.now()).filter(|skew| skew.abs() > 3000).unwrap_or(0);
         Ok(cluster)
     }
 
-    /// The namespace of the context.
+    /// Returns the default namespace of the context.
     #[must_use]
     pub fn namespace(&self) -> &str {
         self.client.default_namespace()
@@ -75,7 +76,7 @@ impl Cluster {
         millis(SystemTime::now()) + self.skew
     }
 
-    /// The server's time, if it tells it.
+    /// Pings the API server and returns its time from the `Date` header, if present.
     async fn ping(&self) -> Result<Option<Time>> {
         let request = http::Request::get("/version").body(Vec::new().into())?;
         let response = timeout(PING, self.client.send(request)).await?.map_err(root)?;
@@ -90,11 +91,11 @@ impl Cluster {
         }
     }
 
-    /// The cluster as it is, in one namespace or in all. A kind that the user may not see is left
-    /// out, and named in [`Source::forbidden`].
+    /// Reads the current state of one namespace, or of all namespaces. Kinds that the user may not
+    /// list are skipped and recorded in [`Source::forbidden`].
     ///
     /// # Errors
-    /// When the server fails, or does not even show the pods.
+    /// If a request fails, or if the user may not list pods.
     pub async fn read(&self, namespace: Option<&str>) -> Result<Recording> {
         let lists = future::join_all(WATCHED.iter().map(|kind| self.list(kind, namespace))).await;
         let (mut objects, mut forbidden) = (Vec::new(), Vec::new());
@@ -111,7 +112,8 @@ impl Cluster {
         Ok(Recording::new(source, self.now(), objects))
     }
 
-    /// The outer error: the server did not answer. The inner one: it said no.
+    /// Lists all objects of a kind. The outer error is a timeout; the inner error is a failed
+    /// request.
     async fn list(&self, kind: &Watched, namespace: Option<&str>) -> Result<kube::Result<Vec<Object>>> {
         let (api, mut params, mut objects) =
             (self.api(kind, namespace), ListParams::default().limit(PAGE), Vec::new());
@@ -131,9 +133,11 @@ impl Cluster {
         }
     }
 
-    /// Tells of everything and then of each change, until the connection is lost; says why it was.
+    /// Calls `on_update` with a full list and then with each change until the connection is lost.
+    /// Returns the error that ended the watch.
     pub(crate) async fn watch(&self, source: &Source, tell: impl FnMut(Update)) -> anyhow::Error {
-        // A watch on a dead connection is as silent as one on a quiet cluster.
+        // Ping regularly, because a watch cannot distinguish a dead connection from an idle
+        // cluster.
         let pings = async {
             loop {
                 sleep(Duration::from_secs(2)).await;
@@ -157,7 +161,8 @@ impl Cluster {
             );
             events.push(watch.map(move |event| (kind, event)).boxed());
         }
-        // Half a cluster gives wrong answers: nothing is told before every kind is listed.
+        // A partial state would give wrong diagnoses, so report nothing until every kind has been
+        // listed.
         let (mut unlisted, mut listed, mut changes) = (events.len(), Vec::new(), Vec::new());
         while let Some((kind, event)) = events.next().await {
             match event.map_err(root)? {
@@ -177,11 +182,12 @@ impl Cluster {
                 changes.drain(..).for_each(&mut tell);
             }
         }
-        bail!("the watch has ended")
+        bail!("the watch ended")
     }
 }
 
-/// Each layer of the client repeats the one below; the lowest says it best.
+/// Keeps only the root cause, because each layer of the client repeats the message of the layer
+/// below.
 fn root(error: impl Into<anyhow::Error>) -> anyhow::Error {
     anyhow::Error::msg(error.into().root_cause().to_string())
 }

@@ -15,5 +15,5 @@ pub use recording::{Recording, Source};
 pub use session::{Connection, Session, Snapshot, Status};
 pub use transitions::{Step, Transition};
 
-/// Milliseconds since 1970, by the cluster's clock.
+/// Milliseconds since the Unix epoch, according to the cluster's clock.
 pub type Time = i64;

@@ -1,4 +1,4 @@
-//! The kinds that are read, and the fields that are kept of them.
+//! The kinds that are read and the fields that are retained.
 
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind};
 use serde_json::{Map, Value};
@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use tsunagu_kubectl::Resource;
 use tsunagu_kubectl::observed::Kind;
 
-/// A kind that is read.
+/// A kind of object that is listed and watched.
 pub(crate) struct Watched {
     group: &'static str,
     name: &'static str,
@@ -49,27 +49,27 @@ impl Watched {
     pub(crate) fn object(&self, mut sent: DynamicObject) -> Option<Object> {
         sent.metadata.managed_fields = None;
         let fields = sent.data.as_object_mut()?;
-        // The items of a list do not say their kind.
+        // List items do not include their kind.
         fields.insert("kind".into(), self.name.into());
         fields.insert("metadata".into(), serde_json::to_value(sent.metadata).ok()?);
         Object::new(sent.data)
     }
 }
 
-/// Kind, namespace and name.
+/// The kind, namespace and name of an object.
 pub(crate) type Key = (Kind, String, String);
 
 /// One version of an object.
 #[derive(Debug)]
 pub(crate) struct Object {
     pub(crate) key: Key,
-    /// The fields that are kept.
+    /// The retained fields as JSON.
     pub(crate) json: Box<str>,
     pub(crate) facts: Resource,
 }
 
 impl Object {
-    /// `None` if no answer can rest on it.
+    /// Filters and redacts an object. Returns `None` if it is of no use for a diagnosis.
     pub(crate) fn new(mut value: Value) -> Option<Object> {
         keep(&mut value, &FIELDS);
         redact(&mut value);
@@ -90,7 +90,7 @@ static FIELDS: LazyLock<Value> = LazyLock::new(|| {
         let below = path.split_whitespace().fold(&mut fields, |fields, name| &mut fields[name]);
         names.split_whitespace().for_each(|name| below[name] = true.into());
     }
-    // These hold objects themselves.
+    // These fields contain nested objects.
     let object = fields.clone();
     fields["spec"]["template"] = object.clone();
     fields["spec"]["volumeClaimTemplates"] = object;

@@ -1,4 +1,4 @@
-//! A cluster over time: how it was at first, and each change since.
+//! The history of a cluster: its initial state and every change since.
 
 use crate::Time;
 use crate::cluster::Update;
@@ -13,26 +13,26 @@ use std::sync::Arc;
 use tsunagu_kubectl::Situation;
 use tsunagu_kubectl::observed::Kind;
 
-/// With more changes than this the beginning moves on. One takes about 2 kB.
+/// The maximum number of changes, each about 2 kB. Older changes are folded into the initial state.
 const MOST_CHANGES: usize = 30_000;
-/// How long after a pod has gone that may still decide when its disk is detached.
+/// How long a deleted pod can still affect when its volume is detached, in milliseconds.
 const REMEMBERED: Time = 7 * 60 * 1000;
 const FORMAT: &str = "tsunagu-recording/1";
 
-/// What was looked at.
+/// The cluster and scope that a recording was taken from.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Source {
-    /// The context of the kubeconfig.
+    /// The name of the kubeconfig context.
     pub context: String,
-    /// Whether it was chosen by name, and may not be the current one.
+    /// Whether the context was specified explicitly, and so may differ from the current context.
     #[serde(skip)]
     pub(crate) chosen: bool,
-    /// The kubeconfig, if one was named.
+    /// The path of the kubeconfig, if one was specified.
     #[serde(skip)]
     pub(crate) kubeconfig: Option<String>,
-    /// `None`: all namespaces.
+    /// The namespace, or `None` for all namespaces.
     pub namespace: Option<String>,
-    /// The resources that the user may not see, such as `nodes`.
+    /// The resources that the user may not list, such as `nodes`.
     pub forbidden: Vec<String>,
 }
 
@@ -42,7 +42,7 @@ impl Source {
     }
 }
 
-/// A cluster from one moment to another.
+/// The state of a cluster over a period of time.
 #[derive(Debug)]
 pub struct Recording {
     pub(crate) head: Head,
@@ -53,7 +53,7 @@ pub struct Recording {
 
 type Objects = BTreeMap<Key, Arc<Object>>;
 
-/// The first line of a file; each of the others is a [`Change`].
+/// The first line of a recording file. Every other line is a [`Change`].
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Head {
     format: String,
@@ -74,7 +74,7 @@ struct Change<O> {
 enum Verb {
     Applied,
     Deleted,
-    /// It went at some time while the connection was lost.
+    /// The object was deleted at an unknown time while the connection was lost.
     Missing,
 }
 
@@ -94,25 +94,25 @@ impl Recording {
         Recording { head, last: first.clone(), first, changes: VecDeque::new() }
     }
 
-    /// What was looked at.
+    /// Returns the cluster and scope that were recorded.
     #[must_use]
     pub fn source(&self) -> &Source {
         &self.head.source
     }
 
-    /// Its first moment and its last.
+    /// Returns the start and end time.
     #[must_use]
     pub fn span(&self) -> (Time, Time) {
         (self.head.from, self.head.to)
     }
 
-    /// What began and ceased to wait, in that order.
+    /// Returns the transitions into and out of being stuck, in chronological order.
     #[must_use]
     pub fn transitions(&self) -> &[Transition] {
         &self.head.transitions
     }
 
-    /// Whether it has changed anything that is kept.
+    /// Applies an update. Returns `false` if none of the retained fields changed.
     pub(crate) fn update(&mut self, at: Time, update: Update) -> bool {
         match update {
             Update::Applied(object) => self.push(at, Verb::Applied, object.into()),
@@ -134,7 +134,7 @@ impl Recording {
         {
             return false;
         }
-        // A clock can be set back.
+        // The clock may go backwards.
         self.head.to = self.head.to.max(at);
         let change = Change { at: self.head.to, change, object };
         change.apply(&mut self.last);
@@ -148,7 +148,7 @@ impl Recording {
         true
     }
 
-    /// The cluster at a moment.
+    /// Returns the state of the cluster at the given time.
     #[must_use]
     pub fn situation(&self, at: Time) -> Situation {
         let source = self.source();
@@ -176,13 +176,13 @@ impl Recording {
         seen
     }
 
-    /// The cluster at the last moment.
+    /// Returns the state of the cluster at the end of the recording.
     #[must_use]
     pub fn latest(&self) -> Situation {
         self.situation(self.head.to)
     }
 
-    /// As a file: JSON, a line for each change.
+    /// Serializes the recording as JSON Lines, with one line per change.
     #[must_use]
     pub fn save(&self) -> String {
         let mut text = serde_json::json!(self.head).to_string() + "\n";
@@ -195,34 +195,34 @@ impl Recording {
         text
     }
 
-    /// Whether a text claims to be what [`Recording::save`] wrote.
+    /// Returns whether `text` starts like the output of [`Recording::save`].
     #[must_use]
     pub fn begins(text: &str) -> bool {
         text.lines().next().is_some_and(|line| line.contains("\"tsunagu-recording/"))
     }
 
-    /// Reads what [`Recording::save`] wrote.
+    /// Parses the output of [`Recording::save`].
     ///
     /// # Errors
-    /// With the line that is something else.
+    /// If a line is invalid. The error includes the line number.
     pub fn open(text: &str) -> Result<Recording> {
-        ensure!(Recording::begins(text), "line 1: this is not a file that `tsunagu watch` saved ({FORMAT})");
+        ensure!(Recording::begins(text), "line 1: not a recording saved by `tsunagu watch` ({FORMAT})");
         let mut lines = text.lines();
         let mut head: Head = serde_json::from_str(lines.next().unwrap_or_default()).context("line 1")?;
-        ensure!(head.format == FORMAT, "line 1: this program reads {FORMAT}, not {}", head.format);
+        ensure!(head.format == FORMAT, "line 1: expected format {FORMAT}, found {}", head.format);
         let times = head.from..=head.to;
         let sound = head.from >= 0 && !times.is_empty() && head.to < 1 << 47;
         ensure!(
             sound && head.transitions.iter().all(|one| (0..=head.to).contains(&one.at)),
-            "line 1: its times cannot be"
+            "line 1: invalid timestamps"
         );
-        // Who opens a file may well have another context.
+        // Whoever opens the file may have a different current context.
         head.source.chosen = true;
         let mut recording = Recording::new(head.source.clone(), head.from, Vec::new());
         for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.is_empty()) {
             let Change { at, change, object } =
                 serde_json::from_str::<Change<Value>>(line).with_context(|| format!("line {number}"))?;
-            ensure!(times.contains(&at), "line {number}: its time is outside the recording");
+            ensure!(times.contains(&at), "line {number}: timestamp is outside the recorded period");
             if let Some(object) = Object::new(object) {
                 recording.push(at, change, object.into());
             }
@@ -244,7 +244,7 @@ mod tests {
         Object::new(
             json!({"kind": "Pod", "metadata": metadata, "spec": spec, "status": {"phase": "Pending"}}),
         )
-        .expect("a pod")
+        .expect("valid pod")
     }
 
     fn waiting(recording: &Recording, at: Time) -> Vec<String> {
@@ -264,13 +264,13 @@ mod tests {
         recording.update(40, Update::Listed(vec![pod("c", 0)]));
         let text = recording.save();
         assert!(!text.contains("hunter2"), "{text}");
-        for one in [recording, Recording::open(&text).expect("its own file")] {
+        for one in [recording, Recording::open(&text).expect("a saved recording parses")] {
             assert_eq!(
                 [19, 20, 39, 40].map(|at| waiting(&one, at).join(" ")),
                 ["pod/a", "pod/a pod/b", "pod/b", "pod/c"]
             );
         }
-        let cut = Recording::open(&text[..text.len() - 9]).expect_err("it is cut off");
+        let cut = Recording::open(&text[..text.len() - 9]).expect_err("the file is truncated");
         assert_eq!(cut.to_string(), "line 6");
     }
 

@@ -1,4 +1,4 @@
-//! A recording that is looked at, and perhaps still grows.
+//! A recording that is being viewed and may still be growing.
 
 use crate::Time;
 use crate::cluster::{Cluster, Update};
@@ -13,28 +13,29 @@ use tsunagu_diagnose::{LocalizedAnswer, NodeOverview};
 use tsunagu_kubectl::Situation;
 use tsunagu_words::{Lang, watch as words};
 
-/// Answers change with time alone, too.
+/// The refresh interval. A diagnosis can change through the passage of time alone.
 const TICK: Duration = Duration::from_secs(2);
-/// Changes that come this close together are answered together.
+/// Changes that arrive within this interval are diagnosed together.
 const BATCH: Duration = Duration::from_millis(100);
-/// Between two tries to connect, at first and at most.
+/// The initial and the maximum delay between connection attempts.
 const RETRY: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(8)];
 
-/// One moment of a cluster, answered.
+/// The state of a cluster at one point in time, with its diagnoses.
 #[derive(Debug)]
 pub struct Snapshot {
-    /// The moment.
+    /// The time of the snapshot.
     pub at: Time,
-    /// All that was seen.
+    /// The observed state.
     pub seen: Situation,
-    /// What waits.
+    /// The diagnoses of the objects that are stuck.
     pub waits: Vec<LocalizedAnswer>,
-    /// Which node has which disk.
+    /// The nodes and the volumes attached to them.
     pub nodes: Vec<NodeOverview>,
 }
 
 impl Snapshot {
-    /// How much waits. A namespace with nothing in it may be a slip of the pen, and is not called well.
+    /// Returns a summary of how many objects are stuck. An empty namespace is not reported as
+    /// healthy, because its name may be a typo.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
         match self.seen.pods.is_empty() && self.waits.is_empty() {
@@ -53,38 +54,38 @@ impl Snapshot {
     }
 }
 
-/// Whether news arrive.
+/// The state of the connection to the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Connection {
-    /// They do.
+    /// Updates are being received.
     Live,
-    /// Not at the moment, for this reason. It is tried again.
+    /// The connection was lost for the given reason and is being retried.
     Lost(String),
-    /// There is no cluster: the recording is from a file.
+    /// There is no cluster, because the recording was loaded from a file.
     None,
 }
 
-/// The present of a [`Session`].
+/// The current status of a [`Session`].
 #[derive(Clone, Debug)]
 pub struct Status {
-    /// Counts up with each change.
+    /// A counter that is incremented on every change.
     pub version: u64,
-    /// Whether news arrive.
+    /// The state of the connection.
     pub connection: Connection,
-    /// The last moment that was seen.
+    /// The most recent snapshot.
     pub snapshot: Arc<Snapshot>,
 }
 
-/// A recording with its answers in one language.
+/// A recording together with its diagnoses in one language.
 pub struct Session {
-    /// The language.
+    /// The language of the diagnoses.
     pub lang: Lang,
     recording: Mutex<Recording>,
     status: watch::Sender<Status>,
 }
 
 impl Session {
-    /// Looks at a recording.
+    /// Creates a session for a recording.
     #[must_use]
     pub fn new(recording: Recording, lang: Lang) -> Arc<Session> {
         let snapshot = Snapshot::new(recording.span().1, recording.latest(), lang);
@@ -92,17 +93,17 @@ impl Session {
         Arc::new(Session { lang, recording: recording.into(), status })
     }
 
-    /// The recording, which does not grow while this is held.
+    /// Locks the recording. It does not grow while the guard is held.
     pub fn recording(&self) -> MutexGuard<'_, Recording> {
         self.recording.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// The present, and each change of it.
+    /// Subscribes to the current status and its changes.
     pub fn status(&self) -> watch::Receiver<Status> {
         self.status.subscribe()
     }
 
-    /// The moment of the recording that is nearest to this one.
+    /// Returns the snapshot at the given time, clamped to the span of the recording.
     pub fn at(&self, at: Time) -> Arc<Snapshot> {
         let recording = self.recording();
         let at = at.clamp(recording.head.from, recording.head.to);
@@ -111,7 +112,8 @@ impl Session {
         Snapshot::new(at, seen, self.lang)
     }
 
-    /// Adds what happens in the cluster, for ever, and tells what begins and ceases to wait.
+    /// Records changes in the cluster indefinitely and calls `on_transition` whenever an object
+    /// gets stuck, changes diagnosis or recovers.
     pub async fn follow(self: &Arc<Self>, cluster: &Cluster, tell: impl FnMut(&Transition)) {
         let changed = Notify::new();
         self.publish(|status| status.connection = Connection::Live);
@@ -159,16 +161,17 @@ impl Session {
         loop {
             let _ = timeout(TICK, changed.notified()).await;
             sleep(BATCH).await;
-            // Without news time stands still: that nothing was heard does not mean that nothing happened.
+            // Do not advance time while disconnected: a lack of updates does not mean that nothing
+            // happened.
             if self.status.borrow().connection != Connection::Live {
                 continue;
             }
             let now = self.recording().head.to.max(cluster.now());
             self.recording().head.to = now;
             let session = Arc::clone(self);
-            // A page that stands still and says "Live" would be worse than none.
+            // Propagate a panic: a frozen page that says "Live" would be worse than no page.
             let snapshot =
-                spawn_blocking(move || session.at(Time::MAX)).await.expect("every situation is answered");
+                spawn_blocking(move || session.at(Time::MAX)).await.expect("diagnosis does not panic");
             let transitions = tracker.see(snapshot.at, &snapshot.waits);
             transitions.iter().for_each(&mut tell);
             let head = &mut self.recording().head;

@@ -1,43 +1,44 @@
-//! What begins to wait, and what ceases to.
+//! Detects when objects get stuck and when they recover.
 
 use crate::Time;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use tsunagu_diagnose::{Cause, Ends, LocalizedAnswer};
 
-/// How long an answer must hold to be told: every pod waits for a moment when it starts, and
-/// objects that change together arrive one by one.
+/// How long a diagnosis must be stable before it is reported, in milliseconds. Every pod waits
+/// briefly at startup, and objects that change together arrive one at a time.
 const HOLDS: Time = 3000;
 
-/// A wait that began, changed or ended.
+/// A change in whether or why an object is stuck.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Transition {
-    /// When.
+    /// When the transition occurred.
     pub at: Time,
-    /// When it had held long enough to be told.
+    /// When it had been stable long enough to be reported.
     pub told: Time,
-    /// Which of the three.
+    /// The kind of transition.
     pub step: Step,
-    /// The object's namespace; empty for a volume.
+    /// The namespace of the object; empty for a PV.
     pub namespace: String,
-    /// `kind/name`
+    /// The object as `kind/name`.
     pub object: String,
-    /// What it waits for, and whether that ends; empty when it has.
+    /// What the object is waiting for and whether it will recover; empty once it is no longer
+    /// stuck.
     pub sentence: String,
 }
 
-/// What happened to a wait.
+/// The kind of a [`Transition`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Step {
-    /// It began.
+    /// The object got stuck.
     Began,
-    /// It has another cause, or another end.
+    /// The cause or the outlook changed.
     Changed,
-    /// It is over, or its object is gone.
+    /// The object recovered or was deleted.
     Ceased,
 }
 
-/// Compares what waits with what did.
+/// Compares the current diagnoses with the previous ones.
 #[derive(Default)]
 pub(crate) struct Tracker(BTreeMap<(String, String), Wait>);
 

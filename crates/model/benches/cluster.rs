@@ -1,10 +1,10 @@
-//! What a day of a cluster costs, with 1,000 pods on 100 nodes:
+//! Benchmarks one simulated day of a cluster with 1,000 pods on 100 nodes. Run it with
 //! `cargo bench -p tsunagu-model --bench cluster`.
 //!
-//! 20 StatefulSets of 40 pods, each with a volume of its own, and 20 Deployments of 10. All day
-//! long a node loses power or network every quarter of an hour and comes back half an hour later;
-//! every hour a Deployment is rolled out, and every two hours a dead node is tainted.
-// A bench that cannot build its world should stop.
+//! The cluster has 20 StatefulSets of 40 pods, each pod with its own volume, and 20 Deployments of
+//! 10 pods. Every 15 minutes, a node loses power or its network and returns 30 minutes later. Every
+//! hour a Deployment is rolled out, and every two hours a failed node is tainted.
+// A benchmark should panic if its setup fails.
 #![allow(clippy::unwrap_used)]
 
 use std::time::Instant;
@@ -18,7 +18,7 @@ use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
 const NODES: u32 = 100;
-/// The budget, in seconds.
+/// The time budget, in seconds.
 const BUDGET: f64 = 1.0;
 
 fn main() {
@@ -34,10 +34,10 @@ fn main() {
     }
     times.sort_by(f64::total_cmp);
     let verdict = if times[2] <= BUDGET { "kept" } else { "MISSED" };
-    println!("a day of 1,000 pods on {NODES} nodes: median {:.3} s; budget {BUDGET} s: {verdict}", times[2]);
+    println!("one day with 1,000 pods on {NODES} nodes: median {:.3} s; budget {BUDGET} s: {verdict}", times[2]);
 }
 
-/// The world a day later, and how many events it told.
+/// Returns the state after one day, and the number of events emitted.
 fn day() -> (World, usize) {
     let mut world = start();
     let mut events = 0;

@@ -1,4 +1,5 @@
-//! How long the fatal sets of a large plan take: `cargo bench -p tsunagu-model --bench quorum`.
+//! Benchmarks the search for minimal cuts in a large placement. Run it with
+//! `cargo bench -p tsunagu-model --bench quorum`.
 
 use std::hint::black_box;
 use std::time::{Duration, Instant};
@@ -7,7 +8,8 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::time::Millis;
 
-/// Seven voters over three sites, 30 domains in all: hosts, dual feeds, switches, lines.
+/// Returns seven voting members across three sites, with 30 failure domains including hosts,
+/// redundant power feeds, switches and links.
 fn plan() -> Placement {
     let domain = |at: usize| DomainId::numbered(at as u8);
     let one = |at: usize| Domains::one(domain(at));
@@ -46,6 +48,6 @@ fn main() {
             best = best.min(start.elapsed());
         }
         let cuts = plan.minimal_cuts(Domains::EMPTY, size).len();
-        println!("30 domains, 7 voters, up to {size}: {cuts} minimal cuts in {best:?}");
+        println!("30 domains, 7 voting members, up to size {size}: {cuts} minimal cuts in {best:?}");
     }
 }

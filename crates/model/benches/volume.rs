@@ -1,22 +1,21 @@
-//! What a command costs with a hundred volumes and with a million, in one run:
+//! Benchmarks the cost of a command with 100 volumes and with a million. Run it with
 //! `cargo bench -p tsunagu-model --bench volume`.
 //!
-//! Three walks through the claims of a world:
-//! - *spread*: one kind of command to every claim before the next kind begins, in far jumps. Of a
-//!   million volumes nothing that a command needs is still in the processor's caches.
-//! - *in turn*: the same far jumps, but all ten commands to one claim before the next, as claims
-//!   are used.
-//! - *same*: a hundred claims over and over, in either world. What is left of the difference is
-//!   the rules' own; the rest is the price of memory.
+//! There are three access patterns:
+//! - *spread*: applies one kind of command to every PVC, in scattered order, before the next kind.
+//!   With a million volumes, nothing that a command needs is in the CPU caches.
+//! - *in turn*: uses the same scattered order, but applies all ten commands to one PVC before the
+//!   next. This resembles real use.
+//! - *same*: uses the same 100 PVCs repeatedly in both clusters. Any remaining difference comes
+//!   from the model's logic, and the rest from memory latency.
 //!
-//! The budget is held against *in turn*. *spread* is the worst that can be: two or three reads of
-//! memory that is far away, at least, beside which the rules take no time; no layout with a claim
-//! and a volume apart brings that below three times of a world that fits a processor's innermost
-//! cache.
+//! The budget applies to *in turn*. *spread* is the worst case, dominated by at least two or three
+//! cache misses per command. No layout that stores PVCs and PVs separately can bring that below
+//! three times the cost in a cluster that fits in the L1 cache.
 //!
-//! Both worlds are walked within one round, and medians of the rounds are told, so that a
-//! neighbour on the machine disturbs both alike.
-// A bench that cannot build its world should stop.
+//! Each round measures both clusters, and the medians of the rounds are reported, so that other
+//! load on the machine affects both equally.
+// A benchmark should panic if its setup fails.
 #![allow(clippy::unwrap_used)]
 
 use std::hint::black_box;
@@ -28,19 +27,20 @@ use tsunagu_model::volume::{AccessMode, Binding, ClaimId, ClaimSpec, Class, Comm
 const SMALL: usize = 100;
 const LARGE: usize = 1_000_000;
 const ROUNDS: usize = 5;
-/// Claims whose commands are made ready at a time, outside of what is measured.
+/// The number of PVCs whose commands are prepared at a time, outside the timed section.
 const READY: usize = 1000;
-/// The budget, from DESIGN.md.
+/// The performance budget, from DESIGN.md.
 const RATIO: f64 = 3.0;
 const NANOSECONDS: f64 = 500.0;
 
-/// A claim's life, which leaves the world as large as it was.
+/// The commands in the lifecycle of a PVC. Together they leave the number of existing volumes
+/// unchanged.
 const KINDS: [&str; 10] = [
     "attach",
-    "attach, refused",
+    "attach, rejected",
     "mount",
-    "mount beside",
-    "detach, refused",
+    "second mount",
+    "detach, rejected",
     "unmount",
     "unmount all",
     "detach",
@@ -62,7 +62,7 @@ fn main() {
             rounds[2][at].push(place.spread(LARGE / 10, SMALL));
         }
     }
-    println!("\nnanoseconds a command, median of {ROUNDS} rounds");
+    println!("\nnanoseconds per command, median of {ROUNDS} rounds");
     println!("{:<24}{SMALL:>10}{LARGE:>12}{:>8}", "", "ratio");
     let row = |name: &str, [few, many]: [f64; 2]| {
         println!("{name:<24}{few:>10.1}{many:>12.1}{:>8.2}", many / few);
@@ -84,7 +84,7 @@ fn main() {
 
 struct Place {
     world: World,
-    /// The living claims with the numbers in their names, in the order of the walk.
+    /// The existing PVCs with the numbers in their names, in access order.
     walk: Vec<(ClaimId, usize)>,
     pods: [Name; 2],
 }
@@ -106,7 +106,8 @@ impl Place {
         place
     }
 
-    /// Far jumps that come to every claim once: golden steps in the order of their making.
+    /// Scatters the access order. Golden-ratio steps through the creation order visit every PVC
+    /// once.
     fn shuffle(&mut self) {
         self.walk.sort();
         let count = self.walk.len();
@@ -114,7 +115,7 @@ impl Place {
         self.walk = (0..count).map(|at| self.walk[at * step % count]).collect();
     }
 
-    /// Each kind of command to the first `width` claims of the walk, before the next kind.
+    /// Applies each kind of command to the first `width` PVCs before moving on to the next kind.
     fn spread(&mut self, claims: usize, width: usize) -> Costs {
         self.shuffle();
         let mut costs = Costs::default();
@@ -130,8 +131,8 @@ impl Place {
         costs.map(|cost| cost / claims as f64)
     }
 
-    /// All kinds of command to one claim, then to the next. What each kind cost is not known
-    /// apart: all are given the mean.
+    /// Applies all kinds of command to one PVC before moving on to the next. The kinds are not
+    /// timed separately, so each gets the mean.
     fn in_turn(&mut self, claims: usize) -> Costs {
         self.shuffle();
         let width = self.walk.len();
@@ -148,7 +149,7 @@ impl Place {
         [time.as_nanos() as f64 / (claims * KINDS.len()) as f64; KINDS.len()]
     }
 
-    /// The time for these commands, which go to the claims at these places of the walk.
+    /// Times these commands, which apply to the PVCs at these indices in the access order.
     fn measure(&mut self, commands: &[Command], places: std::ops::Range<usize>) -> Duration {
         let before = self.world.claim_ids().count();
         let start = Instant::now();
@@ -156,7 +157,7 @@ impl Place {
             let _ = black_box(self.world.apply(black_box(command)));
         }
         let time = start.elapsed();
-        // A claim that was requested again is another claim.
+        // A recreated PVC has a new ID.
         for (at, id) in places.zip(self.world.claim_ids().skip(before)) {
             self.walk[at].0 = id;
         }

@@ -1,31 +1,32 @@
-//! Volumes in motion: controllers, time, and a node that dies.
+//! Simulates the volume lifecycle with controllers, time and node failures.
 //!
-//! The model `volume` is moved by hand. Here a person writes claims, pods and workloads, machines
-//! lose power, and the controllers of a cluster do the rest, each in a file of its own. Time is
-//! data: [`Command::Advance`] moves it on, and it jumps from one moment at which something is due
-//! to the next. What real clusters leave open (how old the last lease was when the power went) a
-//! world takes early, usually or late, by its [`Pace`](crate::time::Pace).
+//! In the `volume` model, the user performs every step. Here the user creates PVCs, pods and
+//! workloads, machines lose power, and the controllers do the rest. Each controller has its own
+//! file. Time is part of the state: [`Command::Advance`] jumps from one scheduled wakeup to the
+//! next. Where real clusters vary, such as in the age of the last lease when power is lost, the
+//! [`Pace`](crate::time::Pace) selects early, typical or late timing.
 //!
 //! ```
 //! use tsunagu_model::Model;
 //! use tsunagu_model::cluster::{Command, PodSpec, Rule, small};
 //! use tsunagu_model::time::Millis;
 //!
-//! // A Deployment of one pod whose volume is for one node; its node loses power.
+//! // The node of a single-replica Deployment with a ReadWriteOnce volume loses power.
 //! let mut world = small::world(small::Workload::Deployment, Default::default());
-//! let node = world.pods().next().and_then(|(_, pod)| pod.on()).expect("it runs");
-//! world.apply(&Command::PowerOff(node)).expect("there is a machine");
-//! world.apply(&Command::Advance(Millis::hours(24))).expect("time passes");
+//! let node = world.pods().next().and_then(|(_, pod)| pod.on()).expect("the pod is scheduled");
+//! world.apply(&Command::PowerOff(node)).expect("the node exists");
+//! world.apply(&Command::Advance(Millis::hours(24))).expect("time can always advance");
 //!
-//! // A replacement exists, and a day later it still waits: the pod that nobody saw end wants
-//! // the volume on the dead node, so the six minutes have not even begun.
-//! let (waiting, _) = world.pods().last().expect("two pods");
+//! // A day later the replacement is still waiting. The old pod's termination is unconfirmed, so
+//! // the volume is still desired on the old node and the six-minute timer has not started.
+//! let (waiting, _) = world.pods().last().expect("there are two pods");
 //! let why = world.why(waiting);
 //! assert_eq!(why.last().map(|link| link.rule), Some(Rule::UnconfirmedEnd));
 //! assert!(why.last().is_some_and(|link| link.ends.never()));
 //! ```
 //!
-//! Kubernetes v1.36. What each controller leaves out stands at the head of its file.
+//! The model follows Kubernetes v1.36. Each controller's module documentation lists what it does
+//! not model.
 
 mod analysis;
 mod api;

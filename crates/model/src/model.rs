@@ -3,35 +3,35 @@
 use alloc::vec::Vec;
 use core::fmt::Debug;
 
-/// One teachable machine.
+/// A deterministic state machine.
 ///
-/// A command is asked of [`decide`](Model::decide), which borrows the world: a refusal cannot
-/// change it, by type and not by promise. The events of an accepted command are the only way
-/// the world changes, and only the model itself can carry them out.
+/// [`decide`](Model::decide) only borrows the state, so the type system guarantees that a rejected
+/// command changes nothing. The state changes only through the events of an accepted command, and
+/// only the model itself can apply them.
 pub trait Model: Clone + Eq + Debug {
-    /// What somebody asks for.
+    /// A request to change the state.
     type Command: Clone + Eq + Debug;
-    /// What then happened. An accepted command tells at least one.
+    /// An effect of a command. An accepted command emits at least one event.
     type Event: Clone + Eq + Debug;
-    /// Why it did not.
+    /// The reason why a command was rejected.
     type Refusal: Clone + Eq + Debug;
 
-    /// What the rules answer, with the world left as it is.
+    /// Returns the events that `command` would emit, without changing the state.
     ///
     /// # Errors
-    /// The first rule, in order of precedence, that forbids the command.
+    /// Returns the first rule, in order of precedence, that forbids the command.
     fn decide(&self, command: &Self::Command) -> Result<Vec<Self::Event>, Self::Refusal>;
 
-    /// [`decide`](Model::decide), then carries the events out.
+    /// Calls [`decide`](Model::decide), then applies the events.
     ///
     /// # Errors
-    /// As `decide`; the world is then unchanged.
+    /// Fails in the same cases as `decide`, and leaves the state unchanged.
     fn apply(&mut self, command: &Self::Command) -> Result<Vec<Self::Event>, Self::Refusal>;
 
-    /// The first invariant that does not hold; `None` in every reachable world. It looks at
-    /// everything and is meant for tests.
+    /// Returns the first violated invariant, or `None` in every reachable state. This checks the
+    /// entire state and is intended for tests.
     fn broken(&self) -> Option<&'static str>;
 
-    /// The stable name of the rule behind a refusal, as tests and pages know it.
+    /// Returns the stable slug of the rule behind a rejection, as used by tests and pages.
     fn slug(refusal: &Self::Refusal) -> &'static str;
 }

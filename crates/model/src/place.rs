@@ -1,4 +1,4 @@
-//! Names, zones and nodes: the vocabulary that the models share.
+//! Names, zones and node IDs, shared by all models.
 
 use crate::id::ids;
 use alloc::string::{String, ToString};
@@ -7,15 +7,16 @@ use core::cmp::Ordering;
 use core::fmt;
 use serde::{Deserialize, Deserializer, Serialize, de};
 
-/// The name of an object: a DNS-1123 subdomain, as Kubernetes asks of claims, volumes, nodes
-/// and pods.
+/// The name of an object: a DNS-1123 subdomain, as Kubernetes requires for PVCs, PVs, nodes and
+/// pods.
 ///
-/// Names sort as people count: `pv-2` before `pv-10`.
+/// Names sort in natural order, so `pv-2` comes before `pv-10`.
 #[derive(Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(transparent)]
 pub struct Name(Arc<str>);
 
-/// In one place: counting up is code wherever it stands, and names are copied everywhere.
+/// Not inlined, because names are cloned everywhere and each inlined reference count update adds
+/// code.
 impl Clone for Name {
     #[inline(never)]
     fn clone(&self) -> Name {
@@ -23,35 +24,36 @@ impl Clone for Name {
     }
 }
 
-/// The value of `topology.kubernetes.io/zone`: a label value.
+/// A value of the `topology.kubernetes.io/zone` label.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct Zone(Name);
 
 ids! {
-    /// A node of one world. Numbers start at 0 in the order in which nodes were given.
+    /// The ID of a node. IDs start at 0, in the order in which nodes were added.
     NodeId;
 }
 
-/// Why a text is no name.
+/// The reason why a string is not a valid name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadName {
-    /// Nothing was written.
+    /// The string is empty.
     Empty,
-    /// Longer than this many bytes.
+    /// The string is longer than this many bytes.
     TooLong(usize),
-    /// The character at this byte is not allowed there.
+    /// The character at this byte offset is not allowed there.
     Character(usize),
 }
 
 impl Name {
-    /// Longest name that Kubernetes takes, in bytes.
+    /// The maximum length of a name in Kubernetes, in bytes.
     pub const MAX: usize = 253;
 
-    /// Takes lower-case letters, digits, `-` and `.`, beginning and ending with a letter or digit.
+    /// Creates a name from lowercase letters, digits, `-` and `.`. It must start and end with a
+    /// letter or digit.
     ///
     /// # Errors
-    /// Says what is wrong and where.
+    /// Returns the first problem and its position.
     pub fn new(text: &str) -> Result<Name, BadName> {
         let inner = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
         check(text, Name::MAX, inner)?;
@@ -65,20 +67,20 @@ impl Name {
         Name(text.into())
     }
 
-    /// `pv-1`, `web-1`: a name of a kind and a number.
+    /// Creates a name from a prefix and a number, such as `pv-1` or `web-1`.
     #[must_use]
     pub fn numbered(kind: &str, number: usize) -> Name {
         Name::made(&(String::from(kind) + &number.to_string()))
     }
 
-    /// The first numbered name, from a number on, that nothing has.
+    /// Returns the first numbered name, counting from `start`, that is not taken.
     #[must_use]
     pub fn free(kind: &str, from: usize, taken: impl Fn(&Name) -> bool) -> Name {
         let mut names = (from..).map(|number| Name::numbered(kind, number));
         names.find(|name| !taken(name)).unwrap_or_else(|| Name::made(kind))
     }
 
-    /// The name as text.
+    /// Returns the name as a string slice.
     #[must_use]
     pub fn as_str(&self) -> &str {
         &self.0
@@ -86,13 +88,14 @@ impl Name {
 }
 
 impl Zone {
-    /// Longest label value, in bytes.
+    /// The maximum length of a label value, in bytes.
     pub const MAX: usize = 63;
 
-    /// Takes letters, digits, `-`, `_` and `.`, beginning and ending with a letter or digit.
+    /// Creates a zone from letters, digits, `-`, `_` and `.`. It must start and end with a letter
+    /// or digit.
     ///
     /// # Errors
-    /// Says what is wrong and where.
+    /// Returns the first problem and its position.
     pub fn new(text: &str) -> Result<Zone, BadName> {
         let inner = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
         check(text, Zone::MAX, inner)?;
@@ -105,7 +108,7 @@ impl Zone {
         Zone(Name::made(text))
     }
 
-    /// The zone as text.
+    /// Returns the zone as a string slice.
     #[must_use]
     pub fn as_str(&self) -> &str {
         self.0.as_str()
@@ -140,7 +143,8 @@ impl PartialOrd for Name {
     }
 }
 
-/// A text as people compare it: a run of digits is one sign with its number, all else stands for itself.
+/// Splits a string into tokens for natural ordering. A run of digits is one token with its numeric
+/// value, and every other byte is its own token.
 fn counted(text: &str) -> impl Iterator<Item = (u8, u64)> {
     let mut rest = text.as_bytes();
     core::iter::from_fn(move || {

@@ -18,10 +18,10 @@ use tsunagu_lessons::blackout::{Answer, App, Back, Layout, ModelEvent, Moment, R
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::quorum::Domains;
 
-/// What happened, in the words of the model that it happened in.
+/// Describes an event, using the messages of the model that emitted it.
 #[must_use]
 pub fn moment(world: &World, moment: &Moment, lang: Lang) -> String {
-    // What is gone keeps its name in the last picture.
+    // Deleted objects keep their names in the final state.
     let Some(Answer { end, .. }) = world.answer() else { return String::new() };
     match &moment.event {
         ModelEvent::Quorum(event) => crate::quorum::event(&end.quorum, event, lang),
@@ -30,7 +30,7 @@ pub fn moment(world: &World, moment: &Moment, lang: Lang) -> String {
     }
 }
 
-/// Why nothing was answered.
+/// Explains why the outage scenario was rejected.
 #[must_use]
 pub fn refusal(refusal: &Refusal, lang: Lang) -> String {
     match refusal {
@@ -41,22 +41,22 @@ pub fn refusal(refusal: &Refusal, lang: Lang) -> String {
     }
 }
 
-/// Why the rule is there.
+/// Returns the rationale for a rule.
 #[must_use]
 pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     Reason::ALL[rule as usize].text(lang)
 }
 
-// As many as it tells of; that they have the same order is tested below.
+// There is one text per rule. The test below checks that the order matches.
 const _: () = assert!(Reason::ALL.len() == Rule::ALL.len());
 
-/// Who moves.
+/// Returns the name of the actor that causes an outage.
 #[must_use]
 pub fn actor(lang: Lang) -> &'static str {
     Who::Fate.text(lang)
 }
 
-/// When something is as it was.
+/// Formats the time until something recovers.
 fn back(back: Back, lang: Lang) -> String {
     let told = |joint: Joint, from, to| {
         fill(joint.text(lang), &[("from", &length(from, lang)), ("to", &length(to, lang))])
@@ -70,7 +70,7 @@ fn back(back: Back, lang: Lang) -> String {
     }
 }
 
-/// What was asked.
+/// Describes the outage scenario: what fails, and for how long.
 #[must_use]
 pub fn question(world: &World, answer: &Answer, lang: Lang) -> String {
     let lost = domains(world.layout(), answer.question.lost, lang);
@@ -81,7 +81,7 @@ pub fn question(world: &World, answer: &Answer, lang: Lang) -> String {
     fill(says.text(lang), &[("lost", &lost), ("time", &time)])
 }
 
-/// All of it: the question, then each line with its reasons.
+/// Renders the full report: the scenario, then each finding with its reasons.
 #[must_use]
 pub fn answer(world: &World, lang: Lang) -> Vec<String> {
     let Some(answer) = world.answer() else { return Vec::new() };
@@ -105,7 +105,7 @@ fn listed(names: &[&str], lang: Lang) -> String {
     }
 }
 
-/// Each node once, with how many are there when it is more than one.
+/// Lists each node once, with a count if it occurs more than once.
 fn nodes(answer: &Answer, ids: &[NodeId], lang: Lang) -> String {
     let names: Vec<&str> = ids.iter().map(|&id| node_name(answer, id)).collect();
     let names = counted(&names);

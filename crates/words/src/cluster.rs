@@ -1,4 +1,4 @@
-//! Sentences about [`tsunagu_model::cluster`].
+//! Messages for [`tsunagu_model::cluster`].
 
 mod happened;
 pub(crate) mod waits;
@@ -12,7 +12,7 @@ use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
 use waits::{Reason, Stands};
 
-/// What happened.
+/// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     let mut told = named(world, &event.about, happened(event.what).text(lang));
@@ -23,7 +23,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     told
 }
 
-/// Whether the reason is told beside what happened.
+/// Returns whether events of this kind are followed by their reason.
 fn says_why(what: What) -> bool {
     matches!(
         what,
@@ -38,8 +38,8 @@ fn says_why(what: What) -> bool {
     )
 }
 
-/// What a driver was asked in this event, and how it answered: in the words of CSI, which are
-/// those of both languages.
+/// Lists the driver calls of an event with their status codes. These are CSI names, so they are the
+/// same in both languages.
 #[must_use]
 pub fn calls(world: &World, event: &Event) -> Vec<String> {
     let mut told: Vec<String> = Vec::new();
@@ -52,17 +52,17 @@ pub fn calls(world: &World, event: &Event) -> Vec<String> {
     told
 }
 
-/// Why nothing did, with names.
+/// Explains why a command was rejected, naming the objects involved.
 #[must_use]
 pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
     named(world, &refusal.about, waits(refusal.rule).text(lang))
 }
 
-/// One link of the chain from what is seen to what all wait for, and when it ends.
+/// Describes one blocker in the chain from symptom to root cause, and when it resolves.
 #[must_use]
 pub fn link(world: &World, link: &Link, lang: Lang) -> String {
     let stands = match link.rule {
-        // A claim that waits has written its name.
+        // A pending PVC names its StorageClass, so the message can too.
         Rule::UnknownClass => Joint::NoClass.text(lang),
         rule => waits(rule).text(lang),
     };
@@ -81,19 +81,19 @@ pub fn link(world: &World, link: &Link, lang: Lang) -> String {
     told + &when
 }
 
-/// Why the rule is there.
+/// Returns the rationale for a rule.
 #[must_use]
 pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     Reason::ALL[rule as usize].text(lang)
 }
 
-/// Who moves.
+/// Returns the name of an actor.
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     Who::ALL[actor as usize].text(lang)
 }
 
-/// A length of time, in whole seconds and minutes.
+/// Formats a duration in minutes and seconds, rounded up to a whole second.
 #[must_use]
 pub fn length(time: Millis, lang: Lang) -> String {
     let seconds = time.0.div_ceil(1000);
@@ -114,15 +114,15 @@ fn waits(rule: Rule) -> Stands {
     Stands::ALL[rule as usize]
 }
 
-// Each list of texts is as long as what it tells of; that it has the same order is tested below.
+// Each table has one text per variant. The test below checks that the order matches.
 const _: () = assert!(Stands::ALL.len() == Rule::ALL.len() && Reason::ALL.len() == Rule::ALL.len());
 const _: () = assert!(Happened::ALL.len() == What::ALL.len());
 const _: () = assert!(Who::ALL.len() == Actor::ALL.len());
 
-/// For what is of another world.
+/// The name shown for an ID that is not in this cluster.
 const NOBODY: &str = "?";
 
-/// Fills a template with the names of what is spoken of.
+/// Fills a template with the names of the referenced objects.
 fn named(world: &World, about: &About, template: &str) -> String {
     let node = |id: Option<NodeId>| id.and_then(|id| world.node(id)).map(|node| &node.spec.name);
     let pod = |id: Option<_>| id.and_then(|id| world.pod(id)).map(|pod| &pod.name);
@@ -151,11 +151,11 @@ fn named(world: &World, about: &About, template: &str) -> String {
 }
 
 texts! {
-    /// Who moves, in the order of [`Actor`].
+    /// The actor names, in the order of [`Actor`].
     enum Who {
-        Person: "人", "a person";
-        Nature: "機械", "the machines";
-        Clock: "時計", "the clock";
+        Person: "ユーザー", "the user";
+        Nature: "マシン", "the machines";
+        Clock: "時間経過", "the clock";
         Workloads: "Deployment / StatefulSet コントローラー", "the Deployment and StatefulSet controllers";
         Volumes: "PersistentVolume コントローラー", "the PersistentVolume controller";
         Provisioner: "external-provisioner", "the external-provisioner";
@@ -165,20 +165,20 @@ texts! {
         AttachDetach: "attach/detach コントローラー", "the attach/detach controller";
         Attacher: "external-attacher", "the external-attacher";
         Kubelet: "ノードの kubelet", "the node's kubelet";
-        NodeLifecycle: "ノードのコントローラー", "the node lifecycle controller";
+        NodeLifecycle: "ノードライフサイクルコントローラー", "the node lifecycle controller";
         TaintEviction: "taint eviction コントローラー", "the taint eviction controller";
-        PodGc: "Pod の GC", "the pod garbage collector";
+        PodGc: "Pod ガベージコレクター", "the pod garbage collector";
     }
 }
 
 texts! {
-    /// What joins the pieces.
+    /// Fragments and separators for composing messages.
     enum Joint {
-        NoClass: "{class} という class はない。", "There is no class {class}.";
+        NoClass: "StorageClass {class} は存在しない。", "StorageClass {class} does not exist.";
         Space: "", " ";
-        Never: "ひとりでに終わることはない。", "This does not end by itself.";
-        In: "あと {from}。", "{from} more.";
-        Within: "あと {from}から {to}。", "{from} to {to} more.";
+        Never: "対処しない限り復旧しない。", "This will not recover without action.";
+        In: "あと {from}。", "{from} left.";
+        Within: "あと {from}から {to}。", "{from} to {to} left.";
         Seconds: "{seconds} 秒", "{seconds} s";
         Minutes: "{minutes} 分", "{minutes} min";
         MinutesSeconds: "{minutes} 分 {seconds} 秒", "{minutes} min {seconds} s";

@@ -1,43 +1,43 @@
-//! The words around a story that is told: what stands before each line, and the few between.
+//! Line prefixes and connecting phrases for the output of `tsunagu explain`.
 
 use crate::Lang;
 use crate::fill::fill;
 use crate::texts::texts;
 
 texts! {
-    /// What a line of a told story says.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// The prefix that identifies each kind of line in a story's explanation.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Head {
         Because: "根拠", "because";
         Time: "時刻", "time";
-        Who: "誰が", "who";
-        Happened: "結果", "happened";
-        Refused: "拒否", "refused";
-        Rule: "規則", "rule";
+        Who: "主体", "actor";
+        Happened: "結果", "result";
+        Refused: "拒否", "rejected";
+        Rule: "ルール", "rule";
         Source: "出典", "source";
-        Now: "状態", "now";
+        Now: "状態", "state";
         Expected: "期待", "expected";
     }
 }
 
 texts! {
-    /// What stands between.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// Section headings and summary phrases.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Between {
         Given: "前提", "Given";
-        End: "最後に", "At the end";
-        ButSeen: "{expected}。実際は {seen}", "{expected}, but it was {seen}";
-        Sum: "期待：{held} 件が成り立ち、{failed} 件が外れた。", "Expectations: {held} held, {failed} failed.";
+        End: "最終状態", "Final state";
+        ButSeen: "{expected}。実際は {seen}", "{expected}, but got {seen}";
+        Sum: "期待値：成功 {held} 件、失敗 {failed} 件。", "Expectations: {held} passed, {failed} failed.";
     }
 }
 
-/// What was expected, and what is so instead.
+/// Formats an expected value together with the actual one.
 #[must_use]
 pub fn but_seen(expected: &str, seen: &str, lang: Lang) -> String {
     fill(Between::ButSeen.text(lang), &[("expected", expected), ("seen", seen)])
 }
 
-/// How many expectations hold, and how many do not.
+/// Formats the number of expectations that passed and failed.
 #[must_use]
 pub fn sum(held: usize, failed: usize, lang: Lang) -> String {
     fill(Between::Sum.text(lang), &[("held", &held.to_string()), ("failed", &failed.to_string())])

@@ -1,9 +1,10 @@
-//! Templates: a sentence with names in braces.
+//! Message templates with `{name}` placeholders.
 //!
-//! A sentence is a template and not a `format!`, because a language then costs its letters and
-//! no code: 3 kB less in the browser for the first lesson.
+//! Messages are runtime templates rather than `format!` calls, so that a language adds only string
+//! data and no code. This saves 3 kB in the browser for the first lesson.
 
-/// Puts each name's value where the template has `{name}`. A name without a value stays.
+/// Replaces each `{name}` in the template with its value. A placeholder without a value is replaced
+/// by its name.
 pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
     let mut text = String::new();
     for (at, piece) in split(template, |letter| matches!(letter, '{' | '}')).enumerate() {
@@ -18,22 +19,25 @@ pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
     text
 }
 
-/// The same for names that are known beforehand. (Pairs of a name and a value are put together word by word.)
+/// Like `fill`, for a fixed set of names. This avoids generating code to build the name-value pairs
+/// at each call site.
 pub(crate) fn fill_in<const N: usize>(template: &str, names: &[&str; N], values: [&str; N]) -> String {
     let pairs: [(&str, &str); N] = std::array::from_fn(|at| (names[at], values[at]));
     fill(template, &pairs)
 }
 
-/// The pieces between the characters that `ends` names. One way for all texts: each kind of pattern is
-/// code of its own, and a character alone would bring in a search for bytes.
+/// Splits `text` at the characters that match `is_separator`.
+///
+/// All callers share this function to keep the binary small: each pattern type generates its own
+/// code, and a `char` pattern would pull in a byte search.
 pub(crate) fn split(text: &str, ends: fn(char) -> bool) -> impl Iterator<Item = &str> {
     text.split(ends)
 }
 
-/// How many events of one command are told one by one.
+/// The maximum number of events listed for one command.
 const TOLD: usize = 6;
 
-/// What one command brought about, in one line; of very many events only the first, and how many more.
+/// Joins the events of one command into a line. Events beyond the limit are summarized as a count.
 pub(crate) fn told(events: usize, next: &str, more: &str, event: &dyn Fn(usize) -> String) -> String {
     let mut line = String::new();
     for at in 0..events {
@@ -48,7 +52,7 @@ pub(crate) fn told(events: usize, next: &str, more: &str, event: &dyn Fn(usize) 
     line
 }
 
-/// `a, b and c`: the parts with their separators.
+/// Joins names into a list such as `a, b and c`.
 pub(crate) fn list(names: &[&str], comma: &str, and: &str) -> String {
     let mut text = String::new();
     for (at, name) in names.iter().enumerate() {

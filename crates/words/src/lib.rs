@@ -41,7 +41,7 @@ pub use label::{Label, Listing};
 pub use link::{bad_link, unknown_lesson};
 pub use texts::Labelled;
 
-/// A language.
+/// A display language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 pub enum Lang {
     /// Japanese, the language of the book.
@@ -53,10 +53,10 @@ pub enum Lang {
 }
 
 impl Lang {
-    /// Both.
+    /// All supported languages.
     pub const ALL: [Lang; 2] = variants();
 
-    /// From a BCP 47 tag such as `en-GB`; whatever does not begin with the subtag `en` is Japanese.
+    /// Parses a BCP 47 tag such as `en-GB`. Any primary subtag other than `en` selects Japanese.
     #[must_use]
     pub fn from_tag(tag: &str) -> Lang {
         let english = match tag.as_bytes() {
@@ -68,29 +68,29 @@ impl Lang {
         if english { Lang::En } else { Lang::Ja }
     }
 
-    /// The BCP 47 tag.
+    /// Returns the BCP 47 tag.
     #[must_use]
     pub fn tag(self) -> &'static str {
         self.into()
     }
 }
 
-/// What a sentence calls for: how strongly it is to be shown.
+/// The emphasis with which a message is displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 pub enum Tone {
-    /// So it stands.
+    /// Neutral information.
     #[strum(serialize = "plain")]
     Plain,
-    /// A pod sees its volume.
+    /// Success, such as a pod having its volume mounted.
     #[strum(serialize = "works")]
     Works,
-    /// Something is lost or may be destroyed.
+    /// Something is lost or at risk.
     #[strum(serialize = "danger")]
     Danger,
 }
 
 impl Tone {
-    /// As style sheets know it.
+    /// Returns the name used in style sheets.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()

@@ -1,4 +1,4 @@
-//! What is wrong with a permalink.
+//! Error messages for invalid permalinks.
 
 use crate::Lang;
 use crate::fill::fill;
@@ -8,27 +8,27 @@ use tsunagu_lessons::permalink::{LinkError, MAX_LEN};
 texts! {
     pub(crate) enum Broken {
         NotALink:
-            "リンクの形をしていないので、最初の状態から始める。",
-            "This is no link of Tsunagu, so the lesson starts afresh.";
+            "リンクの形式が正しくないため、初期状態から始める。",
+            "This is not a Tsunagu link, so the lesson was reset.";
         Newer:
-            "リンクは版 {number} で、ここで読めるのは版 1 まで。最初の状態から始める。",
-            "The link is of version {number} and only version 1 can be read here, so the lesson starts afresh.";
+            "リンクはバージョン {number} で、対応しているのは 1 のみ。初期状態から始める。",
+            "The link uses version {number}, but only version 1 is supported, so the lesson was reset.";
         TooLong:
-            "リンクが {number} バイトより長いので読まない。最初の状態から始める。",
-            "The link is longer than {number} bytes and is not read, so the lesson starts afresh.";
+            "リンクが {number} バイトを超えているため、初期状態から始める。",
+            "The link is longer than {number} bytes, so the lesson was reset.";
         Damaged:
-            "リンクが途中で切れたか書き換わっている。最初の状態から始める。",
-            "The link was cut off or changed on its way, so the lesson starts afresh.";
+            "リンクが途中で切れたか、書き換えられている。初期状態から始める。",
+            "The link is truncated or corrupted, so the lesson was reset.";
         Unknown:
             "リンクに保存された状態が無効なため、最初の状態から始める。",
             "The link contains an invalid state, so the lesson starts from the beginning.";
         NoLesson:
-            "「{name}」という課はない。最初の課を開いた。",
-            "There is no lesson “{name}”, so the first one is open.";
+            "レッスン「{name}」は存在しない。最初のレッスンを開いた。",
+            "Lesson “{name}” does not exist. Showing the first lesson instead.";
     }
 }
 
-/// Why a link cannot be followed, and what is shown in its place.
+/// Explains why a link cannot be opened, and what is shown instead.
 #[must_use]
 pub fn bad_link(bad: &LinkError, lang: Lang) -> String {
     let broken = match bad {
@@ -46,7 +46,7 @@ pub fn bad_link(bad: &LinkError, lang: Lang) -> String {
     fill(broken.text(lang), &[("number", &number.to_string())])
 }
 
-/// There is no lesson of this name.
+/// Reports that no lesson is called `name`.
 #[must_use]
 pub fn unknown_lesson(name: &str, lang: Lang) -> String {
     fill(Broken::NoLesson.text(lang), &[("name", name)])

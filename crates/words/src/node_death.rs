@@ -1,4 +1,4 @@
-//! What the lesson `node-death` says.
+//! Messages for the `node-death` lesson.
 
 use crate::fill::fill;
 use crate::texts::texts;
@@ -10,140 +10,140 @@ use tsunagu_model::cluster::{Damage, Rule};
 use tsunagu_model::time::Millis;
 
 texts! {
-    /// Labels, and sentences with names in braces.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// The lesson's labels and message templates.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "ノードが死んだとき", "When a node dies";
-        AskPower: "node-a が死んだ。{pod} はいつまた動く？", "node-a dies. When does {pod} run again?";
-        AskNetwork: "node-a が応答しない。{pod} はいつ別のノードで動く？", "node-a is silent. When does {pod} run elsewhere?";
+        Title: "ノードが落ちたとき", "When a node fails";
+        AskPower: "node-a が落ちた。{pod} はいつ復旧する？", "node-a fails. When does {pod} run again?";
+        AskNetwork: "node-a が応答しない。{pod} はいつ別のノードで動く？", "node-a is unreachable. When does {pod} move?";
         Guess: "予想", "Your guess";
         Never: "戻らない", "never";
         Picture: "node-a と node-b で起きること", "What happens on node-a and node-b";
-        Moment: "手を打つ時刻", "When you act";
-        Remedies: "手を打つ", "What you can do";
-        Workload: "Pod の持ち主", "What the pod belongs to";
-        Volume: "ボリューム", "Its volume";
-        Failure: "起きたこと", "What happened";
-        Power: "停止", "Dead";
-        Network: "応答なし", "Silent";
+        Moment: "対処する時刻", "When you act";
+        Remedies: "対処方法", "What you can do";
+        Workload: "Pod の所有者", "Pod owner";
+        Volume: "ボリューム", "Volume";
+        Failure: "障害の種類", "Failure";
+        Power: "停止", "Shut down";
+        Network: "応答なし", "Unreachable";
 
-        // In the picture.
+        // Labels in the diagram.
         Runs: "✓ {pod}", "✓ {pod}";
-        RunsOn: "✓ {pod} は動き続けている", "✓ {pod} runs on";
+        RunsOn: "✓ {pod} は動き続けている", "✓ {pod} still runs";
         Off: "✕ 停止", "✕ off";
-        OffAttached: "✕ 停止。ディスクは繋がったまま", "✕ off, the disk still attached";
-        Silent: "✕ 応答なし", "✕ no answer";
-        Free: "空いている。{pod} はここでも動ける", "free: {pod} could run here";
+        OffAttached: "✕ 停止。アタッチされたまま", "✕ off, volume still attached";
+        Silent: "✕ 応答なし", "✕ unreachable";
+        Free: "空きあり。{pod} はここでも動ける", "free: {pod} could run here";
         Both: "✕ 二重書き込み", "✕ two writers";
-        Grace: "戻るのを {span}待つ", "{span} to return";
-        Word: "返事待ち", "no answer";
-        WordEver: "node-a の返事を待ち続ける", "waits for node-a, for ever";
-        Held: "ディスク待ち {span}", "{span} for the disk";
-        Cleared: "片づけ", "clean-up";
-        Misplaced: "node-a に置かれた", "placed on node-a";
-        Unmanaged: "誰も作り直さない", "nothing replaces it";
-        Acts: "{span}後に手を打つ", "you act after {span}";
-        ActsAtOnce: "すぐに手を打つ", "you act at once";
+        Grace: "退避まで {span}", "{span} toleration";
+        Word: "確認待ち", "unconfirmed";
+        WordEver: "node-a の確認を待ち続ける", "waits for node-a forever";
+        Held: "デタッチ待ち {span}", "{span} to detach";
+        Cleared: "Pod GC", "pod GC";
+        Misplaced: "node-a に配置", "back on node-a";
+        Unmanaged: "再作成されない", "not recreated";
+        Acts: "{span}後に対処", "you act after {span}";
+        ActsAtOnce: "すぐに対処", "you act at once";
 
-        // On the cards.
+        // Labels on the cards.
         Wait: "待つ", "Wait";
-        ForceDelete: "Pod を強制削除", "Force-delete the pod";
+        ForceDelete: "Pod を強制削除", "Force delete the pod";
         Taint: "out-of-service を付ける", "Taint it out-of-service";
-        DeleteNode: "Node を消す", "Delete the Node";
+        DeleteNode: "Node を削除", "Delete the Node";
         PowerOn: "電源を入れる", "Power it on";
         Reconnect: "通信を戻す", "Reconnect it";
-        Perhaps: "間に合えば", "perhaps";
+        Perhaps: "間に合えば", "maybe";
         Already: "不要", "no need";
         Safe: "データは無事", "data is safe";
         SafeIfOff: "本当に停止していれば無事", "safe only if it is off";
         TwoWriters: "二重書き込み", "two writers at once";
-        TwoPods: "二つの Pod が書く", "two pods write";
-        Cut: "書きかけを失う", "unwritten data is lost";
+        TwoPods: "2 つの Pod が書く", "two pods write";
+        Cut: "書きかけを失う", "unflushed data is lost";
 
-        // Below the lesson.
+        // The table below the lesson.
         All: "すべての組み合わせ", "Every combination";
         AllLead:
-            "障害から 10 分後に手を打つと、何分後にまた動くか。✕ は、データが壊れるか失われる。? は、二つの Pod が書く。",
-            "How long after you act the pod runs again, if you act 10 minutes after the failure. ✕: data is destroyed or lost. ?: two pods write.";
+            "障害の 10 分後に対処した場合の、対処から Pod の復旧までの時間。✕ はデータの破損または消失、? は 2 つの Pod による書き込みを示す。",
+            "Time from your action until the pod runs again, if you act 10 minutes after the failure. ✕: data is corrupted or lost. ?: two pods write to the volume.";
 
-        // Lengths of time.
+        // Durations.
         Minutes: "{m} 分", "{m} min";
         About: "約 {m} 分", "about {m} min";
         Within: "{m} 分以内", "within {m} min";
         Between: "{from}〜{m} 分", "{from}–{m} min";
 
-        // Before the guess.
-        Before: "Kubernetes は、失った Pod を作り直す。node-b も空いている。", "Kubernetes replaces lost pods, and node-b is free.";
-        Where: "では、{pod} が戻るのは線のどこ？", "So where on the line is {pod} back?";
-        WhereOfSet: "StatefulSet の {pod} が戻るのは線のどこ？", "{pod} belongs to a StatefulSet. Where on the line is it back?";
+        // Shown before the reader guesses.
+        Before: "Kubernetes は失われた Pod を再作成する。node-b も空いている。", "Kubernetes replaces lost pods, and node-b is free.";
+        Where: "では、{pod} が復旧するのはいつ？", "So when on the timeline is {pod} back?";
+        WhereOfSet: "StatefulSet の {pod} が復旧するのはいつ？", "{pod} belongs to a StatefulSet. When will it be back?";
 
-        // How it ends, and why.
-        NeverAgain: "{pod} は、待っていても戻らない。", "{pod} never runs again by itself.";
-        NeverElsewhere: "{pod} は、待っていても node-b では動かない。", "{pod} never comes to node-b by itself.";
-        NeverThen: "それでも {pod} は戻らない。", "{pod} still never runs again.";
-        ByItself: "{pod} は{span}でひとりでに戻る。", "{pod} is back by itself after {span}.";
-        After: "{pod} が {node} で動くまで、手を打ってから {span}。", "{pod} runs again {span} after you act, on {node}.";
-        MayReturn: "{pod} は、間に合えば戻る。", "{pod} may come back.";
-        TwoWrite: "二つの Pod が、同じディスクに書き込む。", "Two pods write to the same disk.";
-        Torn: "動いている Pod から、ディスクが外れる。", "The disk is taken from a running pod.";
+        // Outcomes and their reasons.
+        NeverAgain: "{pod} は、待っていても復旧しない。", "{pod} never recovers on its own.";
+        NeverElsewhere: "{pod} は、待っていても node-b では動かない。", "{pod} will not move to node-b on its own.";
+        NeverThen: "それでも {pod} は復旧しない。", "{pod} still does not recover.";
+        ByItself: "{pod} は{span}で自動的に復旧する。", "{pod} recovers on its own in {span}.";
+        After: "{pod} が {node} で動くまで、対処から {span}。", "{pod} runs on {node} {span} after you act.";
+        MayReturn: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
+        TwoWrite: "2 つの Pod が同じディスクに書き込む。", "Two pods write to the same disk.";
+        Torn: "実行中の Pod からデタッチされる。", "A running pod loses its volume.";
         WhyOne:
-            "{pod} は二つあってはならない。古い方が終わったと言えるのは node-a だけで、答えない。",
-            "There must never be two {pod}. Only node-a can say that the old one has ended, and it does not answer.";
+            "{pod} は同時に 1 つだけ。古い Pod の停止を確認できるのは node-a だけだが、応答がない。",
+            "Only one {pod} may exist. Only node-a can confirm that the old one stopped, and it is unreachable.";
         WhyHeld:
-            "新しい Pod はディスクを待つ。古い Pod が終わったと言えるのは node-a だけで、答えない。",
-            "The new pod waits for the disk. Only node-a can say that the old pod has ended, and it does not answer.";
+            "新しい Pod はボリューム待ち。古い Pod の停止を確認できる node-a が応答しない。",
+            "The new pod waits for the volume. Only node-a can confirm the old pod stopped, and it is unreachable.";
         WhyEleven:
-            "5 分 + 6 分ではない。6 分は、古い Pod が終わったと node-a が答えてから数える。",
-            "Not 5 + 6: the six minutes begin when node-a says that the old pod has ended, and it does not answer.";
+            "5 分 + 6 分ではない。6 分は、node-a が古い Pod の停止を報告してから数える。",
+            "Not 5 + 6: the six-minute timer starts once node-a confirms the old pod stopped, and it is unreachable.";
         WhyUnmanaged:
-            "Deployment にも StatefulSet にも属さない Pod は、誰も作り直さない。",
-            "Nothing replaces a pod that belongs to no Deployment or StatefulSet.";
+            "Deployment にも StatefulSet にも属さない Pod は再作成されない。",
+            "A pod without a Deployment or StatefulSet is not recreated.";
         WhyTooEarly:
-            "早すぎた。node-a はまだ正常と見なされ、新しい Pod もそこに置かれた。",
-            "Too early: node-a still counted as healthy, and the new pod was placed there.";
-        WhyShared: "Kubernetes は node-a が戻るのを {grace}待つ。共有ボリュームなら、そのあとすぐに動ける。", "Kubernetes gives node-a {grace} to return. A shared volume then needs no move.";
+            "早すぎた。node-a はまだ Ready で、新しい Pod もそこに配置された。",
+            "Too early: node-a was still Ready, so the new pod was scheduled there.";
+        WhyShared: "Kubernetes は node-a の復帰を {grace}待つ。共有ボリュームなら、その後すぐに起動できる。", "Kubernetes waits {grace} for node-a. A shared volume then needs no detach.";
         WhyBoth:
-            "node-a の古い Pod も動き続けている。共有ボリュームは、二つが書くのを止めない。",
-            "The old pod on node-a runs on as well, and a shared volume lets both write.";
-        WhyForced: "新しい Pod はすぐにできる。でもディスクは、あと {held}は node-a から外れない。", "The new pod is there at once, but node-a keeps the disk for {held} more.";
+            "node-a の古い Pod も動き続けている。共有ボリュームは同時書き込みを防がない。",
+            "The old pod still runs on node-a, and a shared volume lets both write.";
+        WhyForced: "新しい Pod はすぐ作成される。だが node-a からのデタッチは {held}後。", "The new pod is created at once, but the detach from node-a takes {held}.";
         WhyForcedShared:
-            "新しい Pod がすぐにでき、共有ボリュームは待たずに使える。",
-            "The new pod is there at once, and a shared volume need not move.";
+            "新しい Pod がすぐ作成され、共有ボリュームは待たずに使える。",
+            "The new pod is created at once; a shared volume needs no detach.";
         WhyTainted:
-            "node-a は止まっていると告げたので、Pod もディスクもすぐに手放される。",
-            "You vouch that node-a is off, so its pod and its disk are let go at once.";
-        WhyDeleted: "古い Pod は片づけられる。ディスクが外れるのは、それから {held}後。", "The old pod is cleaned up, and {held} after that the disk is let go.";
-        WhyDeletedShared: "Node がなければ、その Pod も片づけられる。", "Without its Node the old pod is cleaned up.";
+            "node-a の停止を宣言したので、Pod の削除とデタッチがすぐに行われる。",
+            "You declare node-a off, so its pod and volume are released at once.";
+        WhyDeleted: "古い Pod は GC で削除される。デタッチはその {held}後。", "The old pod is garbage collected; the volume detaches {held} later.";
+        WhyDeletedShared: "Node を削除すると、その Pod も GC される。", "Without its Node, the old pod is removed.";
         WhyRepaired:
-            "古い Pod が終わったと、node-a が自分で答える。",
-            "node-a itself says that the old pod has ended.";
-        WhyInTime: "間に合った。Pod はまだ置き換えられていない。", "In time: the pod had not been given up yet.";
+            "node-a 自身が、古い Pod の停止を報告する。",
+            "node-a itself confirms that the old pod stopped.";
+        WhyInTime: "間に合った。Pod はまだ退避されていない。", "In time: the pod had not been evicted yet.";
         WhyRace:
-            "Pod が諦められる前に node-a が答えれば、戻る。",
-            "It does if node-a answers before the pod is given up.";
-        WhyAlive: "node-a は応答しないだけで、古い Pod は動き続けている。中身が壊れうる。", "node-a was only silent, and its old pod runs on. The data can be destroyed.";
-        WhyTorn: "node-a は応答しないだけだった。書きかけは失われ、Pod は誰も作り直さない。", "node-a was only silent. What was not written out is lost, and nothing replaces the pod.";
+            "Pod の退避前に node-a が復帰すれば、復旧する。",
+            "It does if node-a returns before the pod is evicted.";
+        WhyAlive: "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。", "node-a was only unreachable, and its old pod still runs. Data can be corrupted.";
+        WhyTorn: "node-a は応答しないだけだった。書きかけは失われ、Pod も再作成されない。", "node-a was only unreachable. Unflushed data is lost, and the pod is not recreated.";
     }
 }
 
-/// What is said of an outage: one bold sentence and one reason.
+/// The verdict on an outage: a bold one-sentence outcome and its reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// How strongly it is to be shown.
+    /// The emphasis with which the verdict is displayed.
     pub tone: Tone,
-    /// What comes of it.
+    /// The outcome.
     pub sentence: String,
-    /// Why.
+    /// The reason for the outcome.
     pub reason: String,
 }
 
-/// A text about a pod.
+/// Renders a label with the name of a pod.
 #[must_use]
 pub fn of_pod(label: Label, pod: &str, lang: Lang) -> String {
     fill(label.text(lang), &[("pod", pod)])
 }
 
-/// What a failure is called.
+/// Returns the label for a kind of failure.
 #[must_use]
 pub const fn failure(failure: Failure) -> Label {
     match failure {
@@ -152,7 +152,7 @@ pub const fn failure(failure: Failure) -> Label {
     }
 }
 
-/// What is left on node-a.
+/// Returns the label for the state of node-a after the failure.
 #[must_use]
 pub const fn left(failure: Failure, disk: bool) -> Label {
     match (failure, disk) {
@@ -162,19 +162,19 @@ pub const fn left(failure: Failure, disk: bool) -> Label {
     }
 }
 
-/// What can be guessed.
+/// Formats a guess in minutes, where `None` means never.
 #[must_use]
 pub fn guess(minutes: Option<u64>, lang: Lang) -> String {
     minutes.map_or_else(|| Label::Never.text(lang).into(), |minutes| length(Millis::minutes(minutes), lang))
 }
 
-/// A length of time, to the nearest minute.
+/// Formats a duration to the nearest minute.
 #[must_use]
 pub fn length(time: Millis, lang: Lang) -> String {
     fill(Label::Minutes.text(lang), &[("m", &nearest(time).to_string())])
 }
 
-/// A length of time that is known within bounds.
+/// Formats a range of durations.
 #[must_use]
 pub fn span(from: Millis, to: Millis, lang: Lang) -> String {
     let (label, minutes) = match (nearest(from), nearest(to)) {
@@ -189,7 +189,7 @@ fn nearest(time: Millis) -> u64 {
     (time.0 + 30_000) / 60_000
 }
 
-/// How long after somebody acts the pod runs again.
+/// Formats the time from the reader's action until the pod runs again.
 #[must_use]
 pub fn back(saved: &Saved, outcome: &Outcome, lang: Lang) -> String {
     match outcome.back {
@@ -201,7 +201,7 @@ pub fn back(saved: &Saved, outcome: &Outcome, lang: Lang) -> String {
     }
 }
 
-/// What a remedy is called.
+/// Returns the label for a fix.
 #[must_use]
 pub const fn remedy(remedy: Remedy, failure: Failure) -> Label {
     match (remedy, failure) {
@@ -214,7 +214,8 @@ pub const fn remedy(remedy: Remedy, failure: Failure) -> Label {
     }
 }
 
-/// What it risks: what comes of it now, and what would if the machine ran on unseen.
+/// Returns the risk label for a fix, given its actual outcome and the outcome if the node were
+/// still running.
 #[must_use]
 pub const fn risk(now: &Outcome, unseen: &Outcome) -> Label {
     match (now.damage, unseen.damage) {
@@ -226,7 +227,8 @@ pub const fn risk(now: &Outcome, unseen: &Outcome) -> Label {
     }
 }
 
-/// How it is done; of what is no command, how to see that it worked.
+/// Returns the command that applies a fix or, if the fix is not a command, one that shows whether
+/// it worked.
 #[must_use]
 pub fn command(remedy: Remedy, pod: &str) -> String {
     match remedy {
@@ -240,7 +242,8 @@ pub fn command(remedy: Remedy, pod: &str) -> String {
     }
 }
 
-/// What is waited for, in a few words. What takes only seconds has none.
+/// Returns a short label for what the pod is waiting on. Waits of only a few seconds have an empty
+/// label.
 #[must_use]
 pub fn wait(wait: Wait, lasts: Option<Millis>, lang: Lang) -> String {
     let label = match wait {
@@ -256,14 +259,15 @@ pub fn wait(wait: Wait, lasts: Option<Millis>, lang: Lang) -> String {
     fill(label.text(lang), &[("span", &lasts.map(|lasts| length(lasts, lang)).unwrap_or_default())])
 }
 
-/// When somebody acts.
+/// Formats the time at which the reader acts.
 #[must_use]
 pub fn acts(after: Millis, lang: Lang) -> String {
     let label = if after == Millis::ZERO { Label::ActsAtOnce } else { Label::Acts };
     fill(label.text(lang), &[("span", &length(after, lang))])
 }
 
-/// What comes of an outage and why. `pod` is what runs again, `node` where.
+/// Returns the outcome of an outage and its reason. `pod` is the pod that recovers, and `node` is
+/// where it runs.
 #[must_use]
 pub fn verdict(
     saved: &Saved,
@@ -332,7 +336,7 @@ pub fn verdict(
     Verdict { tone, sentence, reason }
 }
 
-/// How long a state lasts, unless for ever.
+/// Returns how long a state lasts, or `None` if it never ends.
 fn lasting(course: &Course<Wait>, state: Wait) -> Option<Millis> {
     let at = course.iter().position(|(_, one)| *one == state)?;
     Some(course.get(at + 1)?.0 - course[at].0)

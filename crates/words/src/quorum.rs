@@ -1,4 +1,4 @@
-//! Sentences about [`tsunagu_model::quorum`].
+//! Messages for [`tsunagu_model::quorum`].
 
 mod answers;
 mod label;
@@ -18,7 +18,7 @@ use tsunagu_model::quorum::{
 use tsunagu_model::time::{Millis, Timing};
 pub use verdict::{began, changed, needed, verdict, weakness};
 
-/// Whatever an event or a refusal speaks of.
+/// The values that fill the placeholders of an event or rejection message.
 #[derive(Default)]
 struct Named<'e> {
     domains: Domains,
@@ -32,7 +32,7 @@ struct Named<'e> {
     timing: Option<Timing>,
 }
 
-/// What happened.
+/// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     let mut named = Named::default();
@@ -100,7 +100,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     named.fill(sentence.text(lang), world, lang)
 }
 
-/// What one command brought about, in one line.
+/// Describes the events of one command in a single line.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     let mut line = String::new();
@@ -113,7 +113,7 @@ pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     line
 }
 
-/// Why nothing did, with names and numbers.
+/// Explains why a command was rejected, with the names and counts involved.
 #[must_use]
 pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
     let mut named = Named::default();
@@ -154,7 +154,7 @@ pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
     named.fill(sentence.text(lang), world, lang)
 }
 
-/// Why the rule is there.
+/// Returns the rationale for a rule.
 #[must_use]
 pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     let reason = match rule {
@@ -177,7 +177,7 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     reason.text(lang)
 }
 
-/// Who makes a move.
+/// Returns the name of an actor.
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     let who = match actor {
@@ -188,7 +188,7 @@ pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     who.text(lang)
 }
 
-/// What a domain is.
+/// Returns the name of a kind of failure domain.
 #[must_use]
 pub fn kind(kind: Kind, lang: Lang) -> &'static str {
     let name = match kind {
@@ -204,7 +204,7 @@ pub fn kind(kind: Kind, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// What a picture of the article shows.
+/// Returns the name of one of the article's example placements.
 #[must_use]
 pub fn picture(text: Text, lang: Lang) -> &'static str {
     let name = match text {
@@ -218,13 +218,13 @@ pub fn picture(text: Text, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// The names of domains.
+/// Lists the names of failure domains.
 #[must_use]
 pub fn domains(world: &World, domains: Domains, lang: Lang) -> String {
     Named { domains, ..Named::default() }.fill("{domains}", world, lang)
 }
 
-/// A kind of work.
+/// Describes a kind of Kubernetes activity.
 #[must_use]
 pub fn work(work: Work, lang: Lang) -> &'static str {
     let name = match work {
@@ -240,7 +240,8 @@ pub fn work(work: Work, lang: Lang) -> &'static str {
     name.text(lang)
 }
 
-/// Every single point of failure in one line; `None` when there is none, or nobody leads anyway.
+/// Lists all single points of failure in one line. Returns `None` if there are none, or if quorum
+/// is already lost.
 #[must_use]
 pub fn single_points(world: &World, lang: Lang) -> Option<String> {
     let cuts = world.placement().minimal_cuts(world.failed(), 1);
@@ -249,7 +250,7 @@ pub fn single_points(world: &World, lang: Lang) -> Option<String> {
     (!domains.is_empty()).then(|| named.fill(Stands::Single.text(lang), world, lang))
 }
 
-/// What would have to change so that any one site may be lost; any one host, where no site is known.
+/// Recommends how to survive the loss of any one site or, if no sites are defined, of any one host.
 #[must_use]
 pub fn advice(world: &World, lang: Lang) -> String {
     let placement = world.placement();
@@ -257,7 +258,7 @@ pub fn advice(world: &World, lang: Lang) -> String {
     change(world, kind, placement.change_for(kind), lang)
 }
 
-/// What would have to change so that any one domain of a kind may be lost.
+/// Describes the changes needed to survive the loss of any one failure domain of the given kind.
 #[must_use]
 pub fn change(world: &World, of: Kind, change: Option<Change>, lang: Lang) -> String {
     let kind = kind(of, lang);
@@ -338,7 +339,7 @@ impl<'e> Named<'e> {
     }
 }
 
-/// Seconds with one digit behind the point, where it is not 0.
+/// Formats a duration in seconds with one decimal place, omitting a trailing `.0`.
 fn seconds(time: Millis) -> String {
     let tenths = (time.0 + 50) / 100;
     let mut text = (tenths / 10).to_string();

@@ -1,4 +1,4 @@
-//! What the lesson `reclaim` says.
+//! Messages for the `reclaim` lesson.
 
 use crate::texts::texts;
 pub use crate::volume::Verdict;
@@ -7,55 +7,55 @@ use tsunagu_lessons::reclaim::{Data, claim_now, pod_now};
 use tsunagu_model::cluster::World;
 
 texts! {
-    /// A text that names nothing.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// A label without placeholders.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "要求を消すと、データも消える?", "Delete the claim: is the data gone?";
-        Claim: "要求", "claim";
-        Volumes: "実体", "Volumes";
-        Delete: "消す", "Delete";
-        Create: "作り直す", "Create again";
-        ClearClaimRef: "claimRef を消す", "Clear claimRef";
+        Title: "PVC を消すと、データも消える？", "Delete the PVC: is the data gone?";
+        Claim: "PVC", "PVC";
+        Volumes: "PV", "PVs";
+        Delete: "削除", "Delete";
+        Create: "再作成", "Recreate";
+        ClearClaimRef: "claimRef を削除", "Clear claimRef";
         Empty: "空", "empty";
-        Lost: "消えた", "gone";
+        Lost: "消失", "gone";
         NoDisk: "ディスクなし", "no disk";
-        Policy: "要求が消えたあと、実体は", "When the claim is gone";
+        Policy: "PVC 削除後の PV", "Reclaim policy";
     }
 }
 
 texts! {
-    /// Where the data are.
+    /// Messages that say where the data is.
     enum Sentence {
-        Used: "web のデータは pv-1 にある。", "web has its data on pv-1.";
-        Unused: "Pod が消えても、データは pv-1 にある。", "The pod is gone, and the data is still on pv-1.";
-        Terminating: "要求はまだ消えない。web が使っている。", "The claim does not go yet: web uses it.";
-        Deleted: "データは消えた。要求と一緒に、ディスクごと。", "The data is gone: the disk went with its claim.";
-        Anew: "要求は戻ったが、ディスクは空。", "The claim is back, and its disk is empty.";
-        Released: "データは残った。でも pv-1 はもう誰のものでもない。", "The data is still there, on a volume that is nobody's.";
-        Available: "pv-1 は、データごと空いた。", "pv-1 is free again, data and all.";
+        Used: "web のデータは pv-1 にある。", "web keeps its data on pv-1.";
+        Unused: "Pod を削除しても、データは pv-1 にある。", "The pod is gone, and the data is still on pv-1.";
+        Terminating: "PVC はまだ削除されない。web が使用中。", "The PVC is not deleted yet: web uses it.";
+        Deleted: "データは消えた。ディスクごと削除された。", "The data is gone: the disk was deleted too.";
+        Anew: "PVC は戻ったが、ディスクは空。", "The PVC is back, but its disk is empty.";
+        Released: "データは残った。ただし pv-1 は Released のまま。", "The data is still there, on a Released PV.";
+        Available: "pv-1 はデータごと Available に。", "pv-1 is Available, data and all.";
         Back: "データが戻った。", "The data is back.";
     }
 }
 
 texts! {
-    /// Why, or what to ask next.
+    /// The reason for each state, or the next question to try.
     enum Reason {
-        Used: "kubectl delete pvc data を打つと、どうなるだろう。", "What would kubectl delete pvc data do now?";
-        Unused: "実体は Pod のものではなく、要求のもの。", "A volume belongs to its claim and not to a pod.";
-        Terminating: "Terminating のまま、Pod がいなくなるのを待つ。", "It is Terminating until the pod is gone.";
-        Deleted: "reclaimPolicy を書かない class は、Delete になる。", "Delete is what a class does that writes no reclaimPolicy.";
-        Lost: "消えたデータは、同じ名前でも戻らない。", "What is deleted does not come back under its old name.";
-        Released: "同じ名前で要求を作り直せば、戻るだろうか。", "Would a new claim of the same name get it back?";
+        Used: "kubectl delete pvc data を実行すると、どうなる？", "What would kubectl delete pvc data do now?";
+        Unused: "PV は Pod ではなく PVC にバインドされる。", "A PV is bound to a PVC, not to a pod.";
+        Terminating: "Pod がなくなるまで Terminating のまま。", "It stays Terminating until the pod is gone.";
+        Deleted: "reclaimPolicy のデフォルトは Delete。", "reclaimPolicy defaults to Delete.";
+        Lost: "同名で再作成しても、データは戻らない。", "Reusing the name does not restore deleted data.";
+        Released: "同じ名前で PVC を再作成すれば戻る？", "Would a new PVC with the same name get it back?";
         Anew:
-            "pv-1 は前の要求のまま。名前が同じでも、uid が違えば別の要求。",
-            "pv-1 is still kept for the old claim: one of the same name has another uid.";
-        Available: "次に合う要求が、誰のものでも、これをもらう。", "The next claim that fits gets it, whoever writes it.";
-        Beside: "data にはもう別の実体がある。作り直せば pv-1 をもらえる。", "data has another volume by now. Created again, it gets pv-1.";
-        Back: "claimRef のない実体は、先に合う要求を書いた人のもの。", "Without a claimRef it goes to whoever's claim fits first.";
+            "pv-1 は古い PVC を参照したまま。同名でも uid が違えば別の PVC。",
+            "pv-1 still refers to the old PVC. The new one has a different uid.";
+        Available: "条件が合えば、誰の PVC にもバインドされる。", "The next matching PVC binds to it, whoever owns it.";
+        Beside: "data は別の PV にバインド済み。再作成すれば pv-1 になる。", "data is bound to another PV. Recreate it to get pv-1.";
+        Back: "claimRef のない PV は、最初に合う PVC のものになる。", "Without a claimRef, a PV binds to the first matching PVC.";
     }
 }
 
-/// How things stand.
+/// Returns the verdict on the current state.
 #[must_use]
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let again = world.claims().count() > 1;

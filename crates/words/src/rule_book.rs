@@ -1,4 +1,4 @@
-//! What the lesson `rule-book` says.
+//! Messages for the `rule-book` lesson.
 
 use crate::fill::fill;
 use crate::texts::texts;
@@ -11,114 +11,114 @@ use tsunagu_lessons::rule_book::static_provisioning::{
 use tsunagu_model::cluster::Rule;
 
 texts! {
-    /// A text that names nothing.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// A label without placeholders.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "どの実体をもらえる?", "Which volume does this claim get?";
-        Claim: "要求", "claim";
-        Volumes: "実体", "Volumes";
-        LeftOut: "書かない", "left out";
-        NoClass: "class なし", "no class";
-        Later: "もらったあとのこと", "What happens later";
+        Title: "バインド先はどの PV？", "Which PV does this PVC bind to?";
+        Claim: "PVC", "PVC";
+        Volumes: "PV", "PVs";
+        LeftOut: "省略", "omitted";
+        NoClass: "クラスなし", "no class";
+        Later: "バインド後の動作", "After binding";
         NewDisk: "新しいディスク", "a new disk";
     }
 }
 
 texts! {
-    /// What happens to a volume once a claim has it, for the article below the lesson.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// Notes on what happens to a PV after binding, for the article below the lesson.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Later {
         Grows:
-            "実体は後から大きくできる。class に allowVolumeExpansion があれば、Pod を動かしたまま。",
-            "A volume can grow later, while its pod runs, if its class says allowVolumeExpansion.";
+            "ボリュームは後から拡張できる。StorageClass で allowVolumeExpansion が有効なら、Pod を動かしたままでよい。",
+            "A volume can be expanded while its pod is running, if its StorageClass sets allowVolumeExpansion.";
         GrowthFails:
-            "大きすぎて失敗したら、もっと小さく求め直す。ただし、いまの容量より小さくはならない。",
-            "If a growth fails, ask for less; but never for less than there is, for volumes do not shrink.";
+            "大きすぎて拡張に失敗したら、要求サイズを減らせる。ただし、現在の容量より小さくはできない。",
+            "If expansion fails, you can request a smaller size, but not less than the current capacity: volumes cannot shrink.";
         Snapshot:
-            "スナップショットにあるのは、撮った時までに書いたもの。ドライバーによっては、別の区画にも戻せる。",
-            "A snapshot holds what was written before it was taken. Some drivers restore it in another zone.";
-        Clone: "クローンは、元の実体と同じ区画にできる。", "A clone is made in the zone of its source.";
+            "スナップショットには、取得時点までの書き込みが含まれる。ドライバーによっては別のゾーンにも復元できる。",
+            "A snapshot contains what was written before it was taken. Some drivers can restore it in another zone.";
+        Clone: "クローンは、元のボリュームと同じゾーンに作成される。", "A clone is provisioned in the same zone as its source.";
         ScaleDown:
-            "StatefulSet を縮めても、要求は残る。また増やせば、同じデータを使う。",
-            "A StatefulSet that shrinks leaves its claims behind, and finds the same data when it grows again.";
+            "StatefulSet をスケールダウンしても PVC は残る。再びスケールアップすると、同じデータを使う。",
+            "Scaling down a StatefulSet keeps its PVCs, so scaling up again reuses the same data.";
         NeverAttached:
-            "ReadWriteOnce と ReadOnlyMany を一つの要求に並べると、実体はもらえても、繋がらない。",
-            "A claim that lists both ReadWriteOnce and ReadOnlyMany gets a volume, and it is never attached.";
+            "1 つの PVC に ReadWriteOnce と ReadOnlyMany を両方指定すると、バインドはされるがアタッチできない。",
+            "A PVC that lists both ReadWriteOnce and ReadOnlyMany is bound, but its volume is never attached.";
         NobodyChecks:
-            "ファイル共有には繋ぐ操作がなく、ReadWriteOnce でも二つのノードから書けてしまう。",
-            "A file share is not attached at all, so even with ReadWriteOnce two nodes can write to it.";
+            "ファイル共有にはアタッチの操作がないため、ReadWriteOnce でも 2 つのノードから書き込めてしまう。",
+            "A file share has no attach step, so two nodes can write to it even with ReadWriteOnce.";
         Contents:
             "fsync していない書き込みは、ノードの電源が落ちると消える。",
-            "What was not synced is lost when its node loses power.";
+            "Writes that were not synced are lost if the node loses power.";
     }
 }
 
 texts! {
-    /// Beside a volume: what is said of it in two or three words.
+    /// The short note shown next to a PV.
     enum Note {
-        Chosen: "これをもらう", "the claim gets it";
-        After: "合うが、後回し", "fits, but comes later";
-        Small: "小さい", "too small";
-        Class: "class が違う", "another class";
-        VolumeMode: "volumeMode が違う", "another volumeMode";
+        Chosen: "バインド先", "bound";
+        After: "適合、優先度低", "matches, ranks lower";
+        Small: "容量不足", "too small";
+        Class: "クラスが違う", "wrong class";
+        VolumeMode: "volumeMode が違う", "wrong volumeMode";
         Modes: "モードが足りない", "mode missing";
         Labels: "ラベルがない", "label missing";
-        Taken: "ほかの要求のもの", "another claim's";
-        OutOfReach: "届かない", "out of reach";
-        Made: "作ってもらう", "made for the claim";
-        NotNeeded: "いらない", "not needed";
-        NotMade: "作れない", "cannot be made";
+        Taken: "予約済み", "reserved";
+        OutOfReach: "ノード外", "wrong node";
+        Made: "新規作成", "provisioned";
+        NotNeeded: "不要", "not needed";
+        NotMade: "作成不可", "not possible";
     }
 }
 
 texts! {
-    /// What becomes of the claim, or of the volume that was asked about.
+    /// The outcome for the PVC, or for the PV that the reader asked about.
     enum Sentence {
-        Question: "{claim} が求めるのは {asked}、{volume} は {size}。", "{claim} wants {asked}, and {volume} has {size}.";
-        Yes: "そのとおり。{claim} は {volume} をもらう。", "Yes, {claim} gets {volume}.";
-        Small: "もらえない。{size} は {asked} より小さい。", "No: {size} is less than {asked}.";
-        Class: "もらえない。{volume} は class が違う。", "No: {volume} is of another class.";
-        VolumeMode: "もらえない。{volume} は volumeMode が違う。", "No: {volume} has another volumeMode.";
-        Modes: "もらえない。{volume} にはそのアクセスモードがない。", "No: {volume} does not offer that access mode.";
-        Labels: "もらえない。{volume} には selector のラベルがない。", "No: {volume} has not the label of the selector.";
-        Taken: "もらえない。{volume} は要求 {owner} のもの。", "No: {volume} is kept for the claim {owner}.";
-        OutOfReach: "もらえない。{volume} は {node} から使えない。", "No: {volume} cannot be used on {node}.";
-        After: "{volume} も合う。でも、先に選ばれるのは {chosen}。", "{volume} fits as well, but {chosen} comes first.";
-        Gets: "{claim} は {asked} を求めて、{size} の {volume} をもらう。", "{claim} asks for {asked} and gets {volume} with {size}.";
-        GetsExactly: "{claim} は {volume} をもらう。ぴったり {size}。", "{claim} gets {volume}: {size}, just as it asked.";
+        Question: "{claim} の要求は {asked}、{volume} の容量は {size}。", "{claim} requests {asked}; {volume} has {size}.";
+        Yes: "{claim} は {volume} にバインドされる。", "Yes, {claim} binds to {volume}.";
+        Small: "バインド不可。{size} は {asked} より小さい。", "No: {size} is less than {asked}.";
+        Class: "バインド不可。{volume} はクラスが違う。", "No: {volume} has a different class.";
+        VolumeMode: "バインド不可。{volume} は volumeMode が違う。", "No: {volume} has the wrong volumeMode.";
+        Modes: "バインド不可。{volume} にそのアクセスモードはない。", "No: {volume} lacks that access mode.";
+        Labels: "バインド不可。{volume} は selector に一致しない。", "No: {volume} does not match the selector.";
+        Taken: "バインド不可。{volume} は PVC {owner} 用。", "No: {volume} is reserved for PVC {owner}.";
+        OutOfReach: "バインド不可。{volume} は {node} から使えない。", "No: {volume} cannot be used on {node}.";
+        After: "{volume} も条件に合うが、{chosen} が優先される。", "{volume} also matches, but {chosen} is preferred.";
+        Gets: "{claim} の要求は {asked}、バインド先は {size} の {volume}。", "{claim} requests {asked} and binds to {volume} ({size}).";
+        GetsExactly: "{claim} は {volume} にバインド。ちょうど {size}。", "{claim} binds to {volume}: exactly {size}.";
         Stuck:
-            "{claim} は {volume} をもらった。なのに web は {node} で動けない。",
-            "{claim} has its volume, and still web cannot start on {node}.";
-        Made: "どれももらわず、{asked} のディスクが新しく作られる。", "A new disk of {asked} is made.";
-        Pending: "もらえる実体がなく、{claim} は Pending のまま。", "No volume for {claim}: it stays Pending.";
-        Invalid: "要求そのものが断られる。", "The claim itself is refused.";
-        Unreadable: "「{asked}」は大きさとして読めず、要求は断られる。", "\"{asked}\" is no size, so the claim is refused.";
+            "{claim} は {volume} にバインド済みだが、web は {node} で動けない。",
+            "{claim} is bound, but web cannot start on {node}.";
+        Made: "{asked} の PV が新たにプロビジョニングされる。", "A new {asked} PV is provisioned.";
+        Pending: "合う PV がなく、{claim} は Pending のまま。", "No PV matches, so {claim} stays Pending.";
+        Invalid: "PVC 自体が拒否される。", "The PVC itself is rejected.";
+        Unreadable: "「{asked}」はサイズとして無効で、PVC は拒否される。", "Invalid quantity \"{asked}\": PVC rejected.";
     }
 }
 
 texts! {
-    /// Why.
+    /// The reason for each outcome.
     enum Reason {
-        Question: "これをもらえるだろうか。", "Is that the one it gets?";
-        Whole: "実体は丸ごと渡る。余りをほかの要求が使うことはない。", "A volume is given whole: nobody else gets the rest.";
-        Fits: "大きさも、アクセスモードも、class も合う。", "Size, access mode and class all fit.";
+        Question: "バインドされるだろうか。", "Will they bind?";
+        Whole: "PV は丸ごと割り当てられ、余りをほかの PVC は使えない。", "A PV is bound whole: no other PVC gets the rest.";
+        Fits: "サイズ、アクセスモード、クラスがすべて合う。", "Size, access mode and class all match.";
         Small: "{size} は {have} バイト、{asked} は {want} バイト。", "{size} is {have} bytes, {asked} is {want}.";
-        Class: "大きさが合っても、class が同じでなければもらえない。", "However well the size fits, the class has to be the same.";
-        Taken: "claimRef に名前のある要求だけがもらえる。", "It goes only to the claim that its claimRef names.";
-        Reserved: "claimRef に名前のある要求には、その実体が先。", "A volume whose claimRef names the claim comes first.";
-        FewerModes: "アクセスモードの少ない実体が先で、大きさはその次。", "Fewer access modes come first, and only then the smaller size.";
-        Smaller: "合うものの中では、小さい実体が先。", "Of those that fit, the smaller comes first.";
-        Waited: "WaitForFirstConsumer は、Pod のノードが決まってから選ぶ。", "WaitForFirstConsumer chooses when the pod has a node.";
+        Class: "サイズが合っても、StorageClass の一致が必要。", "Whatever the size, the StorageClass must match.";
+        Taken: "claimRef が指す PVC にしかバインドされない。", "It binds only to the PVC named in its claimRef.";
+        Reserved: "claimRef でこの PVC を指す PV が優先される。", "A PV whose claimRef names the PVC is preferred.";
+        FewerModes: "アクセスモードの少ない PV が優先で、サイズはその次。", "PVs are ranked by fewest access modes, then by smallest size.";
+        Smaller: "合う PV のうち、最小のものが優先。", "The smallest matching PV is preferred.";
+        Waited: "WaitForFirstConsumer は、Pod のノードが決まってから選ぶ。", "WaitForFirstConsumer binds once the pod has a node.";
         Stuck:
-            "{volume} が使えるのは {home} だけ。Pod のノードが決まる前に選ばれていた。",
-            "{volume} works on {home} only, and was chosen before the pod had a node.";
-        Default: "class を書かないと既定の standard になり、ディスクを作ってもらえる。", "No class written means the default, and standard makes disks.";
-        Driver: "standard には、ディスクを作るドライバーがいる。", "standard has a driver that makes disks.";
-        Unreadable: "数のあとは G か Gi。B は付けない。", "After the number stands G or Gi, and no B.";
+            "{volume} は {home} 専用。Pod のノードが決まる前にバインドされた。",
+            "{volume} works only on {home}, and was bound before the pod had a node.";
+        Default: "省略するとデフォルトの standard になり、動的に作成される。", "The default class, standard, applies and provisions a PV.";
+        Driver: "standard にはプロビジョナーがある。", "standard has a provisioner.";
+        Unreadable: "単位は G か Gi。B は付けない。", "Use the suffix G or Gi, without a B.";
     }
 }
 
-/// What is said beside a volume.
+/// Returns the note shown next to a PV.
 #[must_use]
 pub fn note(fit: Fit, lang: Lang) -> &'static str {
     let note = match fit {
@@ -138,7 +138,7 @@ pub fn note(fit: Fit, lang: Lang) -> &'static str {
     note.text(lang)
 }
 
-/// What is said beside the disk that could be made.
+/// Returns the note shown next to the disk that could be provisioned.
 #[must_use]
 pub fn note_on_new_disk(outcome: Outcome, lang: Lang) -> &'static str {
     let note = match outcome {
@@ -150,18 +150,18 @@ pub fn note_on_new_disk(outcome: Outcome, lang: Lang) -> &'static str {
     note.text(lang)
 }
 
-/// Why something is so.
+/// The source of a verdict's reason.
 enum Why {
     Said(Reason),
-    /// As the rule says it.
+    /// The rationale of a cluster rule.
     Rule(Rule),
 }
 
-/// What there is to say after the last press, and why.
+/// Returns the verdict after the last user action.
 #[must_use]
 pub fn verdict(request: &Request, answer: &Answer, last: Option<&Press>, lang: Lang) -> Verdict {
     let asked = match last {
-        // The lesson begins with a question about the first.
+        // The lesson opens with a question about the first PV.
         None => Some(0),
         Some(&Press::Ask(at)) => Some(at),
         _ => None,
@@ -178,7 +178,7 @@ pub fn verdict(request: &Request, answer: &Answer, last: Option<&Press>, lang: L
     let volume = &VOLUMES[asked.or(chosen).unwrap_or_default()];
     let bytes = |size: Option<i64>| size.map(thousands).unwrap_or_default();
     let values = [
-        ("claim", request.written(Field::Name)),
+        ("PVC", request.written(Field::Name)),
         ("asked", request.size.trim()),
         ("volume", volume.name),
         ("size", volume.size),
@@ -196,7 +196,7 @@ pub fn verdict(request: &Request, answer: &Answer, last: Option<&Press>, lang: L
     Verdict { tone, sentence: fill(told.text(lang), &values), reason }
 }
 
-/// Of a volume that was asked about.
+/// Returns the verdict on a PV that the reader asked about.
 fn about(fit: Fit) -> Option<(Tone, Sentence, Why)> {
     let (told, why) = match fit {
         Fit::Unseen => return None,
@@ -215,7 +215,7 @@ fn about(fit: Fit) -> Option<(Tone, Sentence, Why)> {
     Some((Tone::Plain, told, why))
 }
 
-/// Of the claim, and of the pod that uses it.
+/// Returns the verdict on the PVC and the pod that uses it.
 fn becomes(request: &Request, answer: &Answer) -> (Tone, Sentence, Why) {
     let (told, why) = match answer.outcome {
         Outcome::Bound(_) if answer.pod.is_err() => (Sentence::Stuck, Why::Said(Reason::Stuck)),
@@ -245,7 +245,7 @@ fn becomes(request: &Request, answer: &Answer) -> (Tone, Sentence, Why) {
     (Tone::Plain, told, why)
 }
 
-/// What comes first among the volumes that fit.
+/// Explains why one matching PV is preferred over the others.
 #[must_use]
 pub fn preference(first: Preference, lang: Lang) -> &'static str {
     comes_first(first).text(lang)
@@ -259,7 +259,7 @@ fn comes_first(first: Preference) -> Reason {
     }
 }
 
-/// With a comma at every third digit.
+/// Formats a number with thousands separators.
 fn thousands(count: i64) -> String {
     let digits = count.to_string();
     let mut text = String::new();

@@ -1,4 +1,4 @@
-//! Sentences about [`tsunagu_model::sandbox`].
+//! Messages for [`tsunagu_model::sandbox`].
 
 pub(crate) mod guide;
 pub(crate) mod sentences;
@@ -15,7 +15,7 @@ use tsunagu_model::sandbox::{
     Target, Volume, VolumePhase, World,
 };
 
-/// For an id of another world, or for nobody.
+/// The name shown for a missing ID, or one that is not in this simulation.
 const NOBODY: &str = "?";
 
 fn tell(template: &str, world: &World, about: &About, guard: &str) -> String {
@@ -46,7 +46,7 @@ fn tell(template: &str, world: &World, about: &About, guard: &str) -> String {
     )
 }
 
-/// What happened.
+/// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     let sentence = match event {
@@ -149,8 +149,8 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     tell(sentence.text(lang), world, &event.about(), guard)
 }
 
-/// What one command brought about, in one line. Of much, the controllers' routine is left out: what is
-/// lost comes last, and must be there.
+/// Describes the events of one command in a single line. In a long list, routine controller events
+/// are omitted so that data loss, which comes last, is not truncated.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     let routine = |event: &Event| {
@@ -178,10 +178,10 @@ pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     })
 }
 
-/// So many events are told with all their routine.
+/// The longest list of events that keeps its routine events.
 const FEW: usize = 3;
 
-/// Why nothing did, with names.
+/// Explains why a command was rejected, naming the objects involved.
 #[must_use]
 pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
     let nameless = |given: bool, one: Refused, other: Refused| if given { one } else { other };
@@ -235,7 +235,7 @@ pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
     tell(sentence.text(lang), world, about, "")
 }
 
-/// Why the rule is there; of a guard, what happens past it.
+/// Returns the rationale for a rule. For a guard, this says what happens if it is bypassed.
 #[must_use]
 pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     let reason = match rule {
@@ -281,7 +281,7 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     reason.text(lang)
 }
 
-/// Something that has gone wrong.
+/// Describes a harmful outcome.
 #[must_use]
 pub fn harm(world: &World, harm: Harm, lang: Lang) -> String {
     let (sentence, pod, volume) = match harm {
@@ -300,7 +300,7 @@ pub fn harm(world: &World, harm: Harm, lang: Lang) -> String {
     tell(sentence.text(lang), world, &About { pod, volume, ..About::default() }, "")
 }
 
-/// Who makes a move in a real cluster.
+/// Returns the name of the actor that performs an action in a real cluster.
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     let acts = match actor {
@@ -320,7 +320,7 @@ pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     acts.text(lang)
 }
 
-/// A way to the end of a pod.
+/// Returns the name of a teardown route for a pod.
 #[must_use]
 pub fn route(route: Route, lang: Lang) -> &'static str {
     let way = match route {
@@ -341,7 +341,7 @@ pub fn route(route: Route, lang: Lang) -> &'static str {
     way.text(lang)
 }
 
-/// What a finalizer does on a route, in a few words.
+/// Summarizes whether a finalizer helps on a teardown route.
 #[must_use]
 pub fn help(help: Help, lang: Lang) -> &'static str {
     let helps = match help {
@@ -353,7 +353,7 @@ pub fn help(help: Help, lang: Lang) -> &'static str {
     helps.text(lang)
 }
 
-/// A part of the way from the claim to the volume.
+/// Returns the name of one phase between creating the claim and using the volume.
 #[must_use]
 pub fn stretch(stretch: Stretch, lang: Lang) -> &'static str {
     let part = match stretch {
@@ -372,7 +372,7 @@ pub fn stretch(stretch: Stretch, lang: Lang) -> &'static str {
     part.text(lang)
 }
 
-/// What a figure rests on.
+/// Describes where a timing figure comes from.
 #[must_use]
 pub fn basis(basis: Basis, lang: Lang) -> &'static str {
     let rests = match basis {
@@ -383,8 +383,7 @@ pub fn basis(basis: Basis, lang: Lang) -> &'static str {
     rests.text(lang)
 }
 
-/// How things stand with a claim: what has gone wrong with its pod and volume, or else how far it
-/// is.
+/// Returns the status of a claim: any harm to its pod or volume, or otherwise its progress.
 #[must_use]
 pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
     let Some(known) = world.claims().get(claim.index()) else {
@@ -431,7 +430,8 @@ pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
         },
     };
     let tone = if stands == Stands::Working { Tone::Works } else { Tone::Plain };
-    // What it works in or has mounted is told, whatever it was to have.
+    // Name the volume that the pod actually uses or has mounted, even if it is not the intended
+    // one.
     let volume = found.and_then(|pod| match pod.agent {
         Agent::Working(Cwd::Volume(volume, _)) => Some(volume),
         _ => pod.mounts.last().map(|mount| mount.volume),

@@ -1,8 +1,9 @@
-//! Texts in both languages, one beside the other: one that is missing does not compile.
+//! Defines each text in both languages side by side, so that a missing translation is a compile
+//! error.
 
 use crate::Lang;
 
-/// An enum whose members are texts: `Name: "日本語", "English";`.
+/// Defines an enum whose variants are texts: `Name: "日本語", "English";`.
 macro_rules! texts {
     (
         $(#[$about:meta])*
@@ -17,11 +18,11 @@ macro_rules! texts {
         }
 
         impl $name {
-            /// All of them, in order.
-            #[allow(dead_code, reason = "only of some tables all are walked")]
+            /// All variants, in declaration order.
+            #[allow(dead_code, reason = "only some tables are iterated")]
             $vis const ALL: &'static [$name] = &[$($name::$one),*];
 
-            /// The text.
+            /// Returns the text in the given language.
             #[must_use]
             $vis const fn text(self, lang: $crate::Lang) -> &'static str {
                 let both = match self {
@@ -40,11 +41,11 @@ macro_rules! texts {
 }
 pub(crate) use texts;
 
-/// One of a table of texts, as `texts!` makes them.
+/// A variant of a text table defined with `texts!`.
 pub trait Labelled: Copy {
-    /// The text.
+    /// Returns the text in the given language.
     #[must_use]
     fn text(self, lang: Lang) -> &'static str;
 }
 
-const _: () = assert!(Lang::Ja as usize == 0 && Lang::En as usize == 1, "as `texts!` has them");
+const _: () = assert!(Lang::Ja as usize == 0 && Lang::En as usize == 1, "`texts!` indexes translations in this order");

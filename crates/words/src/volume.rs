@@ -1,4 +1,4 @@
-//! Sentences about [`tsunagu_model::volume`].
+//! Messages for [`tsunagu_model::volume`].
 
 mod label;
 mod named;
@@ -16,7 +16,7 @@ use tsunagu_model::Step;
 use tsunagu_model::place::{Name, Zone};
 use tsunagu_model::volume::{Actor, ClaimId, Event, Refusal, Rule, World};
 
-/// What happened.
+/// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     let sentence = match event {
@@ -88,7 +88,7 @@ pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     named.fill(sentence.text(lang), world)
 }
 
-/// What one command brought about, in one line.
+/// Describes the events of one command in a single line.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     told(events.len(), Punctuation::Next.text(lang), Happened::More.text(lang), &|at| {
@@ -96,7 +96,7 @@ pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     })
 }
 
-/// Why nothing did, with names and numbers.
+/// Explains why a command was rejected, with the names and counts involved.
 #[must_use]
 pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
     let sentence = match refusal {
@@ -149,7 +149,7 @@ pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
     named.fill(sentence.text(lang), world)
 }
 
-/// Why the rule is there.
+/// Returns the rationale for a rule.
 #[must_use]
 pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     let reason = match rule {
@@ -171,7 +171,7 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     reason.text(lang)
 }
 
-/// Who makes a move in a real cluster.
+/// Returns the name of the actor that performs an action in a real cluster.
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     let who = match actor {
@@ -182,19 +182,19 @@ pub fn actor(actor: Actor, lang: Lang) -> &'static str {
     who.text(lang)
 }
 
-/// How things stand: one sentence, and why.
+/// A one-sentence summary of the current state, with its reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Verdict {
-    /// How strongly it is to be shown.
+    /// The emphasis with which the verdict is displayed.
     pub tone: Tone,
-    /// What there is to say.
+    /// The summary.
     pub sentence: String,
-    /// Why; empty where the sentence says it all.
+    /// The reason, or an empty string if the summary needs none.
     pub reason: String,
 }
 
 impl Verdict {
-    /// The sentence and its reason, one after the other.
+    /// Returns the sentence followed by its reason.
     #[must_use]
     pub fn whole(&self, lang: Lang) -> String {
         let space = if self.reason.is_empty() { "" } else { Punctuation::Space.text(lang) };
@@ -202,15 +202,15 @@ impl Verdict {
     }
 }
 
-/// How things stand with a claim.
+/// Returns the verdict on a PVC.
 #[must_use]
 pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
     let state = State::of(world, claim);
     Verdict { tone: state.tone, sentence: state.tell(state.sentence, lang), reason: state.reason(lang) }
 }
 
-/// What came of asking the same again under another setting. `steps` are the first that went another way, before and
-/// after; without them nothing did.
+/// Compares the same actions under two settings. `steps` holds the first step whose outcome
+/// differs, before and after the change, or `None` if no outcome differs.
 #[must_use]
 pub fn changed(
     world: &World,
@@ -229,7 +229,7 @@ pub fn changed(
     Verdict { tone: Tone::Plain, sentence, reason }
 }
 
-/// The present in a few words: the volume, its nodes, and how many pods see it.
+/// Returns a short status badge: the volume and the nodes that it is attached to.
 #[must_use]
 pub fn badge(world: &World, claim: ClaimId, lang: Lang) -> String {
     let state = State::of(world, claim);
@@ -237,28 +237,28 @@ pub fn badge(world: &World, claim: ClaimId, lang: Lang) -> String {
 }
 
 texts! {
-    /// A point in which what the page shows leaves the book's chapter, for a reason. DESIGN.md has
-    /// those of the model as well.
+    /// A deliberate difference between the page and the book's chapter. DESIGN.md also lists the
+    /// differences in the model.
     pub enum Departure {
         /// A volume is attached to a set of nodes.
         ManyNodes:
-            "実体は複数のノードに同時に繋がり、Pod はノードごとに数える。章のデモでは ReadWriteMany の二台目が一台目から奪う。",
-            "A volume may be attached to several nodes at once, and pods are counted per node. In the book's demo a second node takes a ReadWriteMany volume from the first.";
-        /// All four modes can be chosen.
+            "実体（PV）は複数のノードに同時に繋がり、Pod はノードごとに数える。章のデモでは、ReadWriteMany でも 2 台目に繋ぐと 1 台目から外れる。",
+            "A volume can be attached to several nodes at once, and pods are counted per node. In the book's demo, attaching a ReadWriteMany volume to a second node takes it from the first.";
+        /// All four access modes can be selected.
         FourModes:
-            "四つのモードをすべて選べる。ReadOnlyMany と ReadWriteOncePod は章の本文と注にある。",
-            "All four modes can be chosen. ReadOnlyMany and ReadWriteOncePod appear in the chapter's text and notes.";
-        /// A claim that lives cannot be made again.
+            "4 つのアクセスモードをすべて選べる。ReadOnlyMany と ReadWriteOncePod は章の本文と注にある。",
+            "All four access modes can be selected. ReadOnlyMany and ReadWriteOncePod appear in the chapter's text and notes.";
+        /// An existing PVC cannot be created again.
         ClaimExists:
-            "同じ要求を二度出しても、二つ目の実体はできない。",
-            "Asking twice for one claim does not make a second volume.";
-        /// A claim in use goes to Terminating.
+            "同じ要求（PVC）を 2 回出しても、2 つ目の実体はできない。",
+            "Creating the same PVC twice does not provision a second PV.";
+        /// Deleting a PVC that is in use makes it Terminating.
         Terminating:
-            "使われている要求を消すと Terminating になり、最後の Pod が手放した時に消える。Delete の実体は、最後のノードが手放した時に消える。",
-            "A claim in use goes to Terminating when deleted, and ends when the last pod lets go. A Delete volume goes when the last node lets go.";
+            "使用中の要求を消すと Terminating になり、使う Pod がなくなった時点で消える。Delete の実体は、最後のノードから外れた（デタッチ）時点で消える。",
+            "Deleting a PVC that is in use leaves it Terminating until no pod uses it. With the Delete policy, its PV is deleted once it is detached from the last node.";
         /// A force detach leaves unconfirmed pods.
         Unconfirmed:
-            "応答を待たずに外すと、止まったと確かめていない Pod が未確認として残る。待つ理由がそこにあるから。",
-            "After a detach without an answer, pods that nobody saw stop stay as unconfirmed: they are the reason for the wait.";
+            "応答を待たずに外す（強制デタッチ）と、停止を確認していない Pod が「未確認」として残る。Kubernetes が待つのは、この Pod があるため。",
+            "After a force detach, pods that were never confirmed stopped remain as unconfirmed. They are the reason that Kubernetes waits.";
     }
 }

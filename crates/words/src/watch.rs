@@ -1,26 +1,26 @@
-//! What stands around the answers about a running cluster.
+//! Labels and messages around the diagnoses of a live cluster.
 
 use crate::Lang;
 use crate::texts::texts;
 
 texts! {
-    /// A text that names nothing of the reader's.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// A label that contains no names from the user's cluster.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
         AllNamespaces: "すべての Namespace", "all namespaces";
         Save: "記録を保存", "Save recording";
-        Moment: "表示する時刻", "The moment that is shown";
+        Moment: "表示する時刻", "Time shown";
         Live: "ライブ", "Live";
         Offline: "切断中", "Offline";
         Recorded: "記録", "Recording";
-        ToLive: "今に戻る", "Back to now";
+        ToLive: "現在に戻る", "Back to live";
         ToEnd: "最後へ", "To the end";
-        Stopped: "tsunagu watch が応答しません。表示は最後に届いた状態です。", "tsunagu watch does not answer. This is the last that it sent.";
-        Connected: "クラスターにつながりました。", "Connected to the cluster again.";
-        Never: "終わらない", "never ends";
+        Stopped: "tsunagu watch が応答しません。最後に受信した状態を表示しています。", "tsunagu watch is not responding. Showing the last known state.";
+        Connected: "クラスターに再接続しました。", "Reconnected to the cluster.";
+        Never: "要対処", "needs action";
         AtMost: "以内", "at most";
-        Unknown: "不明", "not known";
-        Untouched: "予測です。クラスターには何もしていません。", "A forecast: nothing was done to the cluster.";
+        Unknown: "不明", "unknown";
+        Untouched: "これは予測です。クラスターは変更していません。", "Simulation only: the cluster was not changed.";
         Nodes: "ノード", "Nodes";
         NoDisk: "なし", "no disk";
         Cordoned: "cordon 中", "cordoned";
@@ -29,13 +29,13 @@ texts! {
         IfLost: "落ちたら", "lost";
         IfZoneLost: "ゾーンごと", "zone lost";
         Close: "閉じる", "Close";
-        History: "これまで", "What happened";
-        Began: "が待ち始めた", "began to wait";
-        Changed: "の見通しが変わった", "has a new outlook";
-        Ceased: "はもう待っていない", "waits no longer";
-        Before: "その直前へ", "Just before";
-        RunsNever: "動かない", "never";
-        RunsPerhaps: "場合による", "perhaps";
+        History: "履歴", "History";
+        Began: "が待機を開始", "started waiting";
+        Changed: "の診断が変化", "has a new diagnosis";
+        Ceased: "の待機が終了", "stopped waiting";
+        Before: "直前を表示", "Just before";
+        RunsNever: "起動しない", "never";
+        RunsPerhaps: "場合による", "maybe";
         RunsUnknown: "判定不能", "cannot tell";
         RunsEventually: "起動する", "would run";
         DataLoss: "データ損失", "data loss";
@@ -44,23 +44,23 @@ texts! {
         CompleteDump: "必要なリソースをすべて含むダンプは、tsunagu what-if --help のコマンドで作れます。", "tsunagu what-if --help shows the command for a complete dump.";
         NotChecked: "判定できない点", "Could not be checked";
         Stranded: "動き続けますが、停止すると再スケジュールできないおそれがある Pod", "These keep running, but might not be rescheduled if they stopped";
-        Assumes: "前提", "Assuming";
+        Assumes: "前提", "Assumptions";
     }
 }
 
-/// How many pods, claims and volumes wait.
+/// Formats the number of pods, PVCs and PVs that are waiting.
 #[must_use]
 pub fn waiting(count: usize, lang: Lang) -> String {
     match (lang, count) {
-        (Lang::Ja, 0) => "ストレージを待っているものはありません".into(),
-        (Lang::Ja, _) => format!("{count} 件が待っています"),
-        (Lang::En, 0) => "Nothing waits for storage".into(),
+        (Lang::Ja, 0) => "ストレージ待ちのオブジェクトはありません".into(),
+        (Lang::Ja, _) => format!("{count} 件が待機中です"),
+        (Lang::En, 0) => "Nothing is waiting for storage".into(),
         (Lang::En, 1) => "1 object is waiting".into(),
         (Lang::En, _) => format!("{count} objects are waiting"),
     }
 }
 
-/// How many nodes there are, and how many disks on them.
+/// Formats the number of nodes and of the disks attached to them.
 #[must_use]
 pub fn counts(nodes: usize, disks: usize, lang: Lang) -> String {
     let s = |count| if count == 1 { "" } else { "s" };
@@ -70,7 +70,7 @@ pub fn counts(nodes: usize, disks: usize, lang: Lang) -> String {
     }
 }
 
-/// So many are not shown.
+/// Formats the number of items that are not shown.
 #[must_use]
 pub fn more(count: usize, lang: Lang) -> String {
     match lang {
@@ -79,7 +79,7 @@ pub fn more(count: usize, lang: Lang) -> String {
     }
 }
 
-/// Where a disk is that cannot come.
+/// Names the node that holds a disk needed elsewhere.
 #[must_use]
 pub fn held_by(node: &str, lang: Lang) -> String {
     match lang {
@@ -88,35 +88,35 @@ pub fn held_by(node: &str, lang: Lang) -> String {
     }
 }
 
-/// Below the picture of a way out; `later` says when it looks so.
+/// Returns the caption below the diagram of a fix. `later` is the time that the diagram shows.
 #[must_use]
 pub fn forecast(later: &str, lang: Lang) -> String {
     let untouched = Label::Untouched.text(lang);
     match lang {
-        Lang::Ja => format!("{later}のようす。{untouched}"),
-        Lang::En => format!("How it looks {later}. {untouched}"),
+        Lang::Ja => format!("{later}の状態。{untouched}"),
+        Lang::En => format!("Predicted state {later}. {untouched}"),
     }
 }
 
-/// The cluster has not been heard since a time of day.
+/// Reports that the connection to the cluster has been lost since the given time of day.
 #[must_use]
 pub fn lost(since: &str, why: &str, lang: Lang) -> String {
     match lang {
-        Lang::Ja => format!("{since} からクラスターにつながりません（{why}）。つなぎ直しています。"),
-        Lang::En => format!("No connection to the cluster since {since} ({why}). Trying again."),
+        Lang::Ja => format!("{since} からクラスターに接続できません（{why}）。再接続しています。"),
+        Lang::En => format!("No connection to the cluster since {since} ({why}). Retrying."),
     }
 }
 
-/// The resources that the user may not list.
+/// Lists the resources that the user is not allowed to list.
 #[must_use]
 pub fn forbidden(resources: &[String], lang: Lang) -> String {
     match lang {
-        Lang::Ja => format!("見る権限がなかったもの: {}", resources.join(", ")),
-        Lang::En => format!("Not allowed to see: {}", resources.join(", ")),
+        Lang::Ja => format!("参照権限がないリソース: {}", resources.join(", ")),
+        Lang::En => format!("No permission to list: {}", resources.join(", ")),
     }
 }
 
-/// The namespaces on which a verdict from a file rests.
+/// Lists the namespaces on which a verdict from a file is based.
 #[must_use]
 pub fn namespaces_in_input(namespaces: &[String], lang: Lang) -> String {
     let names = namespaces.join(", ");
@@ -130,14 +130,14 @@ pub fn namespaces_in_input(namespaces: &[String], lang: Lang) -> String {
     }
 }
 
-/// There is nothing to answer for, in a namespace or in the whole cluster.
+/// Reports that there is nothing to diagnose in a namespace or in the whole cluster.
 #[must_use]
 pub fn empty(namespace: Option<&str>, lang: Lang) -> String {
     match (lang, namespace) {
         (Lang::Ja, Some(name)) => {
-            format!("Namespace {name} には、動いているものも待っているものもありません。")
+            format!("Namespace {name} には、実行中または待機中のオブジェクトがありません。")
         }
-        (Lang::En, Some(name)) => format!("Nothing runs or waits in the namespace {name}."),
+        (Lang::En, Some(name)) => format!("Nothing is running or waiting in namespace {name}."),
         (_, None) => waiting(0, lang),
     }
 }

@@ -1,82 +1,82 @@
-//! What stands around an answer to a paste.
+//! Labels and messages around the diagnosis of pasted output.
 
 use crate::Lang;
 use crate::texts::texts;
 
 texts! {
-    /// A text that names nothing of the reader's.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// A label that contains no names from the user's input.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "Pod が動かないとき", "Is one of yours stuck?";
+        Title: "Pod が動かないとき", "Is your pod stuck?";
         Short: "なぜ動かない？", "Why stuck?";
-        Field: "kubectl や etcdctl の出力", "What kubectl or etcdctl says";
-        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップしてください。", "Paste it as it is: kubectl describe pod, events, YAML, logs. Or drop a file.";
-        Private: "このページの中だけで読みます。どこにも送りません。", "Stays in this page. Nothing is sent.";
-        Clear: "消す", "Clear";
+        Field: "kubectl や etcdctl の出力", "kubectl or etcdctl output";
+        Hint: "kubectl describe pod、イベント、YAML、ログ。そのまま貼るか、ファイルをドロップしてください。", "Paste kubectl describe pod, events, YAML or logs as is. Or drop a file.";
+        Private: "このページ内だけで処理し、外部には送信しません。", "Stays in your browser. Nothing is sent.";
+        Clear: "クリア", "Clear";
         Examples: "例で試す：", "Or try one:";
         Loading: "読み込んでいます…", "Loading…";
         NoScript:
-            "図を動かすにも、貼った出力を読むにも、JavaScript が必要です。",
-            "This page needs JavaScript to run the lessons and to read what you paste.";
-        Reading: "読んでいます…", "Reading…";
+            "レッスンの実行と、貼り付けた出力の解析には JavaScript が必要です。",
+            "This page needs JavaScript to run the lessons and analyze what you paste.";
+        Reading: "解析中…", "Analyzing…";
         Nothing:
             "原因が分かる行が見つかりません。`kubectl describe pod` の出力を、Events まで貼ってください。",
-            "There is no line in this that says what waits. Paste what `kubectl describe pod` prints, down to Events.";
+            "Nothing here shows what is stuck. Paste the output of `kubectl describe pod`, including Events.";
         Failed:
-            "読み取れませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",
-            "This could not be read here. Reload the page, or give it to `tsunagu why` in a terminal.";
+            "解析できませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",
+            "The input could not be analyzed. Reload the page, or pipe it to `tsunagu why` in a terminal.";
         More: "続きはここに貼れます。", "Paste more here.";
         PastKubernetes:
-            "このボリュームは Kubernetes を通さずにマウントされています。ファイルが消えても、kubectl に見えるのは Terminating のまま残る Pod くらいです。",
-            "This volume was mounted without Kubernetes knowing. When its files are lost, kubectl shows at most a pod that stays Terminating.";
-        Objects: "待っているもの", "What waits";
-        Evidence: "根拠になった行", "The lines that count";
+            "このボリュームは Kubernetes を経由せずにマウントされています。ファイルが消えても、kubectl で分かるのは Pod が Terminating のまま残ることくらいです。",
+            "This volume was mounted outside Kubernetes. If its files are lost, kubectl shows at most a pod stuck in Terminating.";
+        Objects: "待機中の対象", "Waiting";
+        Evidence: "根拠となる行", "Evidence";
         WaysOut: "対処（安全な順）", "Fixes, safest first";
-        Now: "今のようす", "How it is now";
+        Now: "現在の状態", "Current state";
         SeeIt: "動かして見る", "See it happen";
         Elsewhere: "別のノード", "another node";
         SomeNode: "ノード", "a node";
-        Unscheduled: "ノードは未定", "no node yet";
+        Unscheduled: "ノードは未定", "unscheduled";
         Storage: "ストレージ", "storage";
         Time: "時間", "Time";
-        Runs: "動く", "runs";
-        ForEver: "何もしなければ、このまま", "stays like this if nobody acts";
-        IfAllRun: "起動済みのメンバーがすべて応答していれば：", "If every started member answers:";
-        InLesson: "このメンバー構成で、止めたり戻したりしてみる", "Try stopping and starting these members";
-        Silent: "応答なし", "silent";
+        Runs: "起動", "runs";
+        ForEver: "対処しない限りこのまま", "will not recover without action";
+        IfAllRun: "起動済みのメンバーがすべて応答していれば：", "If every started member responds:";
+        InLesson: "このメンバー構成で停止と復旧を試す", "Try stopping and starting these members";
+        Silent: "応答なし", "NotReady";
         Gone: "削除済み", "deleted";
-        NotSeen: "まだ見えていないこと", "Not seen yet";
-        PasteNext: "実行して、出力をこのページに貼ると、前の内容に足されます。", "Run it, and paste what it prints here: it adds to the rest.";
-        Copied: "コピーした", "Copied";
-        Ticket: "チケット用にコピー", "Copy for the ticket";
+        NotSeen: "次のステップ", "Next step";
+        PasteNext: "実行して出力をこのページに貼ると、これまでの入力に追加されます。", "Run it and paste the output here to add it to your input.";
+        Copied: "コピー済み", "Copied";
+        Ticket: "チケット用にコピー", "Copy for a ticket";
         Link: "リンク", "Link";
-        CopyLink: "リンクをコピー", "Copy the link";
-        Replace: "名前を置き換える", "Replace the names";
+        CopyLink: "リンクをコピー", "Copy link";
+        Replace: "名前を置き換える", "Replace names";
         NoLink:
-            "名前と状態だけでは同じ答えにならないので、リンクは作れません。チケット用のコピーを使ってください。",
-            "Names and states alone do not give this answer, so there is no link. Copy it for the ticket instead.";
+            "名前と状態だけでは同じ診断にならないため、リンクは作れません。チケット用のコピーを使ってください。",
+            "Names and states alone do not reproduce this diagnosis, so there is no link. Copy it for a ticket instead.";
         Damaged:
-            "リンクが途中で切れたか書き換わっているので、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
-            "This link was cut off or changed on its way, so its answer is not shown. Ask for the whole link, or paste the output below.";
-        LinkHolds: "リンクに入るのは、下のオブジェクトと状態だけです。貼ったテキストは入りません。", "The link holds only these objects and states, never the text that you pasted.";
+            "リンクが途中で切れたか書き換えられているため、開けません。リンク全体を送り直してもらうか、出力を下に貼ってください。",
+            "This link is truncated or corrupted, so its diagnosis cannot be shown. Ask for the full link, or paste the output below.";
+        LinkHolds: "リンクに含まれるのは下のオブジェクトと状態だけです。貼ったテキストは含まれません。", "The link contains only these objects and states, never the text you pasted.";
         Risk: "注意", "Risk";
         MultiAttach: "更新で Multi-Attach error", "Multi-Attach error in a rollout";
         FirstConsumer: "WaitForFirstConsumer", "WaitForFirstConsumer";
         DeadNode: "ノードが NotReady", "A node is NotReady";
-        Pending: "PVC が Pending のまま", "A claim stays Pending";
+        Pending: "PVC が Pending のまま", "A PVC stays Pending";
         Zone: "ディスクが別のゾーンにある", "The disk is in another zone";
-        Terminating: "PVC が Terminating のまま", "A claim stays Terminating";
-        Tonight: "サイトが一つ落ちた", "A whole site is down";
-        Etcd: "etcd にリーダーがいない", "etcd without a leader";
+        Terminating: "PVC が Terminating のまま", "A PVC stays Terminating";
+        Tonight: "拠点が 1 つ停止", "A whole site is down";
+        Etcd: "etcd にリーダーがいない", "etcd has no leader";
     }
 }
 
-/// At the latest after so many seconds: minutes once it is more than one and a half.
+/// Formats an upper bound given in seconds. Above 90 seconds, it is rounded up to whole minutes.
 #[must_use]
 pub fn within(seconds: u64, lang: Lang) -> String {
     match (lang, seconds) {
         (Lang::Ja, 0) => "すぐに".into(),
-        (Lang::En, 0) => "at once".into(),
+        (Lang::En, 0) => "immediately".into(),
         (Lang::Ja, 1..=90) => format!("{seconds} 秒以内"),
         (Lang::Ja, _) => format!("{} 分以内", seconds.div_ceil(60)),
         (Lang::En, 1..=90) => format!("within {seconds} s"),
@@ -84,11 +84,11 @@ pub fn within(seconds: u64, lang: Lang) -> String {
     }
 }
 
-/// A moment on a time line, so many seconds from now.
+/// Formats a point on a timeline, given in seconds from now.
 #[must_use]
 pub fn later(seconds: u64, lang: Lang) -> String {
     match (lang, seconds / 60, seconds % 60) {
-        (Lang::Ja, 0, 0) => "今".into(),
+        (Lang::Ja, 0, 0) => "現在".into(),
         (Lang::Ja, 0, seconds) => format!("{seconds} 秒後"),
         (Lang::Ja, minutes, seconds) => format!("{minutes} 分 {seconds} 秒後"),
         (Lang::En, 0, 0) => "now".into(),
@@ -97,7 +97,7 @@ pub fn later(seconds: u64, lang: Lang) -> String {
     }
 }
 
-/// The name of a part of a long text.
+/// Returns the label for the part of a long input that starts at `line`.
 #[must_use]
 pub fn from_line(line: i32, lang: Lang) -> String {
     match lang {

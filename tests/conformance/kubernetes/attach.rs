@@ -1,4 +1,5 @@
-//! The attach/detach controller, call by call, with the back end that the traces assume.
+//! Replays traces against the attach/detach controller call by call, with the storage backend that
+//! the traces assume.
 
 use super::{array, modes, text};
 use serde_json::{Value, json};
@@ -8,11 +9,11 @@ use tsunagu_model::cluster::{Modes, PodId, VolumeId};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
-/// A call, and each reading of a Node.
+/// The duration of a call, and of each read of a Node.
 const CALL: Millis = Millis(10);
 const LOOP: Millis = Millis(100);
 
-/// Whether some order of walking the nodes gives one of the answers that are allowed.
+/// Checks that, over all node iteration orders, the results are exactly those in `allowed`.
 pub(crate) fn trace(row: &Value, allowed: &[Value]) -> Result<(), String> {
     let nodes: Vec<&str> = array(&row["nodes"]).iter().map(text).collect();
     let orders =
@@ -22,11 +23,11 @@ pub(crate) fn trace(row: &Value, allowed: &[Value]) -> Result<(), String> {
         if !allowed.contains(one) {
             let near = array(&allowed[0]);
             let at = (0..near.len()).find(|&at| near[at] != one[at]).unwrap_or(0);
-            return Err(format!("pass {at}\n expected {}\n     seen {}", near[at], one[at]));
+            return Err(format!("pass {at}\n expected {}\n   actual {}", near[at], one[at]));
         }
     }
     match allowed.iter().find(|one| !seen.contains(one)) {
-        Some(missed) => Err(format!("no order of the nodes gives {missed}")),
+        Some(missed) => Err(format!("no node order produces {missed}")),
         None => Ok(()),
     }
 }
@@ -49,13 +50,13 @@ struct Bench<'t> {
     now: Millis,
     nodes: Vec<&'t str>,
     volumes: Vec<(&'t str, Modes)>,
-    /// Name, node and volume; a pod's place is its id.
+    /// The name, namespace, node and volume of each pod. A pod's index is its ID.
     pods: Vec<(&'t str, Name, NodeId, VolumeId)>,
     gone: BTreeSet<NodeId>,
-    /// What the API has of `status.volumesInUse` and `status.volumesAttached`.
+    /// `status.volumesInUse` and `status.volumesAttached` as stored in the API server.
     in_use: BTreeMap<NodeId, Vec<VolumeId>>,
     attached: BTreeMap<NodeId, Vec<VolumeId>>,
-    /// Where the disks are.
+    /// The actual attachments in the backend.
     disks: BTreeSet<(VolumeId, NodeId)>,
     faults: Vec<(&'t str, VolumeId, NodeId, u64)>,
 }
@@ -133,7 +134,7 @@ impl<'t> Bench<'t> {
                 self.faults.push((kind, volume, node, step["times"].as_u64().unwrap()));
             }
             "pass" => return Some(self.pass(order)),
-            other => panic!("an op that is not known: {other}"),
+            other => panic!("unknown op: {other}"),
         }
         None
     }
@@ -195,7 +196,8 @@ impl<'t> Bench<'t> {
         answer
     }
 
-    /// Whether the back end said yes; `None` for a detach that the reading of the Node stopped.
+    /// Returns whether the backend call succeeded, or `None` if re-reading the Node aborted a
+    /// detach.
     fn carry_out(&mut self, call: &Call) -> Option<bool> {
         let (volume, node) = (call.volume, call.node);
         let mut end = self.now + CALL;

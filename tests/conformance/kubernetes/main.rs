@@ -1,7 +1,8 @@
-//! What the real Kubernetes code (v1.36.2) answered, line by line.
+//! Compares the model with results recorded from the real Kubernetes code (v1.36.2), one vector per
+//! line.
 //!
-//! `TSUNAGU_KUBERNETES_VECTORS=/path` takes another directory of files of the same format.
-// A vector that cannot be read is a failed test, so the test may unwrap.
+//! Set `TSUNAGU_KUBERNETES_VECTORS=/path` to use another directory with files in the same format.
+// An unreadable vector should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
 mod attach;
@@ -14,7 +15,7 @@ use serde_json::Value;
 use tsunagu_model::cluster::Modes;
 use tsunagu_model::volume::AccessMode;
 
-/// Lines of the files that stand beside this test.
+/// The number of lines in each built-in vector file.
 const BUILT_IN: [(&str, usize); 13] = [
     ("multi_attach", 134),
     ("mode_superset", 174),
@@ -31,7 +32,7 @@ const BUILT_IN: [(&str, usize); 13] = [
     ("sched_limits", 334),
 ];
 
-/// Asks each line of a file; a fault says what was expected and what was seen.
+/// Runs `check` on each line of a file. A failure reports the expected and the actual value.
 fn lines(file: &str, ask: impl Fn(&Value) -> Result<(), String>) {
     let given = std::env::var("TSUNAGU_KUBERNETES_VECTORS").ok();
     let built_in = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/kubernetes");
@@ -46,16 +47,16 @@ fn lines(file: &str, ask: impl Fn(&Value) -> Result<(), String>) {
             faults.push(format!("{path}:{}: id {}: {fault}", line + 1, row["id"]));
         }
     }
-    println!("{file}: {} of {count} lines answered exactly", count - faults.len());
+    println!("{file}: {} of {count} lines match", count - faults.len());
     assert!(faults.is_empty(), "{} of {count}\n{}", faults.len(), faults[..faults.len().min(5)].join("\n"));
     match BUILT_IN.iter().find(|(name, _)| *name == file) {
-        Some(&(_, whole)) if given.is_none() => assert_eq!(count, whole, "{path} is not whole"),
-        _ => assert!(count > 0, "{path} holds no line"),
+        Some(&(_, whole)) if given.is_none() => assert_eq!(count, whole, "{path} is incomplete"),
+        _ => assert!(count > 0, "{path} is empty"),
     }
 }
 
 fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, seen: T) -> Result<(), String> {
-    if expected == seen { Ok(()) } else { Err(format!("{what}\n expected {expected:?}\n     seen {seen:?}")) }
+    if expected == seen { Ok(()) } else { Err(format!("{what}\n expected {expected:?}\n   actual {seen:?}")) }
 }
 
 fn modes(list: &Value) -> Modes {
@@ -64,12 +65,12 @@ fn modes(list: &Value) -> Modes {
         "ROX" => AccessMode::ReadOnlyMany,
         "RWX" => AccessMode::ReadWriteMany,
         "RWOP" => AccessMode::ReadWriteOncePod,
-        other => panic!("{other} is no mode"),
+        other => panic!("unknown access mode {other}"),
     };
     Modes::of(&array(list).iter().map(mode).collect::<Vec<_>>())
 }
 
-/// A list; what is left out is empty.
+/// Returns the items of a JSON array, or none if the value is missing.
 fn array(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }

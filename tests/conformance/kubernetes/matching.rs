@@ -1,5 +1,5 @@
-//! Static matching: which volume a claim takes, by either path and by name. Where the real answer
-//! depends on the order of a map, any answer of the row will do.
+//! Static matching: which PV a PVC binds to, through the binder, through the scheduler, and by
+//! name. Where the upstream result depends on map order, any result listed in the row is accepted.
 
 use super::{array, modes, same, text};
 use serde_json::Value;
@@ -15,7 +15,7 @@ fn plain(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-/// A name; null and "" are none.
+/// Parses an optional name; null and "" mean none.
 fn maybe(value: &Value) -> Option<Name> {
     value.as_str().filter(|text| !text.is_empty()).map(plain)
 }
@@ -69,7 +69,7 @@ fn volume(row: &Value, claim: &Value) -> Volume {
         namespace: plain(text(&claim_ref["namespace"])),
         name: plain(text(&claim_ref["name"])),
     });
-    // Another name is another claim, whatever its uid.
+    // A different name means a different PVC, whatever its UID.
     let uid = claim_ref.filter(|claim_ref| !text(&claim_ref["uid"]).is_empty()).map(|claim_ref| {
         let is = ["namespace", "name", "uid"].iter().all(|key| claim_ref[*key] == claim[*key]);
         if is { ITSELF } else { ANOTHER }
@@ -92,10 +92,11 @@ fn volume(row: &Value, claim: &Value) -> Volume {
     let phase = match text(&row["phase"]) {
         "Available" => VolumePhase::Available,
         "Bound" => VolumePhase::Bound,
-        // The model looks at a new volume at once; one that nobody looked at is not free either.
+        // The model has no Pending phase, because it syncs a new PV immediately. A Pending PV is
+        // not available either.
         "Released" | "Pending" => VolumePhase::Released,
         "Failed" => VolumePhase::Failed,
-        other => panic!("{other} is no phase"),
+        other => panic!("unknown phase {other}"),
     };
     let deleted = (row["deleting"] == true).then_some(Millis::ZERO);
     Volume { claim: uid, phase, deleted, ..Volume::new(spec) }
@@ -130,16 +131,16 @@ pub(crate) fn matching(row: &Value) -> Result<(), String> {
         let name = answer.map(|id| volumes[id.index()].spec.name.to_string());
         let seen = name.map_or(Value::Null, Value::from);
         if !array(&row[path]).contains(&seen) {
-            return Err(format!("{path}: {} expected, {seen} seen", row[path]));
+            return Err(format!("{path}: expected {}, got {seen}", row[path]));
         }
     }
-    // What is said of each volume is what the answers come from.
+    // The per-volume checks must agree with the search results.
     let passes = |at: VolumeId, node| seeker.by_search(&volumes[at.index()], node).is_ok();
     let found = seeker.immediate(all(), false);
     let any = all().any(|(id, _)| passes(id, None));
     same("the immediate search", found.map(|id| passes(id, None)), any.then_some(true))?;
     let found = seeker.on_node(all().filter(|(_, volume)| volume.spec.class == spec.class), &node);
-    // A reserved volume that the node does not reach is not passed over for another.
+    // A pre-bound PV that the node cannot reach is not skipped in favor of another.
     let waits = all().any(|(_, one)| {
         one.reserved_for(seeker) && seeker.by_search(one, Some(&node)) == Err(Rule::VolumeAffinity)
     });

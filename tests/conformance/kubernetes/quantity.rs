@@ -1,8 +1,8 @@
-//! Quantities, read and compared.
+//! Parsing and comparison of quantities.
 //!
-//! Departures: what comes of 64 bits alone is not copied. Where the row says that its number is
-//! not the exact one, ours is; a suffix that `String` loses beyond `E` stays; and `String` gives
-//! back some texts as they were written, where ours are always canonical.
+//! Known differences: artifacts of 64-bit arithmetic are not reproduced. Where a row says that its
+//! number is inexact, ours is exact. A suffix that upstream `String` drops beyond `E` is kept.
+//! Upstream `String` returns some inputs verbatim, whereas ours are always canonical.
 
 use super::{same, text};
 use serde_json::Value;
@@ -10,7 +10,7 @@ use tsunagu_model::cluster::{BadQuantity, Quantity};
 
 pub(crate) fn parse(row: &Value) -> Result<(), String> {
     let input = row["input"].as_str().unwrap();
-    // What stands between the quotes of a JSON object; escapes are not decoded.
+    // Upstream parses the text between the JSON quotes without decoding escapes.
     let json = serde_json::to_string(input).unwrap();
     let field = Quantity::parse(json[1..json.len() - 1].trim());
     same("json_ok", row["json_ok"].as_bool().unwrap(), field.is_ok())?;
@@ -41,7 +41,7 @@ pub(crate) fn parse(row: &Value) -> Result<(), String> {
     }
 }
 
-/// The canonical form, unless its suffix is lost there.
+/// Compares the canonical form, allowing for a suffix that upstream drops.
 fn canonical(what: &str, expected: &str, seen: &Quantity) -> Result<(), String> {
     let seen = seen.to_string();
     let beyond = seen.strip_suffix('E').filter(|digits| digits.ends_with("000"));
@@ -51,7 +51,7 @@ fn canonical(what: &str, expected: &str, seen: &Quantity) -> Result<(), String> 
     }
 }
 
-/// Every digit.
+/// Formats the whole-number value with all its digits and no suffix.
 fn exactly(quantity: &Quantity) -> String {
     let whole = quantity.whole().to_string();
     let letters = whole.find(|c: char| !c.is_ascii_digit() && c != '-').unwrap_or(whole.len());

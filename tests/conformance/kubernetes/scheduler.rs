@@ -1,4 +1,4 @@
-//! The scheduler's filters, on worlds that hold just what each row says.
+//! The scheduler's filters, run on a state that holds only what each row specifies.
 
 use super::{array, modes, same, text};
 use serde_json::Value;
@@ -11,7 +11,7 @@ use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
 fn name(value: &Value) -> Name {
-    Name::new(text(value)).unwrap_or_else(|bad| panic!("{value} is no name: {bad:?}"))
+    Name::new(text(value)).unwrap_or_else(|bad| panic!("invalid name {value}: {bad:?}"))
 }
 
 fn plain(text: &str) -> Name {
@@ -79,7 +79,7 @@ fn given(row: &Value) -> Given {
     }
 }
 
-/// Makes a pod, on a node if it has one.
+/// Creates a pod, assigned to `node` if one is given.
 fn make(world: &mut World, pod: &Value, node: &Value) {
     let mut spec = PodSpec::new(name(&pod["name"]), array(&pod["claims"]).iter().map(name).collect());
     spec.namespace = pod["ns"].as_str().map_or(spec.namespace, plain);
@@ -134,7 +134,8 @@ pub(crate) fn zone(row: &Value) -> Result<(), String> {
     let mut given = given(row);
     given.classes = classes.map(|(name, mode)| class(name, "drv-a", binding(mode))).collect();
     given.nodes[0].labels = labels(&row["node_labels"]);
-    // The row's node has these labels and no other; ours has its host's as well, which is no zone.
+    // The row's node has only these labels. Ours also has a hostname label, which is not a zone
+    // label.
     let mut world = World::new(given).unwrap();
     make(&mut world, &serde_json::json!({"name": "pod-new", "claims": row["pod_claims"]}), &Value::Null);
     let asked = world.volume_zones(last(&world));

@@ -1,4 +1,4 @@
-//! Zones that are down, and the rate at which their nodes are tainted.
+//! Zone disruption states and the rate at which their nodes are tainted.
 
 use super::{same, text};
 use serde_json::Value;

@@ -1,4 +1,4 @@
-//! What a reader's browser is sent.
+//! Helpers that render components to the HTML a browser would receive.
 
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
@@ -6,7 +6,8 @@ use tsunagu_web::lessons::{LessonView, LessonViewProps};
 use tsunagu_words::Lang;
 use yew::{BaseComponent, Callback, LocalServerRenderer};
 
-/// Server-side rendering waits for nothing here, so one poll a turn is enough.
+/// Renders a component. Server-side rendering has no I/O to wait for here, so polling in a loop is
+/// enough.
 pub(crate) fn html<C: BaseComponent>(props: C::Properties) -> String
 where
     C::Properties: Clone,

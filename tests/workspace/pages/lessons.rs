@@ -1,4 +1,4 @@
-//! Every lesson as HTML, on the host and without a browser.
+//! Renders every lesson to HTML on the host, without a browser.
 
 use super::html::{count, html, lesson};
 use tsunagu_lessons::permalink;
@@ -19,7 +19,7 @@ fn every_lesson_says_its_name_in_both_languages() {
     }
 }
 
-/// A host may forbid them all.
+/// The embedding site may forbid all of these.
 #[test]
 fn no_lesson_writes_a_style_a_handler_or_an_address() {
     for one in LESSONS {
@@ -106,7 +106,7 @@ fn below_a_lesson_stand_its_rules_with_their_sources() {
     }
 }
 
-/// A property that nobody sets is no colour at all: a box is black, a badge has no ground.
+/// An undefined property yields no color: a box turns black and a badge loses its background.
 #[test]
 fn every_custom_property_that_a_style_sheet_uses_is_set() {
     let sheet = stylesheet() + PAGE_STYLE;

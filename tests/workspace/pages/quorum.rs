@@ -1,4 +1,4 @@
-//! The lesson `quorum` as HTML, on the host and without a browser.
+//! Renders the `quorum` lesson to HTML on the host, without a browser.
 
 use super::html::{count, lesson};
 use tsunagu_lessons::quorum::{Plan, Text};
@@ -7,7 +7,7 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_words::Lang;
 
-/// The lesson after these domains of a placement were lost, in English.
+/// Renders the lesson in English after these domains of a placement have failed.
 fn without(text: Text, names: &[&str]) -> String {
     let placement = text.placement();
     let lost =
@@ -15,7 +15,7 @@ fn without(text: Text, names: &[&str]) -> String {
     lesson("quorum", &Plan::text(text).link(&lost.collect::<Vec<_>>()), Lang::En, true)
 }
 
-/// How many members write, answer old reads, and are down.
+/// Counts the members that accept writes, serve only stale reads, and are down.
 fn members(html: &str) -> [usize; 3] {
     ["writes", "stale", "down"].map(|state| count(html, "data-state", state))
 }
@@ -23,7 +23,7 @@ fn members(html: &str) -> [usize; 3] {
 #[test]
 fn the_first_screen_poses_the_question_and_one_site_stands_out() {
     let html = lesson("quorum", "", Lang::En, true);
-    assert!(html.contains("If one site loses power, does the other carry on?"));
+    assert!(html.contains("If one site loses power, do writes continue?"));
     assert_eq!(html.matches("of-2 next").count(), 1, "site-a");
     assert_eq!(members(&html), [3, 0, 0]);
     for role in ["verdict", "log"] {
@@ -34,7 +34,7 @@ fn the_first_screen_poses_the_question_and_one_site_stands_out() {
     }
 }
 
-/// The article's table, row by row.
+/// Checks each row of the article's table.
 #[test]
 fn each_row_of_the_article_s_table_is_seen() {
     let rows = [

@@ -11,12 +11,12 @@ fn stories() -> Vec<(String, Script)> {
     let found = files(Path::new("stories")).expect("the stories can be read");
     let script = |file: std::path::PathBuf| {
         let name = file.display().to_string();
-        let bytes = std::fs::read(&file).expect("a file");
+        let bytes = std::fs::read(&file).expect("readable file");
         let story = Story::read(&name, &bytes).unwrap_or_else(|bad| panic!("{bad:?}"));
         Some((name, tsunagu_story::volume::script(&story)?.unwrap_or_else(|bad| panic!("{bad}"))))
     };
     let stories: Vec<_> = found.into_iter().filter_map(script).collect();
-    assert!(stories.len() > 40, "the chapter's stories are there");
+    assert!(stories.len() > 40, "the chapter's stories exist");
     stories
 }
 
@@ -35,5 +35,5 @@ fn every_story_shows_its_title_its_nodes_and_that_its_expectations_hold() {
             held += count(&html, "data-holds", "true");
         }
     }
-    assert!(held > 100, "{held} expectations were held against their steps");
+    assert!(held > 100, "only {held} expectations were checked");
 }

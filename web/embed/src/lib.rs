@@ -1,4 +1,4 @@
-//! The lessons as a module for JavaScript: what the custom element in `tsunagu.js` holds of Yew.
+//! The lessons as a JavaScript module: the Yew side of the custom element in `tsunagu.js`.
 
 use gloo::utils::window;
 use js_sys::Function;
@@ -10,17 +10,17 @@ use wasm_bindgen::prelude::*;
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::{AppHandle, Renderer, prelude::*};
 
-/// A node that shows a lesson, or nothing.
+/// A DOM node that renders a lesson, or nothing.
 ///
-/// Yew leaves the listeners of a destroyed app on its node, and both in memory. So a mount that no element needs
-/// any more is cleared and serves the next element.
+/// Yew leaves the listeners of a destroyed app on its node, which leaks both. A mount that is no
+/// longer needed is therefore cleared and reused for the next element.
 #[wasm_bindgen]
 pub struct Mount {
     node: Element,
     app: AppHandle<Shown>,
 }
 
-/// The attributes of the element.
+/// The attributes of the custom element.
 #[derive(Deserialize)]
 struct Attributes {
     lesson: String,
@@ -31,7 +31,7 @@ struct Attributes {
 
 #[wasm_bindgen]
 impl Mount {
-    /// Shows nothing yet.
+    /// Creates an empty mount on `node`.
     #[wasm_bindgen(constructor)]
     #[must_use]
     pub fn new(node: Element) -> Mount {
@@ -45,22 +45,23 @@ impl Mount {
         Mount { app: Renderer::<Shown>::with_root(node.clone()).render(), node }
     }
 
-    /// Where it is drawn.
+    /// Returns the DOM node that the lesson is rendered into.
     #[wasm_bindgen(getter)]
     #[must_use]
     pub fn node(&self) -> Element {
         self.node.clone()
     }
 
-    /// Shows a lesson, or the same one with other attributes. `on_event` is called with each [`LessonEvent`].
+    /// Renders a lesson, or updates the attributes of the current one. `on_event` is called with
+    /// each [`LessonEvent`].
     ///
     /// # Errors
-    /// When an attribute is missing or of another type.
+    /// Returns an error if an attribute is missing or has the wrong type.
     pub fn show(&mut self, attributes: JsValue, on_event: Function) -> Result<(), JsError> {
         let Attributes { lesson, lang, state, full } = serde_wasm_bindgen::from_value(attributes)?;
         let on_event = Callback::from(move |event: LessonEvent| {
             if let Ok(event) = serde_wasm_bindgen::to_value(&event) {
-                // The browser reports what a listener throws.
+                // The browser already reports exceptions thrown by a listener.
                 let _ = on_event.call1(&JsValue::NULL, &event);
             }
         });
@@ -70,7 +71,7 @@ impl Mount {
         Ok(())
     }
 
-    /// Shows nothing again.
+    /// Removes the lesson.
     pub fn clear(&mut self) {
         self.app.update(ShownProps::default());
     }
@@ -99,12 +100,12 @@ mod tests {
 
     wasm_bindgen_test_configure!(run_in_browser);
 
-    /// Yew draws after the task that asked for it.
+    /// Waits for Yew to render, which happens after the current task.
     async fn drawn() {
         let later = Promise::new(&mut |done, _| {
-            window().set_timeout_with_callback(&done).expect("a timer");
+            window().set_timeout_with_callback(&done).expect("setTimeout should succeed");
         });
-        JsFuture::from(later).await.expect("it comes");
+        JsFuture::from(later).await.expect("the timeout should fire");
     }
 
     #[wasm_bindgen_test]
@@ -115,7 +116,7 @@ mod tests {
         let attributes = JSON::parse(r#"{"lesson": "volumes", "lang": "en", "state": "", "full": true}"#)?;
         mount.show(attributes, Function::new_no_args(""))?;
         drawn().await;
-        let button = node.query_selector("[data-node=node-b] [data-action=attach]")?.expect("a button");
+        let button = node.query_selector("[data-node=node-b] [data-action=attach]")?.expect("the attach button should exist");
         button.unchecked_into::<HtmlElement>().click();
         drawn().await;
         assert!(node.query_selector("[data-outcome=attached-elsewhere]")?.is_some());

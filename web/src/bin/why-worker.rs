@@ -1,4 +1,4 @@
-//! The module of the worker in which pastes are read; `why/worker.js` calls it.
+//! The web worker module that analyzes pasted input. It is called from `why/worker.js`.
 
 use wasm_bindgen::prelude::*;
 

@@ -1,4 +1,5 @@
-//! Something disappears tonight: who can still write, who is served, and when it is all as before.
+//! The outage lesson: when one failure domain goes down, do writes still work, which apps stay up,
+//! and when does everything recover?
 
 mod hint;
 mod impact;
@@ -22,7 +23,7 @@ use tsunagu_words::blackout::{self as words, Label};
 use tsunagu_words::{Listing, Tone};
 use yew::prelude::*;
 
-/// Its entry in the list of lessons.
+/// The entry for this lesson in the lesson list.
 pub const LESSON: Lesson = Lesson {
     slug: state::LESSON,
     title: |lang| Label::Title.text(lang),
@@ -30,7 +31,7 @@ pub const LESSON: Lesson = Lesson {
     read: |body| Saved::read(body).map(|_| ()),
 };
 
-/// What the page has around it.
+/// The article shown below this lesson.
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("blackout/thumbnail.svg"),
@@ -39,7 +40,7 @@ pub const ARTICLE: Article = Article {
     more: |lang| html! { <Losses {lang} /> },
 };
 
-/// The lesson.
+/// The root component of the lesson.
 #[component]
 pub fn Blackout(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();

@@ -1,10 +1,10 @@
-//! What was pressed in a lesson whose model is asked anew after each press.
+//! The click history of a lesson that re-runs its model after each click.
 
-/// The presses in order, with those that were undone behind them.
+/// The clicks in order, followed by those that were undone.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Presses<P> {
     all: Vec<P>,
-    /// How many of them count.
+    /// The number of clicks that are applied.
     done: usize,
 }
 
@@ -15,25 +15,25 @@ impl<P> From<Vec<P>> for Presses<P> {
 }
 
 impl<P> Presses<P> {
-    /// Those that count.
+    /// Returns the applied clicks.
     #[must_use]
     pub fn done(&self) -> &[P] {
         &self.all[..self.done]
     }
 
-    /// One more. What was undone is forgotten.
+    /// Appends a click and discards any undone ones.
     pub fn press(&mut self, press: P) {
         self.all.truncate(self.done);
         self.all.push(press);
         self.done += 1;
     }
 
-    /// One back.
+    /// Undoes the last click.
     pub fn undo(&mut self) {
         self.done = self.done.saturating_sub(1);
     }
 
-    /// One forward again.
+    /// Redoes the last undone click.
     pub fn redo(&mut self) {
         self.done = self.all.len().min(self.done + 1);
     }

@@ -1,4 +1,5 @@
-//! Late binding: a volume that comes into a pod that already runs, and has to leave it before the pod ends.
+//! The late-binding lesson: a volume is mounted into a running pod, and must be unmounted before
+//! the pod terminates.
 
 mod frame;
 mod notes;
@@ -18,7 +19,7 @@ use tsunagu_words::Listing;
 use tsunagu_words::sandbox::{self as words, Label};
 use yew::prelude::*;
 
-/// Its entry in the list of lessons.
+/// The entry for this lesson in the lesson list.
 pub const LESSON: Lesson = Lesson {
     slug: late_binding::LESSON,
     title: |lang| Label::Title.text(lang),
@@ -26,7 +27,7 @@ pub const LESSON: Lesson = Lesson {
     read: |body| Change::read(body).map(|_| ()),
 };
 
-/// What the page has around it.
+/// The article shown below this lesson.
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("late_binding/thumbnail.svg"),
@@ -35,7 +36,7 @@ pub const ARTICLE: Article = Article {
     more: |lang| html! { <Notes {lang} /> },
 };
 
-/// The lesson.
+/// The root component of the lesson.
 #[component]
 pub fn LateBinding(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
@@ -85,7 +86,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
                     onreset={dispatch(Action::Reset)}
                 />
             </header>
-            // What happened, drawn and in words. The verdict is what is announced.
+            // The events, as a diagram and as text. Screen readers announce only the verdict.
             <div class="story" data-role="log" role="log" aria-live="off" aria-label={tsunagu_words::Label::Log.text(lang)}>
                 <ol class="frames" aria-label={Label::Steps.text(lang)}>
                     { for steps.into_iter().chain([after]).enumerate().map(|(at, step)| html! {

@@ -1,4 +1,5 @@
-//! A node dies. When does its pod run again, what does everything wait for, and what does each way out cost?
+//! The node failure lesson: when does the pod run again, what blocks it, and what does each fix
+//! risk?
 
 mod combinations;
 mod picture;
@@ -23,7 +24,7 @@ use tsunagu_words::{Lang, Listing, cluster};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Its entry in the list of lessons.
+/// The entry for this lesson in the lesson list.
 pub const LESSON: Lesson = Lesson {
     slug: node_death::LESSON,
     title: |lang| Label::Title.text(lang),
@@ -31,7 +32,7 @@ pub const LESSON: Lesson = Lesson {
     read: |body| Saved::read(body).map(|_| ()),
 };
 
-/// What the page has around it.
+/// The article shown below this lesson.
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("node_death/thumbnail.svg"),
@@ -40,7 +41,7 @@ pub const ARTICLE: Article = Article {
     more: |lang| html! { <Combinations {lang} /> },
 };
 
-/// The lesson.
+/// The root component of the lesson.
 #[component]
 pub fn NodeDeath(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
@@ -78,7 +79,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
             data-outcome={outcome}
         >
             <header class="top">
-                // A name is not broken at its hyphen.
+                // A non-breaking hyphen keeps names on one line.
                 <h2>{ words::of_pod(ask, kept, lang).replace('-', "\u{2011}") }</h2>
                 <Tools
                     {lang}
@@ -121,7 +122,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
     }
 }
 
-/// Where on the time line the reader expects the pod.
+/// Renders the choices for guessing when the pod recovers.
 fn guesses(saved: &Saved, right: bool, onset: &Callback<Saved>, lang: Lang) -> Html {
     const VALUES: [&str; GUESSES.len()] = ["1", "6", "11", "never"];
     let saved = *saved;
@@ -153,7 +154,7 @@ fn guesses(saved: &Saved, right: bool, onset: &Callback<Saved>, lang: Lang) -> H
 }
 
 fn told(saved: &Saved, answer: &Rc<Answer>, lang: Lang) -> Html {
-    // Where it runs in the end.
+    // The node on which the pod finally runs.
     let runs = |course: &Vec<(Millis, bool)>| course.last().is_some_and(|last| last.1);
     let node = if answer.scenes.runs.get(1).is_some_and(runs) { "node-b" } else { "node-a" };
     let outcome = answer.outcome(saved);
@@ -162,7 +163,7 @@ fn told(saved: &Saved, answer: &Rc<Answer>, lang: Lang) -> Html {
     html! { <Verdict refused={saved.guess.is_some() && (outcome.back.is_none() || outcome.damage.is_some())} {tone} {sentence} {reason} /> }
 }
 
-/// The same with another workload, another volume, another failure.
+/// Renders the controls for the workload, volume and kind of failure.
 fn settings(saved: &Saved, next: Option<Saved>, onset: &Callback<Saved>, lang: Lang) -> Html {
     let outage = saved.outage;
     let saved = *saved;

@@ -1,4 +1,4 @@
-//! Where the votes are: which loss stops all writes.
+//! The quorum lesson: which failure stops all writes, depending on where the etcd members run?
 
 mod article;
 mod diagram;
@@ -24,7 +24,7 @@ use tsunagu_words::quorum::{self as words, Label};
 use tsunagu_words::{Lang, Listing, volume};
 use yew::prelude::*;
 
-/// Its entry in the list of lessons.
+/// The entry for this lesson in the lesson list.
 pub const LESSON: Lesson = Lesson {
     slug: SLUG,
     title: |lang| Label::Title.text(lang),
@@ -32,7 +32,7 @@ pub const LESSON: Lesson = Lesson {
     read: |body| Plan::read(body).map(|_| ()),
 };
 
-/// What the page has around it.
+/// The article shown below this lesson.
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("quorum/thumbnail.svg"),
@@ -41,7 +41,7 @@ pub const ARTICLE: Article = Article {
     more: |lang| html! { <Background {lang} /> },
 };
 
-/// The lesson.
+/// The root component of the lesson.
 #[component]
 pub fn Quorum(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
@@ -111,7 +111,7 @@ pub fn Quorum(props: &LessonProps) -> Html {
     }
 }
 
-/// At which of the living voters there are writes.
+/// Returns whether all, some or none of the running voting members accept writes.
 fn written(world: &World) -> &'static str {
     match world.leader() {
         None => "none",
@@ -140,7 +140,7 @@ fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
     verdict
 }
 
-/// What happened, the newest first. Who votes is the last line.
+/// Returns the log lines, newest first. The last line introduces the members.
 fn log(demo: &Demo, lang: Lang) -> Vec<LogLine> {
     let mut lines = vec![LogLine { step: 0, text: words::began(&demo.whole(), lang).into(), outcome: "ok" }];
     for (at, step) in demo.timeline.past().iter().enumerate() {

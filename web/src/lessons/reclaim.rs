@@ -1,4 +1,5 @@
-//! A claim is deleted: does its data go with it, and does a new claim of that name get it back?
+//! The reclaim lesson: does deleting a PVC delete its data, and does a new PVC with the same name
+//! get it back?
 
 mod reducer;
 mod volume;
@@ -15,7 +16,7 @@ use tsunagu_words::{Listing, Tone};
 use volume::VolumeCard;
 use yew::prelude::*;
 
-/// Its entry in the list of lessons.
+/// The entry for this lesson in the lesson list.
 pub const LESSON: Lesson = Lesson {
     slug: link::LESSON,
     title: |lang| Label::Title.text(lang),
@@ -23,7 +24,7 @@ pub const LESSON: Lesson = Lesson {
     read: |body| link::read(body).map(|_| ()),
 };
 
-/// What the page has around it.
+/// The article shown below this lesson.
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("reclaim/thumbnail.svg"),
@@ -32,7 +33,7 @@ pub const ARTICLE: Article = Article {
     more: |_| Html::default(),
 };
 
-/// The lesson.
+/// The root component of the lesson.
 #[component]
 pub fn ReclaimLesson(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
@@ -85,7 +86,7 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
         }
     };
     let again = |there: bool| if there { Label::Delete } else { Label::Create };
-    // The first volume, and the one that came last.
+    // Show the first PV and the newest one.
     let last = world.volumes().last().filter(|(id, _)| *id != FIRST);
     let volumes = world.volumes().next().into_iter().chain(last);
     let options =

@@ -1,4 +1,4 @@
-//! A claim on the left, volumes on the right: which does it get, and why not the others?
+//! The binding lesson: which PV does a PVC bind to, and why not the others?
 
 mod claim;
 mod hint;
@@ -17,7 +17,7 @@ use tsunagu_words::{Lang, Listing, cluster};
 use volumes::VolumeList;
 use yew::prelude::*;
 
-/// Its entry in the list of lessons.
+/// The entry for this lesson in the lesson list.
 pub const LESSON: Lesson = Lesson {
     slug: link::LESSON,
     title: |lang| Label::Title.text(lang),
@@ -25,7 +25,7 @@ pub const LESSON: Lesson = Lesson {
     read: |body| link::read(body).map(|_| ()),
 };
 
-/// What the page has around it.
+/// The article shown below this lesson.
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("rule_book/thumbnail.svg"),
@@ -48,7 +48,7 @@ fn rules(lang: Lang) -> Vec<RuleRow> {
     rules.chain(preferences).collect()
 }
 
-/// The lesson.
+/// The root component of the lesson.
 #[component]
 pub fn RuleBook(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();

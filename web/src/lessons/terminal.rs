@@ -1,6 +1,7 @@
-//! A lesson's present as a terminal shows it: text for the field of [`Why`](crate::why::Why), which answers it.
+//! Renders a lesson's state as terminal output, which [`Why`](crate::why::Why) then diagnoses.
 //!
-//! Only the page asks for it, and so it is no part of [`Lesson`](crate::lesson::Lesson): the element would carry it unused.
+//! Only the full page uses this. It is kept out of [`Lesson`](crate::lesson::Lesson) so that the
+//! custom element does not include it.
 
 use std::fmt::Write;
 use tsunagu_kubectl::print::Kubectl;
@@ -15,11 +16,13 @@ use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_words::why::Label;
 
-/// What is seen where a permalink code leads. There is nothing while the lesson still asks its reader, where no pod and no
-/// claim is left or was ever accepted.
+/// Returns the terminal output for the state in a permalink code.
+///
+/// Returns `None` while the lesson is still waiting for the reader's guess, or if no pod or PVC
+/// remains or was ever accepted.
 ///
 /// # Errors
-/// When the code cannot be read.
+/// Returns an error if the code is invalid.
 pub fn shown(code: &str) -> Result<Option<String>, LinkError> {
     let (lesson, body) = permalink::decode(code)?;
     match lesson {
@@ -35,13 +38,14 @@ pub fn shown(code: &str) -> Result<Option<String>, LinkError> {
     }
 }
 
-/// What the reader must know of the text to which a code leads.
+/// Returns the caveat to show with the output for a permalink code, if any.
 #[must_use]
 pub fn caveat(code: &str) -> Option<Label> {
     matches!(permalink::decode(code), Ok((late_binding::LESSON, _))).then_some(Label::PastKubernetes)
 }
 
-/// Whether [`shown`] has a text. It is asked after each press, so what always has one is not played.
+/// Returns whether [`output`] has any text. This runs after every click, so lessons that always
+/// have output are not simulated.
 #[must_use]
 pub fn shows(code: &str) -> bool {
     matches!(
@@ -50,7 +54,8 @@ pub fn shows(code: &str) -> bool {
     ) || shown(code).is_ok_and(|text| text.is_some())
 }
 
-/// The objects around the volumes, and more of what is not well.
+/// Renders `kubectl get` for the storage-related objects, and `kubectl describe` for the unhealthy
+/// ones.
 fn kubectl(world: &World, history: &[Event]) -> Option<String> {
     if world.pods().all(|(_, pod)| pod.gone) && world.claims().all(|(_, claim)| claim.gone) {
         return None;
@@ -65,7 +70,7 @@ fn kubectl(world: &World, history: &[Event]) -> Option<String> {
         let spec = &claim.spec;
         ("pvc", &spec.name, kubectl.describe_claim(&spec.namespace, &spec.name))
     });
-    // Whoever waits may wait for one that runs.
+    // A waiting pod may be blocked by a running one, so describe all pods if any is unhealthy.
     let there = || world.pods().filter(|(_, pod)| !pod.gone);
     let well = there().all(|(_, pod)| pod.ready && pod.deleted.is_none());
     let pods = there().filter(|_| !well);
@@ -73,11 +78,11 @@ fn kubectl(world: &World, history: &[Event]) -> Option<String> {
     for (kind, name, described) in pods.chain(claims) {
         let _ = write!(text, "\n$ kubectl describe {kind} {name}\n{}", described.unwrap_or_default());
     }
-    // The prompt shows that nothing is cut off.
+    // The trailing prompt shows that the output is not truncated.
     Some(text + "\n$ ")
 }
 
-/// What is refused changes nothing.
+/// Applies the commands and returns their events. Rejected commands have no effect.
 fn play(world: &mut World, commands: &[Command]) -> Vec<Event> {
     commands.iter().filter_map(|command| world.apply(command).ok()).flatten().collect()
 }
@@ -97,7 +102,7 @@ fn volumes(body: &str) -> Result<Option<String>, LinkError> {
     Ok(kubectl(&world, &history))
 }
 
-/// The moment in which somebody has to act, and has not yet.
+/// Renders the state at the time of the fix, before the fix is applied.
 fn node_death(body: &str) -> Result<Option<String>, LinkError> {
     let saved = node_death::Saved::read(body)?;
     let outage = Outage { remedy: Remedy::Wait, ..saved.outage };
@@ -125,7 +130,8 @@ fn reclaim(body: &str) -> Result<Option<String>, LinkError> {
     Ok(kubectl(&world, &history))
 }
 
-/// Just before what was lost returns. Without a leader `kubectl` gets no answer, and only etcd can be asked.
+/// Renders the state just before the outage ends. Without a leader, `kubectl` gets no response, so
+/// only etcd can be queried.
 fn blackout(body: &str) -> Result<Option<String>, LinkError> {
     let saved = blackout::state::Saved::read(body)?;
     let world = crate::lessons::blackout::world(saved.asked(saved.presses.len()));
@@ -141,7 +147,8 @@ fn blackout(body: &str) -> Result<Option<String>, LinkError> {
     Ok(kubectl(&dark.cluster, &history.collect::<Vec<_>>()))
 }
 
-/// The volume is mounted past Kubernetes, so `kubectl` knows only the pods: files may be lost while all looks well.
+/// Renders the pods and nodes only. The volume is mounted outside Kubernetes, so files can be lost
+/// while `kubectl` shows nothing wrong.
 fn sandboxes(world: &sandbox::World) -> String {
     let mut text = format!("$ kubectl get pods -o wide\n{:16}READY   {:20}NODE\n", "NAME", "STATUS");
     for (id, pod) in world.pod_ids().zip(world.pods()).filter(|(_, pod)| !pod.gone) {
@@ -165,14 +172,14 @@ fn sandboxes(world: &sandbox::World) -> String {
     text + "\n$ "
 }
 
-/// Every member is asked by its own address: the list of them all needs a majority.
+/// Queries each member by its own address, because listing the members requires quorum.
 fn etcdctl(world: &tsunagu_model::quorum::World) -> String {
     let (placement, reach) = (world.placement(), world.reach());
     let (up, learners) = (placement.up(world.failed()), placement.learners());
     let (mut addresses, mut silent, mut rows) = (Vec::new(), String::new(), String::new());
     for id in placement.present().iter() {
         let Some(member) = placement.member(id) else { continue };
-        // A pasted member may have a port of its own.
+        // The name of a pasted member may already include a port.
         let address =
             format!("https://{}{}", member.name, if member.name.contains(':') { "" } else { ":2379" });
         if up.has(id) {
@@ -196,10 +203,11 @@ fn etcdctl(world: &tsunagu_model::quorum::World) -> String {
     format!("$ etcdctl endpoint status --endpoints={}\n{silent}{rows}", addresses.join(","))
 }
 
-/// Why something waits where a code leads, as the field answers. The tests of the lessons ask it wherever their guide leads.
+/// Returns the diagnosed cause for the state in a permalink code. The lessons' tests check it at
+/// every suggested step.
 #[cfg(test)]
 pub(crate) fn cause(code: &str) -> Option<tsunagu_diagnose::Cause> {
-    let seen = tsunagu_kubectl::read(&shown(code).expect("a link of ours")?);
+    let seen = tsunagu_kubectl::read(&shown(code).expect("the permalink should be valid")?);
     let answers = tsunagu_diagnose::answer(&seen, tsunagu_words::Lang::En);
     assert_eq!(answers.unread, [], "{code}");
     answers.answers.first().map(|answer| answer.cause)
@@ -226,7 +234,8 @@ mod tests {
         let volumes = |actions: &[Press]| cause(&Settings::default().link(actions.iter().copied()));
         assert_eq!(volumes(&[Attach(NODE_A), Mount(NODE_A), DeleteClaim]), Some(Cause::InUseProtection));
         assert_eq!(volumes(&[DeleteClaim, Attach(NODE_A)]), Some(Cause::ClaimMissing));
-        // Nothing but time is missing: a disk that is still to be attached, or to leave the other node.
+        // These resolve with time: the disk has yet to be attached, or to be detached from the
+        // other node.
         assert_eq!(volumes(&[Mount(NODE_A)]), Some(Cause::SlowButNormal));
         assert_eq!(
             volumes(&[Attach(NODE_A), Mount(NODE_A), UnmountAll, Attach(NODE_B)]),
@@ -250,14 +259,14 @@ mod tests {
         assert_eq!(night(blackout::Example::ThreeSites, "site-a"), Some(Cause::NodeDead));
         for change in late_binding::Change::all() {
             // A table does not show why a pod is terminating.
-            let terminating = shown(&change.link()).expect("a link").expect("a text").contains("Terminating");
+            let terminating = shown(&change.link()).expect("the permalink should be valid").expect("there should be output").contains("Terminating");
             assert!(
                 cause(&change.link()).is_some_and(|cause| cause != Cause::Unknown || terminating),
                 "{change:?}"
             );
         }
         let stuck = shown(&late_binding::Change::LeftOut(late_binding::Step::Unmount).link());
-        assert!(stuck.expect("a link").expect("a text").contains("Terminating"));
+        assert!(stuck.expect("the permalink should be valid").expect("there should be output").contains("Terminating"));
         assert_eq!(cause(&late_binding::Change::None.link()), Some(Cause::Healthy));
     }
 
@@ -265,21 +274,21 @@ mod tests {
     fn a_pod_that_nothing_makes_again_is_deleted_and_not_scaled() {
         let code =
             Settings::default().link([Press::Attach(NODE_A), Press::Mount(NODE_A), Press::Attach(NODE_B)]);
-        let seen = tsunagu_kubectl::read(&shown(&code).expect("a link").expect("a text"));
+        let seen = tsunagu_kubectl::read(&shown(&code).expect("the permalink should be valid").expect("there should be output"));
         let answers = tsunagu_diagnose::answer(&seen, tsunagu_words::Lang::En);
         assert!(answers.answers[0].ways[1].commands[0].contains("kubectl delete pod web-1 "));
     }
 
     #[test]
     fn where_a_terminal_tells_nothing_there_is_no_text() {
-        assert_eq!(shown(&node_death::Saved::default().link()), Ok(None), "the guess is still to be made");
+        assert_eq!(shown(&node_death::Saved::default().link()), Ok(None), "the reader has not guessed yet");
         assert_eq!(
             shown(&rule_book::link(&[rule_book::Press::Size("0".into())])),
             Ok(None),
-            "the claim is refused"
+            "the PVC is rejected"
         );
         let deleted = reclaim::link(Reclaim::Delete, &[reclaim::Press::Claim, reclaim::Press::Pod]);
-        assert_eq!(shown(&deleted), Ok(None), "claim and pod are gone");
+        assert_eq!(shown(&deleted), Ok(None), "the PVC and pod are deleted");
         assert_eq!(shown(&rule_book::link(&[rule_book::Press::Mode(9)])), Err(LinkError::InvalidState));
     }
 }

@@ -1,4 +1,4 @@
-//! The chapter's demo: one claim, its disk, and two nodes that want it.
+//! The chapter's demo: one PVC, its disk, and two nodes that compete for it.
 
 mod hint;
 mod log;
@@ -24,7 +24,7 @@ use tsunagu_words::Listing;
 use tsunagu_words::volume::{self as words, Departure, Label};
 use yew::prelude::*;
 
-/// Its entry in the list of lessons.
+/// The entry for this lesson in the lesson list.
 pub const LESSON: Lesson = Lesson {
     slug: volumes::LESSON,
     title: |lang| Label::Title.text(lang),
@@ -32,7 +32,7 @@ pub const LESSON: Lesson = Lesson {
     read: |body| volumes::LinkState::read(body).map(|_| ()),
 };
 
-/// What the page has around it.
+/// The article shown below this lesson.
 pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("volumes/thumbnail.svg"),
@@ -41,7 +41,7 @@ pub const ARTICLE: Article = Article {
     more: |lang| list(Listing::Differs.text(lang), Departure::ALL.iter().map(|one| one.text(lang))),
 };
 
-/// A link may also hold a whole story, with nodes and claims of its own.
+/// Renders the demo or, if the link contains a story with its own nodes and PVCs, that story.
 fn view(props: LessonProps) -> Html {
     match Script::read(&props.state) {
         Ok(_) => html! { <Story ..props /> },
@@ -49,7 +49,7 @@ fn view(props: LessonProps) -> Html {
     }
 }
 
-/// The lesson.
+/// The root component of the lesson.
 #[component]
 pub fn Volumes(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
@@ -57,7 +57,7 @@ pub fn Volumes(props: &LessonProps) -> Html {
     use_change((demo.timeline.past().len(), demo.outcome(), demo.settings), move |&(step, outcome, _)| {
         on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
-    // The same callbacks each time, so that a press draws only the parts that it changes.
+    // Memoize the callbacks, so that a click re-renders only the components that it changes.
     let dispatch = use_callback(demo.dispatcher(), |action, demo| demo.dispatch(action));
     let callbacks = use_memo(dispatch, |dispatch| {
         let history =

@@ -8,34 +8,34 @@ use tsunagu_words::why::Label;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What an [`AnswerView`] is given.
+/// Properties for [`DiagnosisView`].
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct AnswerViewProps {
-    /// The language.
+    /// The display language.
     pub(crate) lang: Lang,
-    /// The answer.
+    /// The diagnosis to show.
     pub(crate) answer: LocalizedAnswer,
-    /// What can be drawn of it.
+    /// The diagrams of the diagnosis, if it can be drawn.
     #[prop_or_default]
     pub(crate) pictures: Option<Pictures>,
-    /// A picture of another kind.
+    /// An additional figure of another kind.
     #[prop_or_default]
     pub(crate) figure: Option<Html>,
-    /// What stands beside the button for the ticket.
+    /// The controls shown next to the "Copy for a ticket" button.
     #[prop_or_default]
     pub(crate) children: Html,
-    /// What was not seen, and the command that would show it.
+    /// The missing information, each with the command that would provide it.
     #[prop_or_default]
     pub(crate) ask: Vec<LocalizedAsk>,
-    /// The cause that is pointed at.
+    /// The index of the highlighted cause.
     #[prop_or_default]
     pub(crate) pointed: Option<usize>,
-    /// Hears which cause is pointed at.
+    /// Called when the highlighted cause changes.
     #[prop_or_default]
     pub(crate) onpoint: Callback<Option<usize>>,
 }
 
-/// What waits and whether that ends, why, and what can be done.
+/// A diagnosis: what is stuck, whether it will recover, why, and the fixes.
 #[component]
 pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
     let AnswerViewProps { lang, answer, pictures, figure, children, ask, pointed, onpoint } = props;
@@ -96,11 +96,11 @@ pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
 struct WayOutProps {
     lang: Lang,
     way: LocalizedRemedy,
-    /// What comes of it, drawn.
+    /// An animation of the fix's effect.
     happen: Option<Html>,
 }
 
-/// Something that can be done, and what comes of it.
+/// A fix, with a button that previews its effect.
 #[component]
 fn WayOut(WayOutProps { lang, way, happen }: &WayOutProps) -> Html {
     let lang = *lang;
@@ -132,7 +132,8 @@ pub(super) struct CopyButtonProps {
     pub(super) text: AttrValue,
 }
 
-/// Copies a text, and says when it did. Without a clipboard it shows the text.
+/// A button that copies text and confirms it. If the clipboard is unavailable, it shows the text
+/// instead.
 #[component]
 pub(super) fn CopyButton(CopyButtonProps { lang, action, label, text }: &CopyButtonProps) -> Html {
     let tried = use_state(|| None::<(bool, AttrValue)>);

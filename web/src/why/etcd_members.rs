@@ -8,18 +8,18 @@ use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use yew::prelude::*;
 
-/// What [`Members`] are given.
+/// Properties for [`Members`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct MembersProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// A permalink code of the lesson `quorum`.
+    /// A permalink code for the `quorum` lesson.
     pub(super) code: AttrValue,
-    /// What the answer says of them.
+    /// How the diagnosis says that the problem resolves.
     pub(super) ends: Ends,
 }
 
-/// The reader's members of etcd in the lesson's picture. A press goes on in the lesson.
+/// The reader's etcd members, drawn in the lesson's diagram. A click continues in the lesson.
 #[component]
 pub(super) fn Members(MembersProps { lang, code, ends }: &MembersProps) -> Html {
     let Ok((plan, done)) = permalink::decode(code).and_then(|(_, body)| Plan::read(body)) else {

@@ -2,20 +2,21 @@ use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use yew::prelude::*;
 
-/// What [`Evidence`] is given.
+/// Properties for [`Evidence`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct EvidenceProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// For each cause, the lines that it rests on.
+    /// The input lines that support each cause.
     pub(super) quotes: Vec<Vec<String>>,
-    /// The cause that is pointed at.
+    /// The index of the highlighted cause.
     pub(super) pointed: Option<usize>,
-    /// Hears which cause is pointed at.
+    /// Called when the highlighted cause changes.
     pub(super) onpoint: Callback<Option<usize>>,
 }
 
-/// The lines that count, together and whole: in the field they are far apart, and end beyond its edge.
+/// Quotes the supporting lines together and unclipped. In the input, they may be far apart and
+/// overflow its width.
 #[component]
 pub(super) fn Evidence(EvidenceProps { lang, quotes, pointed, onpoint }: &EvidenceProps) -> Html {
     let cause = |(at, lines): (usize, &Vec<String>)| {

@@ -1,4 +1,4 @@
-//! What a real cluster printed, for readers who have nothing to paste.
+//! Sample output from real clusters, for readers who have nothing to paste.
 
 use tsunagu_lessons::blackout::Example;
 use tsunagu_lessons::blackout::state::{Press, Saved};
@@ -16,16 +16,16 @@ pub(super) const EXAMPLES: [(Label, &str); 7] = [
     (Label::Etcd, include_str!("examples/etcd-no-leader.txt")),
 ];
 
-/// What [`Examples`] are given.
+/// Properties for [`Examples`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ExamplesProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// Hears the text of the one that is pressed.
+    /// Called with the text of the clicked example.
     pub(super) onchoose: Callback<AttrValue>,
 }
 
-/// Each is one press.
+/// A button for each example.
 #[component]
 pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html {
     html! {
@@ -39,7 +39,7 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
     }
 }
 
-/// No real cluster lost a site for us: this is the one of the lesson `blackout`.
+/// Returns the site outage example. Unlike the others, it is simulated, by the `blackout` lesson.
 fn tonight() -> String {
     let code = Saved { example: Example::ThreeSites, presses: vec![Press::Lose("site-a")] }.link(1);
     crate::lessons::terminal::shown(&code).ok().flatten().unwrap_or_default()

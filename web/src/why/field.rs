@@ -12,30 +12,31 @@ use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What a [`Field`] is given.
+/// Properties for [`Field`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FieldProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// Whether it takes the focus when it appears.
+    /// Whether to take the focus on mount.
     pub(super) focus: bool,
-    /// A text that takes the place of what stands in it; empty: none does.
+    /// Text that replaces the current contents, unless it is empty.
     pub(super) text: AttrValue,
-    /// The example that was just chosen; empty: none was.
+    /// The example that was just selected, or an empty string.
     pub(super) example: AttrValue,
-    /// What it last told.
+    /// The input that this component last reported.
     pub(super) input: Option<Rc<Input>>,
-    /// The lines on which an answer rests.
+    /// The lines that support the diagnosis.
     pub(super) marks: Marks,
-    /// The cause that is pointed at.
+    /// The index of the highlighted cause.
     pub(super) pointed: Option<usize>,
-    /// Hears at whose lines the cursor or the pointer is.
+    /// Called with the cause whose lines are under the cursor or pointer.
     pub(super) onpoint: Callback<Option<usize>>,
-    /// Hears the input after each change; `None`: it is empty.
+    /// Called with the input after each change, or `None` if it is empty.
     pub(super) oninput: Callback<Option<Rc<Input>>>,
 }
 
-/// Where a text is pasted, typed or dropped. The lines that matter are marked behind it.
+/// A text area for pasting, typing or dropping output. The supporting lines are highlighted behind
+/// the text.
 #[component]
 pub(super) fn Field(props: &FieldProps) -> Html {
     let FieldProps { lang, focus, text, example, input, marks, pointed, onpoint, oninput } = props.clone();
@@ -48,7 +49,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
         if let Some(area) = editor.area().filter(|_| focus) {
             let _ = area.focus();
         }
-        // Anywhere on the page: after copying a command the focus is on its button.
+        // Listen on the whole document: after copying a command, the focus is on its button.
         let listen = |name, act: fn(&Editor, &Event)| {
             let (editor, options) = (editor.clone(), EventListenerOptions::enable_prevent_default());
             EventListener::new_with_options(&document(), name, options, move |event| act(&editor, event))
@@ -121,7 +122,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
     }
 }
 
-/// What fits is left to the browser, whose undo then knows of it.
+/// Handles a paste. Text that fits is left to the browser, so that its undo history keeps working.
 fn pasted(editor: &Editor, event: &Event) {
     let Some((area, data)) = editor.area().zip(event.unchecked_ref::<ClipboardEvent>().clipboard_data())
     else {
@@ -144,7 +145,8 @@ fn pasted(editor: &Editor, event: &Event) {
             editor.append(&text);
         });
     } else if inside && area.selection_end() == Ok(Some(editor.cursor())) {
-        // A word goes where the cursor is; an output never goes into the middle of another.
+        // A single word is inserted at the cursor, but command output is never inserted into the
+        // middle of other output.
         let at_end = editor.cursor() == editor.typed().length();
         if text.includes("\n", 0) || (at_end && text.includes(" ", 0)) {
             if editor.is_example() {
@@ -169,7 +171,8 @@ fn dropped(editor: &Editor, event: &Event) {
         for file in files {
             match JsFuture::from(file.text()).await {
                 Ok(text) => editor.append(text.unchecked_ref()),
-                // A folder, say. The browser's own words stand where the text would.
+                // This happens for a folder, for example. Show the browser's error in place of the
+                // contents.
                 Err(error) => {
                     let reason = error.unchecked_into::<js_sys::Error>().message();
                     editor.append(&format!("# {}: {reason}\n", file.name()).into());

@@ -1,14 +1,15 @@
-//! The lines on which an answer rests, marked behind a text.
+//! Highlights the lines that support a diagnosis, behind the text.
 
 use tsunagu_diagnose::LocalizedAnswer;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How high a line is, and the room above the first, in pixels; `why.css` says both to the text.
+/// The line height and, below, the padding above the first line, in pixels. Both must match
+/// `why.css`.
 pub(super) const LINE: i32 = 20;
 pub(super) const PADDING: i32 = 12;
 
-/// Of each cause, counted from 0, first and last lines, counted from 1.
+/// The highlighted ranges: a zero-based cause index, and one-based first and last lines.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Marks(Vec<(usize, i32, i32)>);
 
@@ -20,7 +21,8 @@ impl Marks {
         Marks(all.collect())
     }
 
-    /// Those in so many lines, and those behind, counted anew.
+    /// Splits the ranges into those within the first `lines` lines and the rest, which are
+    /// renumbered from 1.
     pub(super) fn split(&self, lines: i32) -> (Marks, Marks) {
         let (before, behind): (Vec<_>, Vec<_>) = self.0.iter().partition(|mark| mark.1 <= lines);
         let behind = behind.into_iter().map(|(cause, first, last)| (cause, first - lines, last - lines));
@@ -31,7 +33,7 @@ impl Marks {
         self.0.iter().rfind(|(_, first, last)| (first..=last).contains(&&line)).map(|mark| mark.0)
     }
 
-    /// For a text that is scrolled by so many pixels.
+    /// Renders the highlights for text that is scrolled by `scroll_top` pixels.
     pub(super) fn draw(&self, pointed: Option<usize>, scrolled: i32) -> Html {
         let band = |&(cause, first, last): &(usize, i32, i32)| {
             let y = PADDING + (first - 1) * LINE - scrolled;
@@ -47,7 +49,8 @@ impl Marks {
     }
 }
 
-/// How far an element is scrolled, and its `onscroll`. The lines of a cause come into sight when it is pointed at.
+/// Returns the scroll offset of an element and its `onscroll` handler. Highlighting a cause scrolls
+/// its lines into view.
 #[hook]
 pub(super) fn use_scroll(node: NodeRef, marks: Marks, pointed: Option<usize>) -> (i32, Callback<Event>) {
     let top = use_state_eq(|| 0);

@@ -1,4 +1,5 @@
-//! A link to an answer: it holds a reduced situation, from which that answer comes again.
+//! Shareable links to a diagnosis. A link contains a reduced state that reproduces the same
+//! diagnosis.
 
 use super::answer::CopyButton;
 use super::input::Input;
@@ -15,12 +16,13 @@ use web_sys::UrlSearchParams;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The name in the address behind `#`.
+/// The parameter of the URL fragment that holds the text.
 const NAME: &str = "why";
-/// The name of the check. Without one, half a link would be read as another situation.
+/// The parameter that holds the checksum. Without it, a truncated link would be read as a different
+/// state.
 const CHECK: &str = "check";
 
-/// The address of a page where this text stands in the field.
+/// Returns the URL of the page with `text` in the input.
 fn to(text: &str) -> Option<String> {
     let pairs = UrlSearchParams::new().ok()?;
     pairs.append(NAME, text);
@@ -28,24 +30,24 @@ fn to(text: &str) -> Option<String> {
     Some(clipboard::link_to(&String::from(pairs.to_string())))
 }
 
-/// The text in what stands behind `#`; `None`: the link was cut off or changed.
+/// Extracts the text from a URL fragment. Returns `None` if the link is truncated or corrupted.
 pub(crate) fn linked(fragment: &str) -> Option<String> {
     let pairs = UrlSearchParams::new_with_str(fragment).ok()?;
     pairs.get(NAME).filter(|text| pairs.get(CHECK) == Some(permalink::checksum(text)))
 }
 
-/// What [`Share`] is given.
+/// Properties for [`Share`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ShareProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// The paste.
+    /// The reader's input.
     pub(super) input: Rc<Input>,
-    /// Which of its answers.
+    /// The index of the diagnosis to share.
     pub(super) shown: usize,
 }
 
-/// Makes the link, and shows all that it holds before it is copied.
+/// Builds the link, and shows its full contents before it is copied.
 #[component]
 pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
     let lang = *lang;
@@ -54,7 +56,8 @@ pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
     use_effect_with(open.then(|| (input.clone(), Question::Link { shown: *shown, replace: *replace })), {
         let held = held.setter();
         move |wanted| {
-            // A link with the real names must not be there to copy after the box was ticked.
+            // Clear the old link, so that one with real names cannot be copied after the box is
+            // checked.
             held.set(None);
             let stale = Rc::new(Cell::new(false));
             if let Some((input, question)) = wanted.clone() {

@@ -1,4 +1,4 @@
-//! An answer as Markdown, for a ticket or a chat.
+//! Formats a diagnosis as Markdown, for a ticket or a chat.
 
 use std::fmt::Write;
 use tsunagu_diagnose::{LocalizedAnswer, LocalizedAsk};
@@ -7,7 +7,7 @@ use tsunagu_words::why::{Label, within};
 
 pub(super) fn markdown(answer: &LocalizedAnswer, ask: &[LocalizedAsk], lang: Lang) -> String {
     let mut text = format!("**{}** {}\n\n", answer.sentence, answer.outlook);
-    // Writing into a string does not fail.
+    // Writing to a `String` cannot fail.
     for (at, because) in answer.because.iter().enumerate() {
         let _ = writeln!(text, "{}. {}", at + 1, because.sentence);
     }
@@ -40,7 +40,7 @@ mod tests {
     #[test]
     fn tickets_and_quoted_lines_contain_no_credentials() {
         let paste = "MountVolume.SetUp failed for volume \"v\" : mount -o user=bob,password=hunter2 failed\n";
-        let reply = respond(r#"{"Answer":{"lang":"en","shown":0}}"#, paste).expect("a reply");
+        let reply = respond(r#"{"Answer":{"lang":"en","shown":0}}"#, paste).expect("the worker should respond");
         let Judged { answers, quotes, .. } = serde_json::from_str(&reply).expect("JSON");
         for text in [markdown(&answers.answers[0], &answers.ask, Lang::En), quotes.concat().concat()] {
             assert!(text.contains("password=[REDACTED]") && !text.contains("hunter2"), "{text}");

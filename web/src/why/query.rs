@@ -1,34 +1,34 @@
-//! Reading a paste and answering, in a worker of its own: a long one must not stop the typing.
+//! Parses and diagnoses the input in a web worker, so that a long input does not block typing.
 
 use super::quorum::quorum_link;
 use serde::{Deserialize, Serialize};
 use tsunagu_diagnose::{Answers, LocalizedAnswer, Names, Pictures};
 use tsunagu_words::Lang;
 
-/// How many lines of a cause are quoted, and how many letters of each.
+/// The maximum number of lines quoted per cause, and of characters per line.
 const QUOTED: (usize, usize) = (3, 400);
 
-/// What the worker is asked of a text. `shown` counts its answers from 0.
+/// A request to the worker about a text. `shown` is the zero-based index of a diagnosis.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) enum Question {
-    /// For a [`Judged`] in the language with this tag.
+    /// Requests an [`Analysis`] in the language with this tag.
     Answer { lang: String, shown: usize },
-    /// For what a link holds, if there can be one.
+    /// Requests the contents of a shareable link, if one can be made.
     Link { shown: usize, replace: bool },
 }
 
-/// What came of a paste.
+/// The result of analyzing the input.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct Judged {
     pub(super) answers: Answers,
-    /// Whether anything in it was understood.
+    /// Whether any of the input was recognized.
     pub(super) understood: bool,
-    /// The answer that the rest is about.
+    /// The index of the diagnosis that the remaining fields refer to.
     pub(super) shown: usize,
     pub(super) pictures: Option<Pictures>,
-    /// Members of etcd, as a permalink code of the lesson `quorum`.
+    /// The etcd members, as a permalink code for the `quorum` lesson.
     pub(super) quorum: Option<String>,
-    /// For each cause, the lines that it rests on.
+    /// The input lines that support each cause.
     pub(super) quotes: Vec<Vec<String>>,
 }
 
@@ -38,7 +38,7 @@ impl Judged {
     }
 }
 
-/// Replies in JSON to a question in JSON about a text.
+/// Handles a JSON request about `text` and returns the JSON response.
 #[must_use]
 pub fn respond(question: &str, text: &str) -> Option<String> {
     let seen = tsunagu_kubectl::read(text);

@@ -1,4 +1,4 @@
-//! The members of etcd in a paste, as a state of the lesson `quorum`.
+//! Converts the etcd members in the input into a state of the `quorum` lesson.
 
 use tsunagu_diagnose::{Cause, Ends, LocalizedAnswer};
 use tsunagu_kubectl::Situation;
@@ -9,9 +9,9 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::time::Millis;
 
-/// The permalink code of the reader's members, each on a machine of its own, with those lost that do not
-/// answer. Of a member list alone all run that were ever started. `None` where the members that were
-/// seen do not lead to the answer.
+/// Returns the permalink code for the user's etcd cluster, with each member on its own host and the
+/// unreachable ones failed. If there is only a member list, every started member is assumed to be
+/// running. Returns `None` if the members in the input do not reproduce the diagnostic.
 pub(super) fn quorum_link(seen: &Situation, answer: &LocalizedAnswer) -> Option<String> {
     let etcd = &seen.etcd;
     let count = etcd.members.len().max(etcd.endpoints.len());
@@ -28,7 +28,7 @@ pub(super) fn quorum_link(seen: &Situation, answer: &LocalizedAnswer) -> Option<
         members.push(member(at, name, one.learner));
         lost = if one.up { lost } else { lost.with(host(at)) };
     }
-    // One that was never started has no endpoint.
+    // An unstarted member has no endpoint.
     for one in etcd
         .members
         .iter()
@@ -44,7 +44,7 @@ pub(super) fn quorum_link(seen: &Situation, answer: &LocalizedAnswer) -> Option<
     }
     let mut domains: Vec<_> =
         members.iter().map(|one| Domain { name: one.name.clone(), kind: Kind::Host }).collect();
-    // Where a majority answers, whoever knows of no leader does not reach the others.
+    // If a majority responds, a member without a leader must be partitioned from the others.
     let up = etcd.endpoints.iter().filter(|one| one.up && !one.learner).count();
     let enough = up >= quorum::quorum(members.iter().filter(|one| one.role == quorum::Role::Voter).count());
     let apart = |at: usize| enough && etcd.endpoints.get(at).is_some_and(|one| one.leaderless);
@@ -95,6 +95,6 @@ mod tests {
         let alone = row("a", false, "etcdserver: no leader");
         assert_eq!(votes(&(down("b") + &down("c") + &alone)), Some((1, 3)));
         assert_eq!(votes(&(row("b", true, "") + &row("c", false, "") + &alone)), Some((2, 3)));
-        assert_eq!(votes(&alone), None, "how many there are was not seen");
+        assert_eq!(votes(&alone), None, "the member count is unknown");
     }
 }

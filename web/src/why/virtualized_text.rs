@@ -1,5 +1,7 @@
-//! A browser lays out all of a text field at each key. So a long text is many short fields, one below the other,
-//! of which only those near the window exist.
+//! A virtualized editor for long text.
+//!
+//! A browser lays out an entire text area on every keystroke. Long text is therefore split into a
+//! stack of short text areas, and only those near the viewport are rendered.
 
 use super::highlights::{LINE, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Input, lines};
@@ -10,29 +12,29 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// How far from the window's top chunks exist, in pixels.
+/// The distance from the top of the viewport within which chunks are rendered, in pixels.
 const NEAR: i32 = 600;
-/// Of a longer chunk, which is one endless line, only the beginning is shown, and cannot be changed.
+/// A chunk longer than this, which means one very long line, is shown truncated and read-only.
 const SHOWN: u32 = 20_000;
 
-/// What a [`LongText`] is given.
+/// Properties for [`LongText`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct LongTextProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// Whose chunks are shown.
+    /// The input whose chunks are shown.
     pub(super) input: Rc<Input>,
-    /// The lines on which an answer rests.
+    /// The lines that support the diagnosis.
     pub(super) marks: Marks,
-    /// The cause that is pointed at.
+    /// The index of the highlighted cause.
     pub(super) pointed: Option<usize>,
-    /// Hears at which line the cursor or the pointer is.
+    /// Called with the line under the cursor or pointer.
     pub(super) online: Callback<i32>,
-    /// Hears which chunk was changed, and to what.
+    /// Called with the index and new contents of an edited chunk.
     pub(super) onedit: Callback<(usize, Chunk)>,
 }
 
-/// Scrolls and takes keys as quickly at any length.
+/// An editor that scrolls and responds to typing equally fast at any length.
 #[component]
 pub(super) fn LongText(
     LongTextProps { lang, input, marks, pointed, online, onedit }: &LongTextProps,
@@ -60,7 +62,7 @@ pub(super) fn LongText(
 struct ChunkFieldProps {
     lang: Lang,
     at: usize,
-    /// How many lines stand above it.
+    /// The number of lines above this chunk.
     before: i32,
     chunk: Chunk,
     online: Callback<i32>,
@@ -76,7 +78,7 @@ fn ChunkField(props: &ChunkFieldProps) -> Html {
     let line = |area: &HtmlTextAreaElement| {
         lines(&JsString::from(area.value()).slice(0, area.selection_start().ok().flatten().unwrap_or(0)))
     };
-    // The arrow keys go on into the next.
+    // The arrow keys move between chunks.
     let onkeydown = move |event: KeyboardEvent| {
         let area = area(&event);
         let (next, cursor) = match event.key().as_str() {

@@ -1,8 +1,9 @@
-//! The page's side of the worker, and why nothing that is pasted can leave.
+//! The page's side of the worker, which guarantees that pasted text cannot leave the browser.
 //!
-//! All that the worker needs is fetched first. Then the document gets a content policy that allows no request,
-//! not even to its own server. Only then is the worker made, from a blob: one from an address would not inherit
-//! the policy. (Which is why this is not `yew-agent`: its workers fetch their own module.)
+//! Everything that the worker needs is fetched first. The document then gets a Content Security
+//! Policy that blocks all requests, even to its own origin. Only then is the worker created, from a
+//! blob, because a worker loaded from a URL would not inherit the policy. This rules out
+//! `yew-agent`, whose workers fetch their own module.
 
 use super::examples::EXAMPLES;
 use super::input::{Input, after_paint};
@@ -25,13 +26,14 @@ thread_local! {
     static WORKER: Promise = future_to_promise(spawn());
 }
 
-/// Fetches the worker's files, so that the field works when the network has gone.
+/// Fetches the worker's files, so that the input keeps working offline.
 pub(crate) fn preload() {
-    // A failure is told when somebody pastes.
+    // A failure is reported when the reader pastes something.
     spawn_local(async { drop(JsFuture::from(FILES.with(Promise::clone)).await) });
 }
 
-/// Has an example answered, so that the first paste does not wait for the browser's compiler.
+/// Warms up the worker with an example, so that the first paste does not wait for WebAssembly
+/// compilation.
 pub(super) fn start() {
     spawn_local(async {
         let input = Input { chunks: Vec::new(), typed: EXAMPLES[0].1.into() };
@@ -39,7 +41,8 @@ pub(super) fn start() {
     });
 }
 
-/// `None`: the worker could not be loaded, or could not read so much.
+/// Sends a request to the worker. Returns `None` if the worker failed to load or the input was too
+/// large for it.
 pub(super) async fn ask<T: DeserializeOwned>(input: &Input, question: &Question) -> Option<T> {
     let worker: Worker = JsFuture::from(WORKER.with(Promise::clone)).await.ok()?.unchecked_into();
     if !input.chunks.is_empty() {
@@ -57,7 +60,8 @@ pub(super) async fn ask<T: DeserializeOwned>(input: &Input, question: &Question)
 
 fn fetch(name: &'static str) -> Promise {
     future_to_promise(async move {
-        // Its name has no hash, and it must be of the same build as the page.
+        // The file name has no hash, so revalidate it: it must come from the same build as the
+        // page.
         let fresh = RequestInit::new();
         fresh.set_cache(RequestCache::NoCache);
         let response: Response =

@@ -1,10 +1,10 @@
-//! Links to what is shown, and the reader's clipboard.
+//! Permalink URLs and clipboard access.
 
 use gloo::utils::window;
 use js_sys::Reflect;
 use wasm_bindgen_futures::JsFuture;
 
-/// The address of this page with a permalink code behind it: whoever follows it finds the lesson as it is now.
+/// Returns the URL of this page with a permalink code as its fragment.
 #[must_use]
 pub fn link_to(code: &str) -> String {
     let address = window().location().href().unwrap_or_default();
@@ -12,7 +12,8 @@ pub fn link_to(code: &str) -> String {
     format!("{page}#{code}")
 }
 
-/// Whether a text is on the clipboard now. A frame may have none, and a page without TLS has none.
+/// Copies `text` to the clipboard and returns whether that succeeded. The clipboard may be
+/// unavailable in a frame, and always is without TLS.
 pub async fn write(text: &str) -> bool {
     let navigator = window().navigator();
     if Reflect::get(&navigator, &"clipboard".into()).map_or(true, |clipboard| clipboard.is_undefined()) {

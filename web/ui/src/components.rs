@@ -1,4 +1,4 @@
-//! What several lessons draw with: each component has one job, and none knows a rule.
+//! Components shared by the lessons. Each has a single purpose, and none contains simulation rules.
 
 mod brand;
 mod button;

@@ -10,7 +10,7 @@ use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 use yew::prelude::*;
 
-/// The sign for how a wait ends.
+/// Returns the icon for how a wait resolves.
 #[must_use]
 pub fn shape(ends: Ends) -> Shape {
     match ends {
@@ -21,7 +21,7 @@ pub fn shape(ends: Ends) -> Shape {
     }
 }
 
-/// What waits for what, and whether that ends.
+/// Renders the headline: what is waiting for what, and whether it will recover.
 pub fn headline(answer: &LocalizedAnswer) -> Html {
     html! {
         <h2 data-role="verdict">
@@ -31,7 +31,7 @@ pub fn headline(answer: &LocalizedAnswer) -> Html {
     }
 }
 
-/// What to do for a way out, what it risks, and how long it takes.
+/// Renders a fix with its risk, commands and expected duration.
 pub fn instructions(way: &LocalizedRemedy, lang: Lang) -> Html {
     html! {
         <>
@@ -47,7 +47,7 @@ pub fn instructions(way: &LocalizedRemedy, lang: Lang) -> Html {
     }
 }
 
-/// As `tsunagu why --json` has it.
+/// Returns the name of a value as it appears in `tsunagu why --json`.
 pub fn slug(value: impl serde::Serialize) -> String {
     serde_json::to_string(&value).unwrap_or_default().replace('"', "")
 }

@@ -1,4 +1,5 @@
-//! Nodes with their disks docked. Those in trouble are drawn; of many, the healthy ones are counts.
+//! The nodes with their attached disks. Unhealthy nodes are drawn in full; in a large cluster,
+//! healthy ones are shown as counts.
 
 use crate::page::{View, ViewProps};
 use crate::route::Trial;
@@ -9,11 +10,12 @@ use tsunagu_words::watch::{self as words, Label};
 use tsunagu_words::{Lang, why};
 use yew::prelude::*;
 
-/// Up to how many nodes all are drawn; how many of more; and how many disks on one that is not open.
+/// The largest cluster in which every node is drawn. The next two constants limit the nodes drawn
+/// in a larger cluster, and the disks shown on a collapsed node.
 const DRAWN: usize = 6;
 const DRAWN_OF_MANY: usize = 3;
 const DOCKED: usize = 4;
-/// How many pods of a trial are listed.
+/// The maximum number of pods listed in a what-if result.
 const LISTED: usize = 12;
 
 #[component]
@@ -48,7 +50,7 @@ fn counts<'n>(nodes: impl ExactSizeIterator<Item = &'n NodeOverview>, lang: Lang
     words::counts(nodes.len(), nodes.map(docked).sum(), lang)
 }
 
-/// Each node as a tile with the number of its disks.
+/// Renders a zone with one tile per node, showing its number of disks.
 fn zone(view: &View, name: &str, nodes: &[&NodeOverview]) -> Html {
     let tile = |node: &&NodeOverview| {
         let href = view.route.with(|to| (to.node, to.what_if) = (Some(node.name.clone()), None));

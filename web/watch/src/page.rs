@@ -1,4 +1,4 @@
-//! The whole page: what waits, then the time line, then the nodes.
+//! The page layout: the waiting objects, the timeline and the nodes.
 
 use crate::nodes::Nodes;
 use crate::route::Route;
@@ -13,12 +13,12 @@ use tsunagu_words::watch::{self as words, Label};
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
-/// All that one rendering shows.
+/// The data for one render of the page.
 pub(crate) struct View {
     pub(crate) lang: Lang,
     pub(crate) route: Route,
     pub(crate) status: Status,
-    /// The moment that the route asks for.
+    /// The snapshot at the time that the route selects.
     pub(crate) snapshot: Arc<Snapshot>,
     pub(crate) source: Source,
     pub(crate) span: (Time, Time),
@@ -35,7 +35,7 @@ impl View {
         View { lang: session.lang, route, status, snapshot, source, span, transitions }
     }
 
-    /// Whether it is the present, and time passes in it.
+    /// Returns whether the page shows the present state of a connected cluster.
     pub(crate) fn live(&self) -> bool {
         self.route.follows() && self.status.connection == Connection::Live
     }

@@ -1,4 +1,4 @@
-//! Going back in time.
+//! The time slider and history, for viewing past states.
 
 use crate::page::ViewProps;
 use crate::route::Route;
@@ -9,10 +9,10 @@ use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::watch::Label;
 use yew::prelude::*;
 
-/// How many transitions are listed.
+/// The maximum number of transitions listed.
 const LISTED: usize = 10;
 
-/// The time of day on this machine.
+/// Formats a timestamp as the local time of day.
 #[must_use]
 pub fn clock(at: Time) -> String {
     ZonedDateTime::new(Timestamp::from_millisecond(at).unwrap_or_default(), TimeZone::system())
@@ -20,7 +20,7 @@ pub fn clock(at: Time) -> String {
         .to_string()
 }
 
-/// From the first moment to the last, with a mark where something began to wait.
+/// A slider over the whole recording, with a marker wherever an object started waiting.
 #[component]
 pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
     let (lang, (from, to), at) = (view.lang, view.span, view.snapshot.at);
@@ -57,7 +57,8 @@ pub(crate) fn Slider(ViewProps { view }: &ViewProps) -> Html {
     }
 }
 
-/// What began and ceased to wait, the latest first. From the past one sees what is near it.
+/// Lists when objects started and stopped waiting, newest first. When viewing the past, it shows
+/// the transitions around that time.
 #[component]
 pub(crate) fn History(ViewProps { view }: &ViewProps) -> Html {
     let lang = view.lang;

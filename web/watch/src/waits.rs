@@ -1,4 +1,4 @@
-//! What waits: a list, and beside it the whole answer about one.
+//! The list of waiting objects, next to the full diagnosis of the selected one.
 
 use crate::page::{View, ViewProps};
 use tsunagu_diagnose::{Ends, LocalizedAnswer, LocalizedRemedy, Pictures};
@@ -8,7 +8,7 @@ use tsunagu_words::watch::{self as words, Label};
 use tsunagu_words::{Lang, why};
 use yew::prelude::*;
 
-/// How many are listed at a time.
+/// The number of objects listed per page.
 const LISTED: usize = 8;
 
 fn id(answer: &LocalizedAnswer) -> String {
@@ -46,7 +46,7 @@ pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
     }
 }
 
-/// The time until a wait ends at the latest. `watch.js` counts it down.
+/// Renders the maximum time until a wait resolves. `watch.js` counts it down.
 fn countdown(answer: &LocalizedAnswer, lang: Lang) -> Html {
     let (value, label) = match (answer.ends, answer.within) {
         (Ends::Never, _) => ("∞".into(), Label::Never),

@@ -1,7 +1,8 @@
-//! `why`, `what-if` and `watch` on a real control plane: `cargo xtask test cluster`.
+//! Tests `why`, `what-if` and `watch` on a real control plane. Run with `cargo xtask test cluster`.
 //!
-//! All tests share one cluster. Each has a namespace, and a zone of that name with two nodes.
-// Whatever goes wrong here is a failed test.
+//! All tests share one cluster. Each has its own namespace, and a zone of the same name with two
+//! nodes.
+// Any error should fail the test, so helpers may unwrap.
 #![allow(clippy::unwrap_used)]
 
 #[allow(dead_code)]
@@ -22,7 +23,7 @@ static LAB: LazyLock<Lab> = LazyLock::new(|| Lab::start(&Programs::find().unwrap
 
 const ZONE: &str = "topology.kubernetes.io/zone";
 
-/// A namespace, with the nodes `a` and `b`.
+/// The namespace of one test and its nodes `a` and `b`.
 struct Site {
     name: String,
     a: String,
@@ -63,7 +64,8 @@ impl Site {
         self.apply("v1", "PersistentVolumeClaim", name, merged(claim_spec(), more));
     }
 
-    /// Its pods leave a silent node after 5 s, so that no test waits for five minutes.
+    /// Builds a pod spec that tolerates an unreachable node for only 5 seconds, so that no test
+    /// waits five minutes.
     fn pod_spec(&self, claim: Option<&str>, more: Value) -> Value {
         let volumes = Vec::from_iter(
             claim.map(|claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}})),
@@ -81,7 +83,8 @@ impl Site {
         self.apply("v1", "Pod", name, self.pod_spec(Some(claim), more));
     }
 
-    /// One pod a node, with a claim of the workload's name; returns when the first runs.
+    /// Creates a workload with at most one pod per node and a PVC named after it, and waits until
+    /// its first pod is ready.
     fn workload(&self, kind: &str, name: &str, claim: Value, pod: Value) {
         let selector = json!({"matchLabels": {"app": name}});
         let apart = json!([{"topologyKey": "kubernetes.io/hostname", "labelSelector": selector}]);
@@ -103,7 +106,7 @@ impl Site {
         self.wait_for(&format!("get {kind} {name}"), "1/1");
     }
 
-    /// What is made meanwhile runs on `a`.
+    /// Runs `create` with `b` cordoned, so that new pods are scheduled on `a`.
     fn on_a(&self, make: impl FnOnce()) {
         self.kubectl(&format!("cordon {}", self.b));
         make();
@@ -138,7 +141,7 @@ fn merged(mut base: Value, more: Value) -> Value {
     base
 }
 
-/// Tries until it works, for far longer than a busy machine needs.
+/// Retries `attempt` until it succeeds, for much longer than even a busy machine needs.
 fn eventually<T>(mut attempt: impl FnMut() -> Result<T, String>) -> T {
     let began = Instant::now();
     loop {

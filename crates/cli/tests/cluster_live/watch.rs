@@ -1,4 +1,4 @@
-//! `watch` through a connection that breaks.
+//! Tests `watch` over a connection that gets interrupted.
 
 use crate::{LAB, Site, eventually, support};
 use serde_json::Value::Null;
@@ -8,7 +8,7 @@ use std::process::{Child, Command};
 use std::sync::{Arc, Mutex};
 use std::{io, thread};
 
-/// The connections of a relay; `None` while it lets none through.
+/// The open connections of the proxy, or `None` while it drops all connections.
 type Wires = Arc<Mutex<Option<Vec<TcpStream>>>>;
 
 fn relay(to: String) -> (String, Wires) {
@@ -31,7 +31,7 @@ fn relay(to: String) -> (String, Wires) {
     made
 }
 
-/// Does not outlive a test that fails.
+/// Kills the child process on drop, so that it does not outlive a failed test.
 struct Running(Child);
 
 impl Drop for Running {

@@ -1,4 +1,5 @@
-//! Each verb is asked, and then done. With `--nocapture` the rows of the table in `docs/watch.md` are printed.
+//! Predicts each action with `what-if` and then performs it. With `--nocapture`, prints the rows of
+//! the table in `docs/watch.md`.
 
 use crate::{LAB, Site, eventually, on, shared, support};
 use serde_json::Value::Null;
@@ -7,16 +8,16 @@ use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 use tsunagu_lab::Power;
 
-/// How long what is said never to run is watched, after all else has settled.
+/// How long a pod that is predicted never to run is observed after everything else has settled.
 const WATCHED: Duration = Duration::from_secs(25);
 
-/// `web` of `web-0` and of `web-5d7f-x2x`.
+/// Returns the app of a pod name: `web` for both `web-0` and `web-5d7f-x2x`.
 fn app(pod: &Value) -> String {
     pod.as_str().unwrap().split('-').next().unwrap().into()
 }
 
 impl Site {
-    /// The apps of the pods that are Ready, by uid.
+    /// Returns the app of each Ready pod, by UID.
     fn ready(&self) -> BTreeMap<String, String> {
         let pods: Value = serde_json::from_str(&self.kubectl("get pods -o json")).unwrap();
         let ready = |pod: &&Value| {
@@ -28,7 +29,8 @@ impl Site {
         pods.map(|pod| (pod["metadata"]["uid"].to_string(), app(&pod["metadata"]["name"]))).collect()
     }
 
-    /// What it says is `expected`, and is what happens: to the pods that it names, and to no others.
+    /// Asserts that the prediction equals `expected`, that it comes true for the pods it names, and
+    /// that no other pod is affected.
     fn compare(&self, verb: &str, expected: &[&str], act: impl FnOnce()) {
         let (said, output) = self.tsunagu(LAB.kubeconfig(), &format!("what-if {verb}"));
         let pods = said["pods"].as_array().unwrap();

@@ -1,4 +1,5 @@
-//! Each kind of situation is set up, and asked about as admin and with the rights of one namespace.
+//! Sets up each kind of problem and diagnoses it both as an admin and with the permissions of a
+//! single namespace.
 
 use crate::{LAB, Site, eventually, merged, on, shared, support};
 use serde_json::Value::Null;
@@ -6,7 +7,8 @@ use serde_json::{Value, json};
 use tsunagu_lab::{Call, Power};
 
 impl Site {
-    /// Of an object, or of the first that waits. `expected`: how it ends, and the cause.
+    /// Diagnoses `object`, or the first stuck object if it is empty. `expected` is the resolution
+    /// followed by the cause.
     fn expect(&self, object: &str, expected: &str) {
         let short = |all: &Value| {
             ["ends", "cause"].map(|key| all["answers"][0][key].as_str().unwrap_or("none")).join(" ")
@@ -20,7 +22,8 @@ impl Site {
                 Err(format!("{line}: expected {expected}, got {all:#}"))
             }
         });
-        // Who sees less may know less, and is then told what to ask for; never something else.
+        // With fewer permissions the result may be unknown, with a suggested next step, but it must
+        // never be different.
         let (all, output) = self.tsunagu(&developer, &line);
         let ends = &all["answers"][0]["ends"];
         assert!(
@@ -33,7 +36,7 @@ impl Site {
         println!("{}: {line}: {expected}; in the namespace: {}", self.name, short(&all));
     }
 
-    /// A pod with a claim of its name.
+    /// Creates a pod and a PVC with the same name.
     fn both(&self, name: &str, claim: Value, pod: Value) {
         self.claim(name, claim);
         self.pod(name, name, pod);
@@ -57,10 +60,10 @@ fn a_disk_that_another_pod_has() {
     site.kubectl("set image deployment/web app=app:2");
     site.event("Multi-Attach");
     site.expect("", "never held-by-running-pod");
-    // As an hour later.
+    // Simulate the expiry of events after an hour.
     site.kubectl("delete events --all");
     site.expect("", "never held-by-running-pod");
-    // Its way out works as it is printed.
+    // The suggested fix must work exactly as printed.
     let (all, _) = site.tsunagu(LAB.kubeconfig(), "why");
     let command = all["answers"][0]["ways"][1]["commands"][0].as_str().unwrap();
     LAB.kubectl(&command.replace("kubectl ", "").replace('\'', "")).unwrap();

@@ -1,10 +1,10 @@
-//! Runs the program as a shell does, from the root of the workspace.
+//! Runs the binary as a shell would, from the workspace root.
 
 use std::io::Write;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
-/// The program with nothing around it that could change what it says.
+/// Returns a command for the binary, without the environment variables that affect its output.
 pub(crate) fn program(words: &[&str]) -> Command {
     let mut program = Command::new(env!("CARGO_BIN_EXE_tsunagu"));
     program.args(words).current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
@@ -17,15 +17,15 @@ pub(crate) fn program(words: &[&str]) -> Command {
 /// Runs the command with `input` on standard input.
 pub(crate) fn fed(program: &mut Command, input: &str) -> Output {
     let piped = program.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = piped.spawn().expect("the program starts");
-    let mut stdin = child.stdin.take().expect("a pipe");
-    stdin.write_all(input.as_bytes()).expect("the program reads");
+    let mut child = piped.spawn().expect("the binary starts");
+    let mut stdin = child.stdin.take().expect("stdin is piped");
+    stdin.write_all(input.as_bytes()).expect("the binary reads its input");
     drop(stdin);
-    child.wait_with_output().expect("the program ends")
+    child.wait_with_output().expect("the binary exits")
 }
 
 pub(crate) fn code(output: &Output) -> i32 {
-    output.status.code().expect("it ended by itself")
+    output.status.code().expect("the binary was not killed by a signal")
 }
 
 pub(crate) fn out(output: &Output) -> &str {

@@ -56,7 +56,8 @@ pub(crate) struct VolumeRef {
     pub(crate) claim: ObjectRef,
 }
 
-/// A change to a pod or pod template. Each also clears `nodeName`, so that the scheduler places the pod.
+/// A change to a pod or pod template. Each also clears `nodeName`, so that the pod goes through the
+/// scheduler.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum PodEdit {
     Reschedule,
@@ -99,8 +100,9 @@ impl Manifest {
 pub(crate) enum Action {
     /// Sets the reclaim policy to `Retain`.
     RetainVolume(VolumeRef),
-    /// Removes the UID from `claimRef`, which reserves the PV for the next PVC of the same name. Doing so
-    /// before the old PVC is gone leaves no moment in which its successor could get an empty volume.
+    /// Removes the UID from `claimRef`, which reserves the PV for the next PVC of the same name.
+    /// Doing so before the old PVC is gone leaves no window in which its successor could get an
+    /// empty volume.
     ReserveVolume(VolumeRef),
     /// Points the `claimRef` of a Released PV at a Pending PVC.
     AssignReleased(VolumeRef),
@@ -109,7 +111,7 @@ pub(crate) enum Action {
     SetDefaultClass(String),
     /// Aborts the fix if a PVC has been bound since the input was captured.
     CheckPending(ObjectRef),
-    /// Aborts the fix if a PVC is bound to another PV than the one that was retained.
+    /// Aborts the fix if a PVC is bound to a PV other than the one that was retained.
     CheckBound(VolumeRef),
     /// Writes a manifest to a file in the current directory.
     Save(Manifest),
@@ -129,7 +131,7 @@ pub(crate) enum Action {
         node: String,
         key: String,
     },
-    /// Human work, for which later commands can wait.
+    /// A manual step that later commands can wait for.
     RestartNode(String),
     Scale(WorkloadRef, u32),
     /// Sets `persistentVolumeClaimRetentionPolicy.whenScaled` to `Retain`.
@@ -148,11 +150,11 @@ pub(crate) enum Action {
         index: usize,
         class: String,
     },
-    /// Human work: writes the manifest of a PVC that does not exist.
+    /// A manual step that writes the manifest of a missing PVC.
     CreateMissingClaim(ObjectRef),
     /// A step for which the input shows too little to print a command.
     ByHand(Box<Action>),
-    /// Human work, such as adding a node, with its assumed effect.
+    /// A manual step, such as adding a node, with its assumed effect.
     Manual(Box<Command>),
 }
 
@@ -165,7 +167,7 @@ impl Action {
         Action::ByHand(self.into())
     }
 
-    /// The step itself, whoever performs it.
+    /// Returns the underlying step, whether it is run by a command or manually.
     pub(crate) fn inner(&self) -> &Action {
         if let Action::ByHand(action) = self { action.inner() } else { self }
     }
@@ -182,7 +184,7 @@ impl Action {
         )
     }
 
-    /// The workload whose pods this step replaces through a rollout.
+    /// Returns the workload whose pods this step replaces through a rollout.
     pub(crate) fn rolls_out(&self) -> Option<&ObjectRef> {
         match self {
             Action::EditTemplate(workload, _)
@@ -192,7 +194,7 @@ impl Action {
         }
     }
 
-    /// The workload that this step changes.
+    /// Returns the workload that this step changes.
     pub(crate) fn workload(&self) -> Option<&ObjectRef> {
         match self {
             Action::Scale(workload, _)
@@ -202,7 +204,7 @@ impl Action {
         }
     }
 
-    /// The PVC whose deletion this step waits for.
+    /// Returns the PVC whose deletion this step waits for.
     pub(crate) fn awaited_claim(&self) -> Option<&ObjectRef> {
         match self.inner() {
             Action::DeleteClaim(claim)
@@ -212,7 +214,7 @@ impl Action {
         }
     }
 
-    /// The node on which this step lets Terminating pods finish.
+    /// Returns the node on which this step lets Terminating pods finish.
     pub(crate) fn clears_node(&self) -> Option<&str> {
         match self {
             Action::TaintOutOfService(node) | Action::RestartNode(node) => Some(node),
@@ -220,7 +222,7 @@ impl Action {
         }
     }
 
-    /// Whether this step can end a pod of the input.
+    /// Returns whether this step can terminate a pod of the input.
     pub(crate) fn may_stop(&self, input: &Situation, pod: &Pod) -> bool {
         let is =
             |object: &ObjectRef, name: &str| object.name == name && pod.meta.may_be_in(&object.namespace);
@@ -235,7 +237,7 @@ impl Action {
         }
     }
 
-    /// By how many seconds a real control plane can lag behind the simulation of this step.
+    /// Returns how many seconds a real control plane can lag behind the simulation of this step.
     pub(crate) fn extra_delay(&self) -> u64 {
         match self {
             // The attach/detach controller cannot resolve the volume of a Lost PVC, so it notices that the pod is

@@ -1,4 +1,5 @@
-//! Who uses what in a situation, and the part of it that some pods depend on.
+//! Indexes the references between observed objects, and finds the part of the cluster that some
+//! pods depend on.
 
 use super::workloads::key;
 use std::collections::{HashMap, HashSet};
@@ -9,15 +10,15 @@ use tsunagu_kubectl::observed::{
     WorkloadKey, text,
 };
 
-/// A situation, with its references turned round.
+/// The observed state, with reverse lookups for its references.
 pub(crate) struct Index<'s> {
     pub(crate) seen: &'s Situation,
-    /// By the name of a claim.
+    /// The pods that mount each PVC, by PVC name.
     users: HashMap<&'s str, Vec<&'s Pod>>,
     replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
     /// The PVCs that can be garbage-collected when a pod is deleted, each with those pods.
     pub(crate) owned_claims: Vec<(&'s Claim, Vec<&'s Pod>)>,
-    /// By the name of a volume.
+    /// The VolumeAttachments, by PV name.
     attachments: HashMap<&'s str, Vec<&'s Attachment>>,
     /// The pods that have not terminated, by node.
     pods_on: HashMap<&'s str, Vec<&'s Pod>>,
@@ -25,23 +26,23 @@ pub(crate) struct Index<'s> {
     newest_sets: HashMap<(&'s str, &'s str), &'s Workload>,
     /// How many volumes are attached, by node and driver.
     attached: HashMap<(&'s str, &'s str), u32>,
-    /// When an event last said that a node does not answer.
+    /// When an event last reported each node as NotReady.
     pub(super) lost: HashMap<&'s str, When>,
 }
 
-/// The part of a cluster that is played.
+/// The part of a cluster that is simulated.
 #[derive(Default)]
 pub(crate) struct Slice<'s> {
     pub(crate) pods: Vec<&'s Pod>,
     pub(crate) claims: Vec<&'s Claim>,
     pub(crate) volumes: Vec<&'s Volume>,
     pub(crate) nodes: Vec<&'s Node>,
-    /// One that is to make more pods than it has, which may be none.
+    /// The workload that is being scaled, which may have no pods yet.
     pub(crate) scaled: Option<&'s Workload>,
 }
 
 impl Slice<'_> {
-    /// A predicate that tells whether a pod of the same situation is in the slice.
+    /// Returns a predicate for whether a pod of the same observed state is in the slice.
     pub(crate) fn membership(&self) -> impl Fn(&Pod) -> bool + use<> {
         let pods: HashSet<*const Pod> = self.pods.iter().map(|pod| ptr::from_ref(*pod)).collect();
         move |pod| pods.contains(&ptr::from_ref(pod))
@@ -100,7 +101,7 @@ impl<'s> Index<'s> {
         index
     }
 
-    /// The pods that mount a claim. A namespace that was not seen fits every other.
+    /// Returns the pods that mount a PVC. An unknown namespace matches any namespace.
     pub(crate) fn users<'a>(
         &'a self,
         namespace: &'a str,
@@ -112,7 +113,7 @@ impl<'s> Index<'s> {
         })
     }
 
-    /// The pods on a node that have not terminated.
+    /// Returns the pods on a node that have not terminated.
     pub(crate) fn pods_on(&self, node: &str) -> &[&'s Pod] {
         self.pods_on.get(node).map_or(&[], Vec::as_slice)
     }
@@ -126,12 +127,13 @@ impl<'s> Index<'s> {
         pod.constraints.scheduling.requests.iter().all(|(name, amount)| amount <= free.amount(name))
     }
 
-    /// The ReplicaSet of a Deployment's latest revision. `None` for other kinds.
+    /// Returns the ReplicaSet of a Deployment's latest revision, or `None` for other kinds.
     pub(crate) fn newest_set(&self, (kind, namespace, name): WorkloadKey<'_>) -> Option<&'s Workload> {
         self.newest_sets.get(&(namespace, name)).copied().filter(|_| kind == Kind::Deployment)
     }
 
-    /// The PVCs that a new pod of a workload could mount. Those of a StatefulSet outlive its pods.
+    /// Returns the PVCs that a new pod of a workload could mount. Those of a StatefulSet outlive
+    /// its pods.
     fn claims_for(&self, workload: &'s Workload) -> impl Iterator<Item = (&'s str, &'s str)> + use<'s> {
         let namespace = workload.meta.namespace.as_str();
         let candidates =
@@ -141,7 +143,7 @@ impl<'s> Index<'s> {
         workload.template.claim_names().chain(own).map(move |name| (namespace, name))
     }
 
-    /// How many volumes of a driver a node has.
+    /// Returns how many volumes of a driver are attached to a node.
     pub(crate) fn attached(&self, node: &str, driver: &str) -> u32 {
         self.attached.get(&(node, driver)).copied().unwrap_or(0)
     }
@@ -158,18 +160,18 @@ impl<'s> Index<'s> {
         self.seen.volumes.get("", text(&claim.volume)?)
     }
 
-    /// The pods whose deletion can get a PVC garbage-collected.
+    /// Returns the pods whose deletion can get a PVC garbage-collected.
     pub(crate) fn owning_pods(&self, claim: &Claim) -> &[&'s Pod] {
         self.owned_claims.iter().find(|(owned, _)| ptr::eq(*owned, claim)).map_or(&[], |(_, pods)| pods)
     }
 
-    /// When the last pod that used an attachment was seen to go.
+    /// Returns when the last pod that used a VolumeAttachment was observed to be deleted.
     pub(crate) fn released(&self, one: &Attachment) -> Option<When> {
         self.seen.released.get(&(text(&one.volume)?.into(), text(&one.node)?.into())).copied()
     }
 
-    /// These pods, all that share a claim or a workload with one of them, and so on; their storage;
-    /// every node.
+    /// Returns the slice with these pods, every pod that transitively shares a PVC or a workload
+    /// with them, their storage, and all nodes.
     pub(crate) fn slice(&self, mut wanted: Vec<&'s Pod>, scaled: Option<&'s Workload>) -> Slice<'s> {
         let mut slice = Slice { nodes: self.seen.nodes.iter().collect(), scaled, ..Slice::default() };
         let mut names: Vec<(&str, &str)> = Vec::new();
@@ -195,7 +197,7 @@ impl<'s> Index<'s> {
             let found = names.drain(..).filter_map(|(namespace, name)| self.seen.claims.get(namespace, name));
             for claim in found.filter(|claim| claims.insert(ptr::from_ref(*claim))) {
                 slice.claims.push(claim);
-                // A terminated pod still keeps a deleted PVC from going away.
+                // A terminated pod still blocks the deletion of a PVC.
                 let users = self.users(&claim.meta.namespace, &claim.meta.name);
                 wanted.extend(users.filter(|pod| !pod.finished() || claim.meta.deleted.is_some()));
             }
@@ -220,7 +222,8 @@ impl<'s> Index<'s> {
     }
 }
 
-/// The PVCs that belong to a pod, or to a Job that is deleted after failing, each with that pod or the Job's pods.
+/// Returns the PVCs that belong to a pod, or to a Job that is deleted after failing, each with that
+/// pod or the Job's pods.
 fn owned_claims(seen: &Situation) -> Vec<(&Claim, Vec<&Pod>)> {
     let mut by_job: HashMap<(&str, &str), Vec<&Pod>> = HashMap::new();
     let mut by_ephemeral_claim = HashMap::new();

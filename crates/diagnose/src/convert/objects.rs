@@ -1,4 +1,4 @@
-//! Single objects in the model's words.
+//! Converts individual objects to the model's types.
 
 use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use tsunagu_kubectl::observed::{
@@ -14,16 +14,17 @@ use tsunagu_model::place::{Name, Zone};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
-/// The moment of the paste, long after everything in it.
+/// The model time at which the input was captured, long after everything in it.
 pub(super) const NOW: Millis = Millis::hours(24 * 3650);
-/// For a time that was not seen, and for all that are earlier, in seconds.
+/// The age in seconds that is used for unknown times, and the upper limit for known ones.
 const LONG_AGO: u64 = 30 * 24 * 3600;
 
 pub(super) fn at(when: observed::When) -> Millis {
     NOW - Millis::secs(when.ago.map_or(LONG_AGO, |ago| ago.min(LONG_AGO)))
 }
 
-/// The model takes valid names only: what people have blacked out or cut short gets one that stands for it.
+/// Converts a name, or returns `None` if it is empty. The model accepts only valid names, so a
+/// redacted or truncated one is replaced by its hash.
 pub(crate) fn name(text: &str) -> Option<Name> {
     let hashed = |_| Name::new(&format!("x{:x}", BuildHasherDefault::<DefaultHasher>::new().hash_one(text)));
     Name::new(text).or_else(hashed).ok().filter(|_| !text.is_empty())
@@ -33,7 +34,7 @@ pub(crate) fn namespace(object: &impl Object) -> Option<Name> {
     name(object.meta().namespace_or_default())
 }
 
-/// Provisioners may have names such as `rancher.io/local-path`.
+/// Converts a driver name. Provisioners may have names such as `rancher.io/local-path`.
 pub(super) fn driver_name(text: &str) -> Option<Name> {
     name(&text.to_ascii_lowercase().replace(['/', '_'], "."))
 }
@@ -42,7 +43,8 @@ fn modes(modes: Option<&AccessModes>) -> Modes {
     modes.map_or(AccessMode::ReadWriteOnce.into(), AccessModes::to_model)
 }
 
-/// A reclaim or retention policy. One that the input does not show is assumed to be destructive.
+/// Converts a reclaim or retention policy. One that the input does not show is assumed to be
+/// destructive.
 pub(super) fn policy(policy: Option<&Parsed<Reclaim>>) -> Reclaim {
     if policy == Some(&Parsed::Known(Reclaim::Retain)) { Reclaim::Retain } else { Reclaim::Delete }
 }
@@ -79,8 +81,8 @@ pub(super) fn volume(volume: &observed::Volume, driver: Name) -> Option<Volume> 
     Some(found)
 }
 
-/// Where a volume can be used. A description has lost which conditions belong to which term: those
-/// on one label are taken as alternatives.
+/// Returns the node affinity of a PV. Parsed `describe` output does not say which requirements
+/// belong to which term, so those on the same label are treated as alternatives.
 pub(crate) fn affinity(volume: &observed::Volume) -> Option<Vec<Term>> {
     volume.affinity.clone().or_else(|| {
         let mut expressions: Vec<Requirement> = Vec::new();
@@ -99,7 +101,7 @@ pub(crate) fn affinity(volume: &observed::Volume) -> Option<Vec<Term>> {
     })
 }
 
-/// Whether a volume can be used on a node.
+/// Returns whether a PV is accessible from a node.
 pub(crate) fn reaches(volume: &observed::Volume, node: &observed::Node) -> bool {
     affinity(volume).is_none_or(|terms| terms.iter().any(|term| term.holds(&node.model_labels())))
 }
@@ -155,7 +157,7 @@ pub(super) fn class(class: &observed::Class) -> Option<Class> {
     })
 }
 
-/// `lost`: when an event said that it does not answer.
+/// Converts a node. `not_ready_since` is when an event reported it as NotReady.
 pub(super) fn node(node: &observed::Node, lost: observed::When) -> Option<Node> {
     let name = name(&node.meta.name)?;
     let status = node.status.value()?;
@@ -178,7 +180,7 @@ pub(super) fn node(node: &observed::Node, lost: observed::When) -> Option<Node> 
     Some(found)
 }
 
-/// `answers`: whether its node does.
+/// Converts a pod. `node_ready` is whether its node is Ready.
 pub(super) fn pod(pod: &observed::Pod, spec: PodSpec, answers: bool) -> Option<Pod> {
     let mut found = Pod::pending(spec);
     found.deleted = pod.meta.deleted.as_ref().map(|deleted| at(deleted.value));

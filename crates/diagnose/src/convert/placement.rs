@@ -39,7 +39,7 @@ impl<'a> Neighbourhood<'a> {
 }
 
 impl<'s> Index<'s> {
-    /// The pods of a node for which `simulated` is false, added to the node's existing background.
+    /// Returns the node's background load, extended with its pods for which `simulated` is false.
     pub(crate) fn background(
         &self,
         node: &Node,
@@ -63,7 +63,7 @@ impl<'s> Index<'s> {
         background
     }
 
-    /// The nodes of a slice whose pods and workloads are already in `world`.
+    /// Converts the nodes of a slice whose pods and workloads are already in `world`.
     pub(super) fn nodes(&self, slice: &Slice<'s>, world: &Seen) -> Vec<seen::Node> {
         let templates = world.workloads.iter().map(|workload| &workload.spec.template);
         let specs = world.pods.iter().map(|pod| &pod.spec).chain(templates);
@@ -93,7 +93,7 @@ impl<'s> Index<'s> {
         slice.nodes.iter().filter_map(convert).collect()
     }
 
-    /// The quotas for a `world` that already has its pods and PVCs.
+    /// Converts the quotas for a `world` that already has its pods and PVCs.
     pub(super) fn quotas(&self, world: &Seen) -> Vec<ResourceQuota> {
         let convert = |quota: &tsunagu_kubectl::observed::ResourceQuota| {
             let mut converted = ResourceQuota {
@@ -113,7 +113,7 @@ impl<'s> Index<'s> {
         self.seen.quotas.iter().filter_map(convert).collect()
     }
 
-    /// The spec of an existing pod.
+    /// Converts the spec of an existing pod.
     pub(super) fn spec(&self, pod: &Pod) -> Option<PodSpec> {
         let constraints = &pod.constraints;
         let mut spec = PodSpec {
@@ -130,7 +130,8 @@ impl<'s> Index<'s> {
         Some(spec)
     }
 
-    /// The spec of a pod that has yet to be created. It cannot start on a node that lacks one of `drivers`.
+    /// Converts the spec of a pod that has yet to be created. It cannot start on a node that lacks
+    /// one of `drivers`.
     pub(super) fn template(&self, pod: &Pod, drivers: &[&str]) -> Option<PodSpec> {
         let mut spec = PodSpec { node_name: pod.on().and_then(name), ..self.spec(pod)? };
         self.exclude_nodes(&mut spec, |node| drivers.iter().any(|driver| node.lacks_driver(driver)));

@@ -1,7 +1,8 @@
-//! The pod that a controller would create now.
+//! Builds the pod that a controller would create now.
 //!
-//! It comes from the controller's template, which may have changed since the running pod was created. The
-//! running pod is the only evidence of what admission adds: priority, sidecars, a RuntimeClass's selector.
+//! It comes from the controller's template, which may have changed since the running pod was
+//! created. The running pod is the only evidence of what admission adds: priority, sidecars, a
+//! RuntimeClass's selector.
 
 use super::Index;
 use std::sync::Arc;
@@ -9,7 +10,8 @@ use tsunagu_kubectl::observed::{Kind, Pod, Workload, text};
 use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, Requirement, Term, Toleration};
 
 impl Index<'_> {
-    /// The replacement of a pod, under the same name. Without a template it is a copy of the pod.
+    /// Returns the replacement of a pod, under the same name. Without a template it is a copy of
+    /// the pod.
     pub(crate) fn replacement(&self, pod: &Pod) -> Pod {
         let partitioned =
             |owner: &&Workload| super::ordinal(pod).is_some_and(|ordinal| ordinal < owner.stateful.partition);
@@ -31,13 +33,14 @@ impl Index<'_> {
         new
     }
 
-    /// An unscheduled copy of a pod. DaemonSet and static pods stay on their node.
+    /// Returns an unscheduled copy of a pod. DaemonSet and static pods stay on their node.
     pub(crate) fn copy_of(&self, pod: &Pod) -> Pod {
         let pinned = matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)));
         self.admit(Pod { node: pod.node.clone().filter(|_| pinned), ..pod.clone() }, None)
     }
 
-    /// A new pod from the template of `owner`. `sibling` is an existing pod of the same workload.
+    /// Builds a new pod from the template of `owner`. `sibling` is an existing pod of the same
+    /// workload.
     pub(crate) fn new_pod(&self, owner: &Workload, sibling: Option<&Pod>) -> Pod {
         let mut new = owner.template.clone();
         let sibling = sibling.filter(|pod| pod.constraints.from_manifest);
@@ -52,7 +55,8 @@ impl Index<'_> {
         self.admit(new, twin)
     }
 
-    /// Takes the effect of a PriorityClass from any pod that uses it. That of a RuntimeClass is unknown.
+    /// Copies the effect of a PriorityClass from any pod that uses it. The effect of a RuntimeClass
+    /// is unknown.
     fn resolve_classes(&self, new: &mut Pod) {
         let new = &mut new.constraints;
         let mut existing = self.seen.pods.iter().map(|pod| &pod.constraints);
@@ -110,7 +114,7 @@ impl Index<'_> {
         new
     }
 
-    /// The CSI drivers that a pod's existing volumes need on its node.
+    /// Returns the CSI drivers that a pod's existing volumes need on its node.
     pub(crate) fn drivers_of<'a>(&'a self, pod: &'a Pod) -> impl Iterator<Item = &'a str> {
         let claims = pod.claim_names().filter_map(|name| self.seen.claims.get(&pod.meta.namespace, name));
         let persistent = claims.filter_map(|claim| text(&self.volume_of(claim)?.driver));
@@ -118,7 +122,8 @@ impl Index<'_> {
     }
 }
 
-/// These fields cannot be edited on a pod, so any difference from the template was made by admission.
+/// Copies the fields that cannot be edited on a pod, because any difference from the template was
+/// made by admission.
 fn inherit_immutable_fields(new: &mut Pod, twin: &Pod) {
     new.selector.clone_from(&twin.selector);
     let (new, old) = (&mut new.constraints, &twin.constraints);
@@ -132,8 +137,9 @@ fn inherit_immutable_fields(new: &mut Pod, twin: &Pod) {
     new.unmodelled.extend(old.unmodelled.iter().cloned());
 }
 
-/// Tolerations can be added to a running pod by hand, so only those that admission is known to add carry
-/// over: the built-in ones, those for extended resources, and those that came with an injected selector.
+/// Copies the tolerations that admission is known to add: the built-in ones, those for extended
+/// resources, and those that came with an injected selector. Others may have been added to the
+/// running pod manually.
 fn inherit_tolerations(new: &mut Pod, old: &Pod, same_template: bool) {
     let (requests, injected) =
         (&old.constraints.scheduling.requests, old.selector.len() > new.selector.len());

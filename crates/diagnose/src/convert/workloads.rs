@@ -15,7 +15,7 @@ const MAX_REPLICAS: u32 = 5000;
 
 pub(crate) fn key(pod: &observed::Pod) -> Option<WorkloadKey<'_>> {
     match pod.controller()? {
-        // A Deployment's ReplicaSet has its name and a hash.
+        // A ReplicaSet is named after its Deployment, plus a hash.
         (Kind::ReplicaSet, set) => Some((Kind::Deployment, &pod.meta.namespace, set.rsplit_once('-')?.0)),
         (Kind::StatefulSet, name) => Some((Kind::StatefulSet, &pod.meta.namespace, name)),
         _ => None,
@@ -68,8 +68,8 @@ impl<'s> Index<'s> {
             .unwrap_or_default()
     }
 
-    /// The revisions that have pods, and the latest, oldest first. Without manifests, the latest is the
-    /// youngest that still has an active pod.
+    /// Returns the revisions that have pods, plus the latest, oldest first. Without manifests, the
+    /// latest is the youngest that still has an active pod.
     pub(crate) fn revisions(&self, key: WorkloadKey<'s>) -> Vec<&'s str> {
         let (pods, manifest) = (self.replicas(key), self.workload(key));
         let latest = self
@@ -89,7 +89,7 @@ impl<'s> Index<'s> {
         all
     }
 
-    /// A new pod of a workload's latest revision.
+    /// Builds a new pod of a workload's latest revision.
     pub(crate) fn latest_pod(&self, key: WorkloadKey<'s>) -> Option<Pod> {
         self.pod_of_revision(key, self.revisions(key).last().copied().unwrap_or_default(), true)
     }
@@ -117,7 +117,8 @@ impl<'s> Index<'s> {
         Some(copy)
     }
 
-    /// The `volumeClaimTemplates`. Without a manifest, they are inferred from PVCs named after a pod.
+    /// Returns the `volumeClaimTemplates`. Without a manifest, they are inferred from PVCs named
+    /// after a pod.
     fn claim_templates(&self, key: WorkloadKey<'s>) -> Vec<ClaimSpec> {
         if let Some(manifest) = self.seen.manifest(key.0, key.1, key.2) {
             return manifest
@@ -136,7 +137,7 @@ impl<'s> Index<'s> {
         pod.claim_names().filter_map(infer).collect()
     }
 
-    /// The strategy and replica count. Without a manifest, they are inferred from the pods.
+    /// Returns the strategy and replica count. Without a manifest, they are inferred from the pods.
     fn strategy(&self, key: WorkloadKey<'s>, revisions: &[&str]) -> Option<(WorkloadKind, u32)> {
         let pods = self.replicas(key);
         Some(match self.workload(key) {
@@ -234,7 +235,7 @@ fn new(kind: WorkloadKind, replicas: u32, template: PodSpec, claims: Vec<ClaimSp
     Workload { spec, revision: 0, sets: None, old_templates: Vec::new(), made: 0 }
 }
 
-/// The number at the end of a pod's name.
+/// Returns the ordinal at the end of a pod's name.
 pub(crate) fn ordinal(pod: &observed::Pod) -> Option<u32> {
     pod.meta.name.rsplit('-').next()?.parse::<u16>().ok().map(u32::from)
 }

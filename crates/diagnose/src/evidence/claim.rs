@@ -1,13 +1,15 @@
-//! Where a claim is in its life.
+//! Determines the lifecycle state of a PVC.
 
 use super::Evidence;
 use tsunagu_kubectl::message::What;
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Event, Fact, Kind, Node, Observation, Size, text};
 use tsunagu_model::cluster::Condition;
 
-/// How long after its last word on a claim the binder is done with it, in seconds.
+/// How long after its last event on a PVC the PV controller is assumed to be done with it, in
+/// seconds.
 const BINDER_DONE: u64 = 45;
-/// Of an event that came 25 times only one in five minutes is written (client-go `EventCorrelator`).
+/// After 25 occurrences, an event is recorded only once every five minutes (client-go
+/// `EventCorrelator`).
 const THROTTLED: u64 = 330;
 
 pub(crate) enum ClaimLife<'s> {
@@ -18,14 +20,14 @@ pub(crate) enum ClaimLife<'s> {
     Ending,
 }
 
-/// How far a claim has come that asks for more than it has.
+/// The progress of a PVC that requests more than its current capacity.
 pub(crate) struct Growth<'s> {
-    /// Whether only the file system is left.
+    /// Whether only the file system resize remains.
     pub(crate) disk_grown: bool,
     pub(crate) failed: Option<&'s Event>,
-    /// A condition with an error.
+    /// A PVC condition that reports a resize error.
     pub(crate) refused: Option<&'s Fact<String>>,
-    /// Seconds since an event first told of it.
+    /// Seconds since an event first reported the expansion.
     pub(crate) since: Option<u64>,
     pub(crate) line: u32,
 }
@@ -41,7 +43,7 @@ impl Evidence<'_> {
         }
     }
 
-    /// Whether a claim has no volume, by its status or else by its events.
+    /// Returns whether a PVC is unbound, according to its status or else its events.
     pub(crate) fn pending(&self, claim: &Claim) -> bool {
         use What::*;
         if let Some(status) = claim.status.value() {
@@ -52,7 +54,8 @@ impl Evidence<'_> {
         if let Some(last) = self.last(claim, &[&refused[..], &bound].concat()) {
             return refused.contains(&last.message.what);
         }
-        // The binder says every 15 s that it waits: when it stopped, the volume has come.
+        // The PV controller repeats this event every 15 s while it waits. If it has stopped, the
+        // volume was provisioned.
         self.last(claim, &[ProvisionerAsked]).is_none_or(|asked| {
             asked
                 .last
@@ -79,7 +82,7 @@ impl Evidence<'_> {
         let asked = requested.or(refused.or(condition(Condition::Resizing.as_str())).map(|one| one.line));
         let told = failed.or(event(What::Resizing));
         let line = grown.or(asked).or(told.map(|event| event.lines.0))?;
-        // Events stay for an hour after the claim has got what it asks for.
+        // Events remain for an hour after the expansion has finished.
         if asked.is_none()
             && claim.request.is_some()
             && claim.capacity.value().is_some_and(|size| !size.is_blank())
@@ -90,18 +93,19 @@ impl Evidence<'_> {
         Some(Growth { disk_grown: grown.is_some(), failed, refused, since, line })
     }
 
-    /// Whether every pod of a namespace was seen with its PVCs.
+    /// Returns whether the input has every pod of a namespace, with its PVCs.
     pub(crate) fn all_users_seen(&self, namespace: &str) -> bool {
         self.seen.lists(Kind::Pod)
             && self.seen.pods.iter().all(|pod| pod.claims.is_some() || !pod.meta.may_be_in(namespace))
     }
 
-    /// Of a claim of which no user was seen: whether one would have been.
+    /// Given a PVC with no consumer in the input, returns whether the input would have shown one.
     pub(crate) fn unused(&self, claim: &Claim) -> bool {
         claim.used_by.is_some() || self.all_users_seen(&claim.meta.namespace)
     }
 
-    /// The same for users that run: a node says which volumes it uses.
+    /// Like `is_known_unused`, but for running consumers, which a node's `volumesInUse` also
+    /// reveals.
     pub(crate) fn idle(&self, claim: &Claim) -> bool {
         let uses = |handle: &str, node: &Node| {
             node.in_use

@@ -1,4 +1,4 @@
-//! Whether a node lives.
+//! Determines the health of a node.
 
 use super::{Evidence, Life};
 use tsunagu_kubectl::message::What;
@@ -6,15 +6,15 @@ use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::Tolerates;
 
-/// How a node stands.
+/// The health of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NodeLife {
     Ready,
-    /// It does not answer.
+    /// The node is NotReady or unreachable.
     Silent,
-    /// Somebody declared it out of service.
+    /// The node has the out-of-service taint.
     OutOfService,
-    /// There is no such node any more.
+    /// The Node object no longer exists.
     Gone,
     Unknown,
 }
@@ -31,12 +31,12 @@ impl Evidence<'_> {
         }
     }
 
-    /// The node of a pod, with its life. Where the paste does not name it, and a single node is
-    /// silent while the pod does not end, it is that one.
+    /// Returns the node of a pod and its health. If the input does not name the node, the pod is
+    /// Terminating and exactly one node is NotReady, that node is assumed.
     pub(crate) fn home(&self, pod: &Pod) -> (String, NodeLife) {
         if let Some(name) = pod.on() {
             let life = self.node_life(name);
-            // The cluster says of the pod itself that it has lost sight of it.
+            // The pod's own conditions and events show that its node is unreachable.
             let cut_off = pod.status.is(PodStatus::Running)
                 && pod.cut_off.is_some()
                 && self.last(pod, &[What::NodeNotReady]).is_some();
@@ -57,7 +57,7 @@ impl Evidence<'_> {
         (String::new(), NodeLife::Unknown)
     }
 
-    /// What says of a pod that its node has fallen silent at some time.
+    /// Returns the lines about a pod that show that its node was unreachable at some point.
     pub(crate) fn lost(&self, pod: &Pod) -> Option<Lines> {
         match pod.status.value() {
             Some(PodStatus::Unknown | PodStatus::NodeLost) => Some(lines(&pod.status)),
@@ -74,8 +74,9 @@ impl Evidence<'_> {
         }
     }
 
-    /// Whether a pod on a silent node was deleted just now, and not because its time there was up: then
-    /// somebody is at work. `replaced`: how long ago another pod was made in its place, if one was.
+    /// Returns whether a pod on an unreachable node was just deleted for a reason other than its
+    /// toleration expiring, which means that someone is intervening. `replaced` is the age in
+    /// seconds of its replacement, if there is one.
     pub(crate) fn deleted_early(&self, pod: &Pod, replaced: Option<u64>) -> bool {
         let marked = self.last(pod, &[What::Evicting]).and_then(|event| event.last.ago);
         let deleted = marked.or(pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.ago)).or(replaced);
@@ -83,7 +84,8 @@ impl Evidence<'_> {
             return false;
         };
         let Tolerates::For(tolerated) = pod.constraints.tolerates() else { return true };
-        // Its time there begins when the node is found silent, and anew with each controller.
+        // The toleration period starts when the node is marked NotReady, and restarts with each new
+        // controller.
         let begun = self
             .events_of(pod)
             .filter(|event| matches!(event.message.what, What::NodeNotReady | What::EvictionCancelled));

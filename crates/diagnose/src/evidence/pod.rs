@@ -1,4 +1,4 @@
-//! Where a pod is in its life, and what was last said of it.
+//! Determines the lifecycle state of a pod and its latest messages.
 
 use super::{Evidence, NodeLife};
 use std::cmp::Reverse;
@@ -9,21 +9,21 @@ use tsunagu_kubectl::observed::{
     Claim, Event, Fact, Kind, Observation, Owner, Pod, PodStatus, Situation, filled, text,
 };
 
-/// Where a pod is in its life.
+/// The lifecycle state of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Life {
-    /// It has no node yet.
+    /// The pod has not been scheduled.
     Unplaced,
-    /// It has a node and does not run yet.
+    /// The pod is scheduled but not yet running.
     Placed,
     Running,
-    /// It is being deleted.
+    /// The pod is being deleted.
     Ending,
-    /// Its containers have ended for good.
+    /// Its containers have terminated and will not be restarted.
     Over,
-    /// Something other than storage keeps its containers from running.
+    /// Something other than storage prevents its containers from running.
     Failing,
-    /// Events tell that it was ended.
+    /// Events show that its containers were killed.
     Stopped,
     Unknown,
 }
@@ -68,7 +68,7 @@ impl<'s> Evidence<'s> {
             (Some(What::Started), _) => Life::Running,
             (Some(What::Killing), _) => Life::Stopped,
             (Some(What::Evicting), _) => Life::Ending,
-            // It was made anew under the same name.
+            // The pod was recreated with the same name.
             (Some(What::Unschedulable | What::BindingFailed), None) => Life::Unplaced,
             (Some(What::Unschedulable | What::BindingFailed), Some(placed)) => {
                 let last = last.filter(|last| placed.older_than(last));
@@ -93,8 +93,8 @@ impl<'s> Evidence<'s> {
         }
     }
 
-    /// The life of a pod with a node, if it is sure to be that now: of one that only events tell of, nobody
-    /// knows whether it is still there.
+    /// Returns the state of a scheduled pod if it is known to be current. A pod that appears only
+    /// in events may no longer exist.
     pub(crate) fn life_now(&self, pod: &Pod) -> Option<Life> {
         if pod.status.is_none() && pod.listed_by_node && self.home(pod).1 != NodeLife::Ready {
             return Some(Life::Running);
@@ -104,11 +104,11 @@ impl<'s> Evidence<'s> {
         Some(self.life(pod)).filter(|life| sure && !matches!(life, Life::Unplaced | Life::Unknown))
     }
 
-    /// The scheduler's latest message about a pod. The PodScheduled condition is preferred: a repeated
-    /// FailedScheduling event keeps its first message even when the reason has changed.
+    /// Returns the scheduler's latest message about a pod. The PodScheduled condition is preferred:
+    /// a repeated FailedScheduling event keeps its first message even when the reason has changed.
     pub(crate) fn scheduler_message(&self, pod: &Pod) -> Option<(Message, Lines)> {
         use What::{BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable};
-        // The scheduler goes on complaining while a machine starts.
+        // The scheduler keeps reporting failures while a new node starts.
         let scaling = self.last(pod, &[ScaleUp]).filter(|event| event.first.ago <= Some(NODE_PROVISION));
         let of_event = |event: &Event| (event.message.clone(), event.lines);
         let event = self.last(pod, &[BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, Unschedulable]);
@@ -117,15 +117,15 @@ impl<'s> Evidence<'s> {
         scaling.map(of_event).or(condition).or(event.map(of_event))
     }
 
-    /// The event that shows a pod to have got past its volumes: its sandbox is made and images are pulled only after that.
+    /// Returns an event that shows that a pod's volumes are mounted. The sandbox is created and
+    /// images are pulled only after that.
     pub(crate) fn mounted(&self, pod: &Pod) -> Option<&'s Event> {
         self.newest(pod, |event| {
             matches!(event.reason.as_str(), "Pulling" | "Pulled") || event.message.what == What::SandboxFailed
         })
     }
 
-    /// The last complaint about each volume of a pod with a node, unless something shows that it is over;
-    /// the newest first.
+    /// Returns the latest unresolved error for each volume of a scheduled pod, newest first.
     pub(crate) fn volume_troubles(&self, pod: &Pod) -> Vec<&'s Event> {
         let mounted = self.mounted(pod);
         let mut last: BTreeMap<Option<&str>, &Event> = BTreeMap::new();
@@ -136,7 +136,7 @@ impl<'s> Evidence<'s> {
             if what == What::ConfigMissing
                 || about_volume && mounted.is_none_or(|mounted| !event.older_than(mounted))
             {
-                // Of those equally old, that of the later step.
+                // On a tie, prefer the event of the later step.
                 let step = |event: &Event| {
                     [What::Attached, What::MountFailed].iter().position(|what| *what == event.message.what)
                 };
@@ -161,12 +161,13 @@ impl<'s> Evidence<'s> {
         troubles
     }
 
-    /// A file system error in the logs of a pod. Logs without a command line may be of any pod.
+    /// Returns a file system error in the logs of a pod. Logs without a command line may belong to
+    /// any pod.
     pub(crate) fn io_error(&self, pod: &Pod) -> Option<&'s Fact<&'static str>> {
         self.seen.io_errors.get(&pod.meta.name).or(self.seen.io_errors.get(""))
     }
 
-    /// Another pod with this claim on another node.
+    /// Returns another pod that uses this PVC on a different node.
     pub(crate) fn user_elsewhere(&self, pod: &Pod, claim: &str) -> Option<&'s Pod> {
         let users = self.index.users(&pod.meta.namespace, claim);
         let others = users
@@ -177,8 +178,8 @@ impl<'s> Evidence<'s> {
         ranked.min_by_key(|(rank, _)| *rank).map(|(_, user)| user)
     }
 
-    /// The claims that a pod mounts as far as anything tells: itself, the claims, or its being the
-    /// only one there.
+    /// Returns the PVCs that a pod mounts, according to its spec or to the PVCs, or inferred
+    /// because it is the only pod in the input.
     pub(crate) fn claims_of(&self, pod: &Pod) -> Vec<&'s Claim> {
         if pod.claims.is_some() {
             return pod
@@ -228,7 +229,8 @@ impl<'s> Evidence<'s> {
     }
 }
 
-/// Whether a pod runs only for a time: it is a Job's, or its name is made as that of a Job's pod.
+/// Returns whether a pod runs to completion: it is owned by a Job, or is named like the pod of a
+/// Job.
 pub(crate) fn may_finish(pod: &Pod) -> bool {
     match pod.owner.value() {
         Some(owner) => owner.as_ref().is_some_and(|owner| owner.kind == Kind::Job),
@@ -239,26 +241,27 @@ pub(crate) fn may_finish(pod: &Pod) -> bool {
     }
 }
 
-/// Letters that Kubernetes takes for the ends of names (apimachinery `rand.SafeEncodeString`).
+/// Returns whether `part` has only the characters of generated name suffixes (apimachinery
+/// `rand.SafeEncodeString`).
 fn generated(part: &str) -> bool {
     part.bytes().all(|byte| b"bcdfghjklmnpqrstvwxz2456789".contains(&byte))
 }
 
-/// The StatefulSet or ReplicaSet that a pod's name tells of.
+/// Infers the owning StatefulSet or ReplicaSet from the name of a pod.
 pub(crate) fn owner(pod: &str) -> Option<Owner> {
     let (rest, end) = pod.rsplit_once('-')?;
     if end.len() < 4 && end.parse::<u16>().is_ok() {
         return Some(Owner::new(Kind::StatefulSet, rest));
     }
     let (_, hash) = rest.rsplit_once('-')?;
-    // The pods of a CronJob have minutes since 1970 where those of a Deployment have a hash.
+    // The pods of a CronJob have the minutes since 1970 where those of a Deployment have a hash.
     let minutes = hash.len() == 8 && hash.parse::<u32>().is_ok();
     (!minutes && end.len() == 5 && generated(end) && (8..=10).contains(&hash.len()) && generated(hash))
         .then(|| Owner::new(Kind::ReplicaSet, rest))
 }
 
-/// The Deployment or StatefulSet behind an object such as `pod/web-0` or `replicaset/web-5d7`. For a pod
-/// whose owner is not in the input, this is inferred from its name.
+/// Returns the Deployment or StatefulSet behind an object such as `pod/web-0` or
+/// `replicaset/web-5d7`. For a pod whose owner is not in the input, this is inferred from its name.
 pub(crate) fn workload_of(seen: &Situation, namespace: &str, object: &str) -> Option<(Kind, String)> {
     let controller = match object.strip_prefix("pod/") {
         Some(name) => match seen.pods.get(namespace, name).and_then(|pod| pod.owner.value()) {

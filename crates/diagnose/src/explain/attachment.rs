@@ -1,4 +1,4 @@
-//! A pod and its node, a disk and the node that has it.
+//! Explains blockers that involve a pod's node, or the node that a volume is attached to.
 
 use super::Teller;
 use crate::answer::Cause;
@@ -11,7 +11,7 @@ use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Link, Rule};
 
 impl Teller<'_> {
-    /// Tells a link if it is of this kind, and says whether it is.
+    /// Appends the explanation of an attachment blocker. Returns `false` if `blocker` is not one.
     pub(super) fn attachment(&mut self, link: &Link, of: &Objects) -> bool {
         let (name, other, node, volume) =
             (self.name, of.pod.name(), of.node.meta.name.as_str(), of.volume.meta.name.as_str());
@@ -25,23 +25,23 @@ impl Teller<'_> {
             Rule::StillWanted => {
                 let sentence = match placeholder::is(node) {
                     true => say!(
-                        "{name} は、{other} が使っているディスクを待っています。",
-                        "{name} waits for a disk that {other} is using."
+                        "{name} は、{other} が使用中のボリュームを待っています。",
+                        "{name} is waiting for a volume that is in use by {other}."
                     ),
                     false => say!(
-                        "{name} は、{node} で動いている {other} が使っているディスクを待っています。",
-                        "{name} waits for a disk that {other} is using on {node}."
+                        "{name} は、{node} 上の {other} が使用中のボリュームを待っています。",
+                        "{name} is waiting for a volume that is in use by {other} on {node}."
                     ),
                 };
                 self.waits(Cause::HeldByRunningPod, sentence);
                 let keeps = match of.pod.runs {
                     Some(true) => say!(
-                        "{other} は動いていて、ディスクを手放しません。",
-                        "{other} runs and keeps the disk."
+                        "{other} が実行中のため、ボリュームはアタッチされたままです。",
+                        "{other} is still running, so the volume stays attached."
                     ),
                     _ => say!(
-                        "{other} は動いていませんが、ある間はディスクを手放しません。",
-                        "{other} does not run, but keeps the disk for as long as it is there."
+                        "{other} は実行中ではありませんが、存在する間はボリュームがアタッチされたままです。",
+                        "{other} is not running, but the volume stays attached as long as that pod exists."
                     ),
                 };
                 self.because(keeps, &both, &[of.pod.lines()]);
@@ -52,7 +52,7 @@ impl Teller<'_> {
                 self.because(
                     say!(
                         "ローリングアップデートは、新しい Pod が Ready になるまで古い Pod を残します。",
-                        "A rolling update keeps the old pod until the new one is ready."
+                        "A rolling update keeps the old pod until the new one is Ready."
                     ),
                     &deployment,
                     &[old.lines(), lines(&old.owner)],
@@ -62,14 +62,14 @@ impl Teller<'_> {
                 self.waits(
                     Cause::SlowButNormal,
                     say!(
-                        "{name} は、{node} から外れるディスクを待っています。",
-                        "{name} waits for its disk to be detached from {node}."
+                        "{name} は、ボリュームが {node} からデタッチされるのを待っています。",
+                        "{name} is waiting for its volume to be detached from {node}."
                     ),
                 );
                 self.because(
                     say!(
-                        "{node} は応答していて、ディスクを外すところです。",
-                        "{node} answers and is letting go of the disk."
+                        "{node} は到達可能で、ボリュームを解放している途中です。",
+                        "{node} is reachable and is releasing the volume."
                     ),
                     &both[1..],
                     &[lines(&of.node.status)],
@@ -79,13 +79,13 @@ impl Teller<'_> {
                 if other == name {
                     self.waits(
                         Cause::SlowButNormal,
-                        say!("{name} は {node} で終了中です。", "{name} is ending on {node}."),
+                        say!("{name} は {node} で終了処理中です。", "{name} is terminating on {node}."),
                     );
                 }
                 self.because(
                     say!(
-                        "{other} は削除され、{node} で終了するところです。",
-                        "{other} was deleted, and {node} is ending it."
+                        "{other} は削除され、{node} で終了処理中です。",
+                        "{other} was deleted and is terminating on {node}."
                     ),
                     &both,
                     &[of.pod.lines()],
@@ -97,14 +97,14 @@ impl Teller<'_> {
                     self.waits(
                         Cause::SlowButNormal,
                         say!(
-                            "{name} のディスクは {node} につながれているところです。",
-                            "The disk of {name} is being attached to {node}."
+                            "{name} のボリュームを {node} にアタッチしています。",
+                            "The volume for {name} is being attached to {node}."
                         ),
                     );
                 }
                 let at = one.map_or_else(|| self.pod_lines(), |one| lines(&one.attached));
                 self.because(
-                    say!("失敗を伝えるものはありません。", "Nothing tells of a failure."),
+                    say!("エラーは報告されていません。", "No errors have been reported."),
                     &both[1..],
                     &[at],
                 );
@@ -113,15 +113,15 @@ impl Teller<'_> {
                 self.waits(
                     Cause::ZoneConflict,
                     say!(
-                        "{name} のディスクは、{node} からは使えない場所にあります。",
-                        "The disk of {name} is in a place that {node} cannot reach."
+                        "{name} の PV は、ノードアフィニティが競合するため {node} からは利用できません。",
+                        "{name} has a volume node affinity conflict: its PV is not accessible from {node}."
                     ),
                 );
                 let at = [lines(&of.volume.places), lines(&of.pod.node), self.message_lines(Kind::Pod, name)];
                 self.because(
                     say!(
-                        "{name} は、ディスクのゾーンやノードの外に置かれました。",
-                        "{name} was placed outside the zone or node of its disk."
+                        "{name} は、PV が許可するゾーンやノードの外に割り当てられました。",
+                        "{name} was assigned to a node outside the zone or node that its PV requires."
                     ),
                     &[both[1], (Kind::Pv, volume)],
                     &at,
@@ -131,12 +131,12 @@ impl Teller<'_> {
                 self.waits(
                     Cause::AttachFailed,
                     say!(
-                        "{name} のボリューム {volume} は削除中で、もうつながりません。",
-                        "The volume {volume} of {name} is being deleted, and is not attached any more."
+                        "{name} が使う {volume} は削除中のため、アタッチできません。",
+                        "The volume {volume} used by {name} is marked for deletion, so it can no longer be attached."
                     ),
                 );
                 self.because(
-                    say!("削除され、まだ残っています。", "It was deleted and is still there."),
+                    say!("PV は削除されましたが、Terminating のまま残っています。", "The PV was deleted and is still Terminating."),
                     &[(Kind::Pv, volume)],
                     &[lines(&of.volume.meta.deleted), (of.volume.meta.line, of.volume.meta.line)],
                 );
@@ -145,12 +145,12 @@ impl Teller<'_> {
                 self.waits(
                     Cause::InUseProtection,
                     say!(
-                        "{name} は、{node} から外れるまで削除されません。",
-                        "{name} is not deleted until it is detached from {node}."
+                        "{name} は、{node} からデタッチされるまで削除されません。",
+                        "{name} cannot be deleted until it is detached from {node}."
                     ),
                 );
                 self.because(
-                    say!("まだノードにつながっています。", "It is still attached to a node."),
+                    say!("まだノードにアタッチされています。", "It is still attached to a node."),
                     &both[1..],
                     &[self.attachment_lines(volume, node)],
                 );
@@ -186,47 +186,47 @@ impl Teller<'_> {
                 self.waits(
                     Cause::HeldByRunningPod,
                     say!(
-                        "{name} は、{other} が使っているディスクを待っています。",
-                        "{name} waits for a disk that {other} is using."
+                        "{name} は、{other} が使用中のボリュームを待っています。",
+                        "{name} is waiting for a volume that is in use by {other}."
                     ),
                 )
             }
             Some((_, Some(holder))) => self.waits(
                 Cause::HeldByRunningPod,
                 say!(
-                    "{name} は、{holder} が使っていたディスクを待っています。",
-                    "{name} waits for a disk that {holder} was using."
+                    "{name} は、{holder} が使用していたボリュームを待っています。",
+                    "{name} is waiting for a volume that was in use by {holder}."
                 ),
             ),
             Some((What::UsedByOthers, _)) => self.waits(
                 Cause::HeldByRunningPod,
                 say!(
-                    "{name} は、別の Namespace の Pod が使っていたディスクを待っています。",
-                    "{name} waits for a disk that a pod of another namespace was using."
+                    "{name} は、別の Namespace の Pod が使用していたボリュームを待っています。",
+                    "{name} is waiting for a volume that was in use by a pod in another namespace."
                 ),
             ),
             _ => self.waits(
                 Cause::ForceDetachWait,
                 say!(
-                    "{name} は、別のノードにまだつながっているディスクを待っています。",
-                    "{name} waits for a disk that is still attached to another node."
+                    "{name} は、別のノードにアタッチされたままのボリュームを待っています。",
+                    "{name} is waiting for a volume that is still attached to another node."
                 ),
             ),
         }
         let sentence = match (placeholder::is(node), placeholder::is(&there)) {
             (true, true) => {
-                say!("ディスクは別のノードにつながっています。", "The disk is attached to another node.")
+                say!("ボリュームは別のノードにアタッチされています。", "The volume is attached to another node.")
             }
             (true, false) => {
-                say!("ディスクは {there} につながっています。", "The disk is attached to {there}.")
+                say!("ボリュームは {there} にアタッチされています。", "The volume is attached to {there}.")
             }
             (false, true) => say!(
-                "{name} は {node} にあり、ディスクは別のノードにつながっています。",
-                "{name} is on {node}, and its disk is attached to another node."
+                "{name} は {node} にスケジュールされていますが、ボリュームは別のノードにアタッチされています。",
+                "{name} is scheduled on {node}, but its volume is attached to another node."
             ),
             (false, false) => say!(
-                "{name} は {node} にあり、ディスクは {there} につながっています。",
-                "{name} is on {node}, and its disk is attached to {there}."
+                "{name} は {node} にスケジュールされていますが、ボリュームは {there} にアタッチされています。",
+                "{name} is scheduled on {node}, but its volume is attached to {there}."
             ),
         };
         let placed =
@@ -246,15 +246,16 @@ impl Teller<'_> {
         let other = of.pod.name();
         self.because(
             say!(
-                "{other} は終了中のまま残り、ディスクはまだ {other} のものです。",
-                "{other} is still Terminating, so the disk still counts as its own."
+                "{other} が Terminating のままなので、ボリュームは引き続き使用中とみなされます。",
+                "{other} is still Terminating, so its volume is still considered in use."
             ),
             &[(Kind::Pod, other)],
             &[of.pod.lines()],
         );
     }
 
-    /// Tells a link if its node does not answer, and says whether that is so.
+    /// Appends the explanation of a blocker whose node is NotReady, out of service or deleted.
+    /// Returns `false` if `blocker` is not one.
     pub(super) fn dead_node(&mut self, link: &Link, of: &Objects) -> bool {
         if self.outcome.dead_node(link).is_none() {
             return false;
@@ -270,53 +271,53 @@ impl Teller<'_> {
             self.waits(
                 Cause::NodeDead,
                 say!(
-                    "{name} は、{node} から片付けられるのを待っています。",
-                    "{name} waits to be removed from {node}."
+                    "{name} は、{node} から削除されるのを待っています。",
+                    "{name} is waiting to be removed from {node}."
                 ),
             );
         } else if self.answer.ends == Ends::Itself || link.rule == Rule::StillInUse {
             self.waits(
                 Cause::ForceDetachWait,
                 say!(
-                    "{name} は、{node} から強制的に外されるディスクを待っています。",
-                    "{name} waits for its disk to be detached from {node} by force."
+                    "{name} は、ボリュームが {node} から強制デタッチされるのを待っています。",
+                    "{name} is waiting for its volume to be force-detached from {node}."
                 ),
             );
         } else if self.kind == Kind::Pod {
             let sentence = match (own, ending) {
                 (true, _) if of.node.status.is_none() => say!(
-                    "{name} のノード {node} はもうなく、{name} を作り直すものもありません。",
-                    "The node {node} of {name} is gone, and nothing makes the pod again."
+                    "{name} が動いていた {node} はすでに存在せず、Pod を再作成するコントローラーもありません。",
+                    "{name} was on {node}, which no longer exists, and no controller will recreate the pod."
                 ),
                 (true, true) => say!(
-                    "{name} は、応答しない {node} で終了を待っています。",
-                    "{name} waits to end on {node}, which does not answer."
+                    "{name} は、NotReady の {node} で Terminating のままになっています。",
+                    "{name} is stuck Terminating on {node}, which is NotReady."
                 ),
                 (true, false) => say!(
-                    "{name} は、応答しなくなった {node} にあります。",
-                    "{name} is on {node}, which has stopped answering."
+                    "{name} は、NotReady になった {node} 上にあります。",
+                    "{name} is on {node}, which is NotReady."
                 ),
                 (false, _) => say!(
-                    "{name} は、応答しない {node} が持つディスクを待っています。",
-                    "{name} waits for a disk on {node}, which does not answer."
+                    "{name} は、NotReady の {node} にアタッチされたままのボリュームを待っています。",
+                    "{name} is waiting for a volume that is still attached to {node}, which is NotReady."
                 ),
             };
             self.waits(Cause::NodeDead, sentence);
         }
         self.unless(say!(
-            "{node} が戻るか、人が手を打つまで終わりません。",
-            "This does not end unless {node} comes back, or you act."
+            "{node} が復帰しない場合、対処しない限り復旧しません。",
+            "This will not recover without action, unless {node} comes back."
         ));
         match of.node.out_of_service() {
             _ if of.node.status.is_none() => {
                 let at = [lines(&of.pod.node), self.attachment_lines(&of.volume.meta.name, node)];
-                self.because(say!("{node} はもうありません。そこにあった Pod は 1 分ほどで片付き、その 6 分後にディスクが外れます。", "{node} is gone. Its pods are removed within about a minute; 6 minutes later the disk is detached."), &both, &at);
+                self.because(say!("{node} はすでに存在しません。その Pod は 1 分ほどでガベージコレクションされ、その 6 分後にボリュームが強制デタッチされます。", "{node} no longer exists. Its pods are garbage-collected within about a minute, and the volume is force-detached 6 minutes later."), &both, &at);
             }
             Some(taint) if self.answer.ends == Ends::Itself => {
                 self.because(
                     say!(
-                        "{node} は使用停止(out-of-service)にされたので、待たずに外されます。",
-                        "{node} was declared out of service, so the disk is detached without a wait."
+                        "{node} には out-of-service taint があるため、ボリュームは待機なしでデタッチされます。",
+                        "{node} has the out-of-service taint, so the volume is detached immediately."
                     ),
                     &both,
                     &[(taint.line, taint.line)],
@@ -324,16 +325,16 @@ impl Teller<'_> {
             }
             _ if link.about.pod.is_none() => self.because(
                 say!(
-                    "{node} は応答しません。コントローラーは 6 分待ってから、確認なしで外します。",
-                    "{node} does not answer. The controller waits 6 minutes and then detaches without it."
+                    "{node} は NotReady です。attach/detach コントローラーは 6 分待ってから強制デタッチします。",
+                    "{node} is NotReady. The attach/detach controller waits 6 minutes and then force-detaches the volume."
                 ),
                 &both,
                 &[status],
             ),
             _ => self.because(
                 say!(
-                    "{node} が応答しないので、{other} が終わったことを誰も確かめられません。",
-                    "{node} does not answer, so nobody can confirm that {other} has ended."
+                    "{node} に到達できないため、kubelet は {other} の終了を確認できません。",
+                    "{node} is unreachable, so its kubelet cannot confirm that {other} has terminated."
                 ),
                 &both,
                 &[status],
@@ -343,7 +344,7 @@ impl Teller<'_> {
             && own
             && self.outcome.volumes(link).iter().all(|volume| volume.spec.modes.many_nodes())
         {
-            self.unless(say!("この Pod は {node} が戻るまで残りますが、ディスクは塞ぎません。退去のあと、{owner} が代わりを作ります。", "This pod stays until {node} comes back, but blocks no disk: once it is evicted, {owner} makes another."));
+            self.unless(say!("この Pod は {node} が復帰するまで残りますが、ボリュームは占有しません。退避されると、Deployment {owner} が代わりの Pod を作成します。", "This pod remains until {node} comes back, but does not block any volume. Once it is evicted, Deployment {owner} creates a replacement."));
         }
         true
     }

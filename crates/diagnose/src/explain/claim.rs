@@ -1,4 +1,4 @@
-//! Why a claim gets no volume, does not grow or does not go.
+//! Explains why a PVC is not bound, not expanded or not deleted.
 
 use super::{Teller, displayed};
 use crate::answer::Cause;
@@ -11,7 +11,7 @@ use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Link, Rule};
 
 impl Teller<'_> {
-    /// Tells a link if it is of this kind, and says whether it is.
+    /// Appends the explanation of a PVC blocker. Returns `false` if `blocker` is not one.
     pub(super) fn claim(&mut self, link: &Link, of: &Objects) -> bool {
         let (claim, name) = (&of.claim, of.claim.name());
         let at = [self.message_lines(Kind::Pvc, name), (claim.meta.line, claim.meta.line)];
@@ -31,14 +31,14 @@ impl Teller<'_> {
                     name,
                     Cause::NoMatchingVolume,
                     say!(
-                        "PVC {name} が求めるボリューム {wanted} はありません。",
-                        "The volume {wanted}, which the claim {name} names, does not exist."
+                        "PVC {name} が volumeName で指定している PV {wanted} は存在しません。",
+                        "PVC {name} requests PV {wanted} in volumeName, but that PV does not exist."
                     ),
                 );
                 self.because(
                     say!(
-                        "名指しした PVC は、ほかのボリュームを取りません。",
-                        "A claim that names a volume takes no other."
+                        "volumeName を指定した PVC は、ほかの PV にはバインドされません。",
+                        "A PVC that sets volumeName cannot bind to any other PV."
                     ),
                     &[],
                     &[lines(&claim.volume)],
@@ -49,25 +49,25 @@ impl Teller<'_> {
                     name,
                     Cause::SlowButNormal,
                     say!(
-                        "PVC {name} のボリュームは、作られているところです。",
-                        "The volume for the claim {name} is being made."
+                        "PVC {name} のボリュームはプロビジョニング中です。",
+                        "The volume for PVC {name} is being provisioned."
                     ),
                 );
-                self.because(say!("失敗を伝えるものはありません。", "Nothing tells of a failure."), &[], &at);
+                self.because(say!("エラーは報告されていません。", "No errors have been reported."), &[], &at);
             }
             Rule::SelectorUnsupported => {
                 self.claim_waits(
                     name,
                     Cause::ProvisioningFailed,
                     say!(
-                        "ストレージが PVC {name} のボリュームを作れません。",
-                        "The storage cannot make the volume for the claim {name}."
+                        "PVC {name} のボリュームのプロビジョニングに失敗しています。",
+                        "Provisioning failed for PVC {name}."
                     ),
                 );
                 self.because(
                     say!(
-                        "selector のある PVC には、ボリュームは作られません。",
-                        "No volume is made for a claim with a selector."
+                        "selector を指定した PVC は、動的プロビジョニングできません。",
+                        "Dynamic provisioning does not support a PVC with a selector."
                     ),
                     &[],
                     &[at[0], lines(&claim.selector)],
@@ -78,18 +78,18 @@ impl Teller<'_> {
                 self.waits(
                     Cause::Resize,
                     say!(
-                        "PVC {name} のファイルシステムは、Pod がマウントするまで大きくなりません。",
-                        "The file system of the claim {name} grows only when a pod mounts it."
+                        "PVC {name} のファイルシステムは、Pod がマウントするまで拡張されません。",
+                        "The file system of PVC {name} will not be resized until a pod mounts it."
                     ),
                 );
                 self.unless(say!(
-                    "{name} を使う Pod が起動すれば、すぐ終わります。",
-                    "It ends as soon as a pod with {name} starts."
+                    "{name} を使う Pod が起動すれば、すぐに完了します。",
+                    "The resize completes as soon as a pod that uses {name} starts."
                 ));
                 self.because(
                     say!(
-                        "ディスクはもう大きくなっています。残りはノードの仕事です。",
-                        "The disk has grown already. The rest is done on a node."
+                        "ボリューム自体は拡張済みです。残りはノード上でのファイルシステムの拡張です。",
+                        "The volume has already been expanded. Only the file system resize on a node is pending."
                     ),
                     &[],
                     &[lines(&claim.request)],
@@ -98,10 +98,10 @@ impl Teller<'_> {
             Rule::NodeResizePending | Rule::Growing => {
                 self.waits(
                     Cause::Resize,
-                    say!("PVC {name} は大きくなっているところです。", "The claim {name} is growing."),
+                    say!("PVC {name} は拡張中です。", "PVC {name} is being expanded."),
                 );
                 self.because(
-                    say!("求めた大きさにまだなっていません。", "It does not yet have the size it asks for."),
+                    say!("容量がまだ要求サイズに達していません。", "Its capacity has not yet reached the requested size."),
                     &[],
                     &[lines(&claim.request)],
                 );
@@ -111,20 +111,20 @@ impl Teller<'_> {
                 self.waits(
                     Cause::InUseProtection,
                     say!(
-                        "{name} の削除は、PVC {claim} がなくなるのを待っています。",
-                        "The deletion of {name} waits for the claim {claim} to go."
+                        "{name} は、バインド先の PVC がなくなるまで削除されません({claim})。",
+                        "{name} cannot be deleted while it is bound to a PVC ({claim})."
                     ),
                 );
                 self.because(
                     say!(
-                        "PVC が使っているボリュームは消えません。動いている Pod はそのまま動きます。",
-                        "A volume that a claim uses does not go. Pods that run go on running."
+                        "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod には影響しません。",
+                        "The pv-protection finalizer keeps a PV while it is bound to a PVC. Running pods are not affected."
                     ),
                     &[],
                     &[lines(&of.volume.status)],
                 );
                 self.because(
-                    say!("使っているのは {claim} です。", "It belongs to {claim}."),
+                    say!("{claim} にバインドされています。", "It is bound to {claim}."),
                     &[(Kind::Pvc, claim)],
                     &[lines(&of.volume.claim)],
                 );
@@ -143,12 +143,12 @@ impl Teller<'_> {
                     name,
                     Cause::ClassUnknown,
                     say!(
-                        "PVC {name} のクラス {class} がありません。",
-                        "The claim {name} names the class {class}, which does not exist."
+                        "PVC {name} が指定している StorageClass {class} は存在しません。",
+                        "PVC {name} requests StorageClass {class}, which does not exist."
                     ),
                 );
                 self.because(
-                    say!("StorageClass {class} はありません。", "There is no StorageClass {class}."),
+                    say!("StorageClass {class} が見つかりません。", "StorageClass {class} was not found."),
                     &named,
                     at,
                 );
@@ -170,8 +170,8 @@ impl Teller<'_> {
                     let all = all.join(", ");
                     self.because(
                         say!(
-                            "同じ理由で待っている PVC: {all}",
-                            "Other claims wait for the same reason: {all}"
+                            "同じ理由で Pending の PVC: {all}",
+                            "Other PVCs are Pending for the same reason: {all}"
                         ),
                         &[],
                         &at,
@@ -181,23 +181,23 @@ impl Teller<'_> {
             Rule::NoClass => {
                 let sentence = match seen.default_class() {
                     _ if claim.classless => say!(
-                        "PVC {name} は、クラスのないボリュームだけを求めています。",
-                        "The claim {name} asks for a volume without a class, and none fits."
+                        "PVC {name} は StorageClass のない PV を要求していますが、一致する PV がありません。",
+                        "PVC {name} requests a PV with no StorageClass, and no such PV matches."
                     ),
                     Some(_) => say!(
-                        "PVC {name} にはクラスがなく、既定のクラスも付いていません。",
-                        "The claim {name} has no class, and was not given the default one."
+                        "PVC {name} には storageClassName がなく、デフォルトの StorageClass も設定されていません。",
+                        "PVC {name} has no storageClassName, and was not assigned the default StorageClass."
                     ),
                     None => say!(
-                        "PVC {name} にはクラスがなく、既定のクラスもありません。",
-                        "The claim {name} names no class, and there is no default class."
+                        "PVC {name} には storageClassName がなく、デフォルトの StorageClass もありません。",
+                        "PVC {name} has no storageClassName, and there is no default StorageClass."
                     ),
                 };
                 self.claim_waits(name, Cause::NoClass, sentence);
                 self.because(
                     say!(
-                        "合うボリュームも、それを作るクラスもありません。",
-                        "No volume fits, and no class can make one."
+                        "一致する PV がなく、プロビジョニングに使う StorageClass もありません。",
+                        "No existing PV matches, and there is no StorageClass to provision one."
                     ),
                     &[],
                     at,
@@ -208,12 +208,12 @@ impl Teller<'_> {
                 self.claim_waits(
                     name,
                     Cause::NoMatchingVolume,
-                    say!("PVC {name} に合うボリュームがありません。", "No volume fits the claim {name}."),
+                    say!("PVC {name} に一致する PV がありません。", "No available PV matches PVC {name}."),
                 );
                 self.because(
                     say!(
-                        "クラス {class_name} は自分ではボリュームを作りません。",
-                        "The class {class_name} makes no volumes by itself."
+                        "ストレージクラス {class_name} は動的プロビジョニングを行いません。",
+                        "The storage class {class_name} does not provision volumes dynamically."
                     ),
                     &named,
                     at,
@@ -234,8 +234,8 @@ impl Teller<'_> {
             self.see_also(
                 format!("kubectl get pvc,pv,storageclass{}", self.space),
                 say!(
-                    "どんなクラスがあるか、手で作られたボリュームがあるか",
-                    "which classes there are, and whether a volume was made by hand"
+                    "どの StorageClass があるか、静的にプロビジョニングされた PV があるか",
+                    "which StorageClasses exist, and whether there is a statically provisioned PV"
                 ),
             );
         }
@@ -249,63 +249,63 @@ impl Teller<'_> {
                 |fact: &TextFact| (lines(fact).0 > 0).then(|| filled(fact).unwrap_or("\"\"").to_owned());
             match seen(&has).zip(seen(&wants)) {
                 Some((has, wants)) => {
-                    say!("{ja}(PV は {has}、PVC は {wants})", "{en} ({has}, while the claim wants {wants})")
+                    say!("{ja}(PV は {has}、PVC は {wants})", "{en} (the PV has {has}, the PVC requests {wants})")
                 }
                 None => Text { ja, en },
             }
         };
         let Text { ja, en } = match rule {
             Rule::VolumeTaken if released => say!(
-                "削除された {owner} のものとして残っています",
-                "is still kept for {owner}, which was deleted"
+                "削除済みの {owner} を claimRef で参照したままです",
+                "still has a claimRef to {owner}, which was deleted"
             ),
             Rule::VolumeTaken if volume.status.is(VolumeStatus::Available) => {
-                say!("{owner} のために取ってあります", "is reserved for {owner}")
+                say!("claimRef で {owner} 用に予約されています", "is reserved for {owner} by its claimRef")
             }
-            Rule::VolumeTaken => say!("{owner} のものです", "belongs to {owner}"),
+            Rule::VolumeTaken => say!("すでに {owner} にバインドされています", "is already bound to {owner}"),
             Rule::VolumeDeleting => say!("削除中です", "is being deleted"),
             Rule::VolumeTooSmall => compared(
                 displayed(&volume.capacity),
                 displayed(&claim.request),
-                say!("小さすぎます", "is too small"),
+                say!("容量が足りません", "is too small"),
             ),
             Rule::ClassMismatch => compared(
                 displayed(&volume.class),
                 displayed(&claim.class),
-                say!("クラスが違います", "has another class"),
+                say!("StorageClass が異なります", "has a different StorageClass"),
             ),
             Rule::VolumeModeMismatch => compared(
                 displayed(&volume.volume_mode),
                 displayed(&claim.volume_mode),
-                say!("volumeMode が違います", "has another volumeMode"),
+                say!("volumeMode が異なります", "has a different volumeMode"),
             ),
             Rule::AccessModesMismatch => compared(
                 displayed(&volume.modes),
                 displayed(&claim.modes),
-                say!("アクセスモードが足りません", "lacks an access mode"),
+                say!("要求されたアクセスモードに対応していません", "does not support the requested access mode"),
             ),
             _ if lines(&claim.selector).0 > 0 => {
-                say!("ラベルが PVC の selector に合いません", "lacks the labels that the claim selects")
+                say!("ラベルが PVC の selector に一致しません", "has labels that do not match the PVC's selector")
             }
             _ => {
                 self.see_also(
                     format!("kubectl get pvc,pv{} -o yaml", self.space),
-                    say!("どこが合わないか", "which of these it is"),
+                    say!("どの条件が一致しないか", "which requirement does not match"),
                 );
                 say!(
-                    "大きさ、アクセスモード、ラベルのどれかが合いません",
-                    "is too small, or lacks an access mode or a label"
+                    "容量、アクセスモード、ラベルのいずれかが一致しません",
+                    "does not match in capacity, access modes or labels"
                 )
             }
         };
         let sentence = match filled(&claim.volume) {
             Some(wanted) => say!(
-                "PVC {name} が求めるボリューム {wanted} は、{ja}。",
-                "The volume {wanted}, which the claim {name} names, {en}."
+                "PVC {name} が volumeName で指定している {wanted} は、{ja}。",
+                "The volume {wanted}, which PVC {name} requests in volumeName, {en}."
             ),
             None => say!(
-                "PVC {name} に合うボリュームがありません。いちばん近い {other} は、{ja}。",
-                "No volume fits the claim {name}. The nearest, {other}, {en}."
+                "PVC {name} に一致する PV がありません。最も条件に近い {other} は、{ja}。",
+                "No available PV matches PVC {name}. The closest match, {other}, {en}."
             ),
         };
         self.claim_waits(name, if released { Cause::ReleasedPv } else { Cause::NoMatchingVolume }, sentence);
@@ -313,11 +313,11 @@ impl Teller<'_> {
         let wanted = other;
         let sentence = if released {
             say!(
-                "{wanted} は Released です。同じ名前で作り直した PVC も、別のものと見なされます。",
-                "{wanted} is Released. Even a new claim with the old name counts as another one."
+                "{wanted} は Released です。同じ名前で再作成した PVC も、UID が異なるためバインドされません。",
+                "{wanted} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
             )
         } else {
-            say!("{wanted} は {name} に合いません。", "{wanted} does not fit {name}.")
+            say!("{wanted} は {name} の要求に一致しません。", "{wanted} does not match {name}.")
         };
         self.because(
             sentence,
@@ -336,22 +336,22 @@ impl Teller<'_> {
             self.waits(
                 Cause::NodeNameSet,
                 say!(
-                    "{name} は PVC {claim_name} を待ち、{claim_name} はスケジューラーを待っています。",
-                    "{name} waits for its claim {claim_name}, which waits for a scheduler that never comes."
+                    "{name} は PVC {claim_name} を待っていますが、スケジューラーを経由しないため、WaitForFirstConsumer の PVC はバインドされません。",
+                    "{name} is waiting for PVC {claim_name}, which uses WaitForFirstConsumer and never binds because the pod bypasses the scheduler."
                 ),
             );
             self.because(
                 say!(
-                    "{name} は nodeName で {node} を自分で選んだので、スケジューラーを通りません。",
-                    "{name} chose {node} by itself (nodeName), so no scheduler sees it."
+                    "{name} は nodeName で {node} を指定しているため、スケジューラーを経由しません。",
+                    "{name} sets nodeName to {node}, so the scheduler never sees it."
                 ),
                 &[(Kind::Node, node)],
                 &[lines(&pod.node), told],
             );
             return self.because(
                 say!(
-                    "{claim_name} の場所を決めるのはスケジューラーだけです。",
-                    "Only a scheduler chooses the place for {claim_name}."
+                    "{claim_name} のノードを選択できるのはスケジューラーだけです。",
+                    "Only the scheduler selects a node for {claim_name}."
                 ),
                 &[(Kind::Pvc, claim_name)],
                 at,
@@ -365,25 +365,25 @@ impl Teller<'_> {
             )
         } else {
             say!(
-                "PVC {name} は、{pod} がノードに置かれるのを待っています。",
-                "The claim {name} waits for {pod} to get a node."
+                "PVC {name} は、{pod} がスケジュールされるのを待っています。",
+                "PVC {name} is waiting for {pod} to be scheduled."
             )
         };
         self.waits(Cause::WaitsForFirstConsumer, sentence);
         self.because(
             say!(
-                "クラス {class} は、Pod の場所が決まるまでボリュームを作りません。",
-                "The class {class} makes no volume before a pod has a place."
+                "ストレージクラス {class} は WaitForFirstConsumer のため、Pod がスケジュールされるまでボリュームをプロビジョニングしません。",
+                "The storage class {class} uses WaitForFirstConsumer, so no volume is provisioned until a pod is scheduled."
             ),
             &[(Kind::StorageClass, class), (Kind::Pod, pod)],
             at,
         );
         if user.is_none() {
             self.unless(say!(
-                "そういう Pod を作ると、数秒で Bound になります。",
-                "It is bound within seconds when there is such a pod."
+                "この PVC を使う Pod を作成すると、数秒で Bound になります。",
+                "It will be Bound within seconds once such a pod is created."
             ));
-            // Nobody is kept waiting by it.
+            // No pod is blocked by it.
             if self.answer.ends == Ends::Never && self.evidence.unused(claim) {
                 self.answer.ends = Ends::Healthy;
                 self.answer.sentence =
@@ -398,14 +398,14 @@ impl Teller<'_> {
             name,
             Cause::ClaimLost,
             say!(
-                "PVC {name} のボリューム {volume} がなくなっています。",
-                "The volume {volume} of the claim {name} is gone."
+                "PVC {name} にバインドされていた {volume} が存在しません。",
+                "The volume {volume} that was bound to PVC {name} no longer exists."
             ),
         );
         self.because(
             say!(
-                "{name} は Lost です。今の Pod は動き続けても、次の Pod は起動しません。",
-                "{name} is Lost. Pods that run may go on, but no new one will start."
+                "{name} は Lost です。実行中の Pod は動き続けることがありますが、新しい Pod は起動しません。",
+                "{name} is Lost. Running pods may keep working, but new pods will not start."
             ),
             &[(Kind::Pvc, name), (Kind::Pv, volume)],
             &[told, (claim.meta.line, claim.meta.line)],
@@ -422,24 +422,24 @@ impl Teller<'_> {
         self.waits(
             Cause::InUseProtection,
             say!(
-                "PVC {name} の削除は、それを使う {all} がなくなるのを待っています。",
-                "The deletion of the claim {name} waits for {all} to go."
+                "PVC {name} は、{all} が使用しているため Terminating のままです。",
+                "PVC {name} is Terminating because it is still used by {all}."
             ),
         );
         self.because(
             say!(
-                "{name} は削除されましたが、使われている間は残ります。",
-                "{name} was deleted, but stays while it is used."
+                "{name} は削除されましたが、使用中の間は pvc-protection ファイナライザーにより残ります。",
+                "{name} was deleted, but the pvc-protection finalizer keeps it while a pod uses it."
             ),
             &[],
             at,
         );
-        self.because(say!("使っているのは {all} です。", "It is used by {all}."), &objects, &seen);
+        self.because(say!("{all} が使用しています。", "It is used by {all}."), &objects, &seen);
         if let Some((done, at)) = finished.map(|pod| (pod.name(), pod.lines())) {
             self.because(
                 say!(
-                    "{done} はもう終わっていますが、終わった Pod も数えられます。",
-                    "{done} has ended, but an ended pod still counts."
+                    "{done} は終了済みですが、終了した Pod も PVC を使用中とみなされます。",
+                    "{done} has terminated, but a terminated pod still counts as using the PVC."
                 ),
                 &[],
                 &[at],
@@ -448,7 +448,7 @@ impl Teller<'_> {
     }
 }
 
-/// The claim in a volume's `claimRef`.
+/// Returns the PVC in the `claimRef` of a PV.
 fn owner(volume: &Volume) -> &str {
     filled(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| claim.trim_start_matches('/'))
 }

@@ -1,4 +1,5 @@
-//! An operation that fails. The model knows only which; the reason is in what told of it.
+//! Explains a failing operation. The model only knows which operation fails; the reason comes from
+//! the message that reported it.
 
 use super::Teller;
 use crate::answer::Cause;
@@ -11,7 +12,7 @@ use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Link, Operation};
 
 impl Teller<'_> {
-    /// Tells a link if it is of this kind, and says whether it is.
+    /// Appends the explanation of a failed operation. Returns `false` if `blocker` is not one.
     pub(super) fn failure(&mut self, link: &Link, of: &Objects) -> bool {
         let Some(failure) =
             link.about.operation.and_then(|operation| self.outcome.hypothesis.failure(operation))
@@ -50,7 +51,7 @@ impl Teller<'_> {
             _ => format!("kubectl describe pod {name}{space}"),
         };
         self.see_also(command, say!("コンテナが失敗する理由", "why the container fails"));
-        self.because(say!("状態は {status} です。", "Its status is {status}."), &[], &[pod.lines()]);
+        self.because(say!("ステータスは {status} です。", "Its status is {status}."), &[], &[pod.lines()]);
         let (cause, verdict) = if status.is_image_or_memory_failure() {
             (Cause::NotStorage, say!("ストレージの問題ではありません。", "Storage is not the problem."))
         } else if let Some(&Fact { value: error, line }) = self.evidence.io_error(pod) {
@@ -64,7 +65,7 @@ impl Teller<'_> {
             (
                 Cause::Unknown,
                 say!(
-                    "ストレージが関係しているかは、この状態だけでは分かりません。",
+                    "ストレージが関係しているかは、このステータスだけでは分かりません。",
                     "The status alone does not show whether storage is involved."
                 ),
             )
@@ -85,14 +86,14 @@ impl Teller<'_> {
             Cause::DetachFailed,
             say!(
                 "{name} の削除が完了しません。{node} がボリュームをアンマウントできていないようです。",
-                "{name} is stuck terminating, likely because {node} cannot unmount its volume."
+                "{name} is stuck Terminating, likely because {node} cannot unmount its volume."
             ),
         );
         self.because(say!("コンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
 "Its containers have exited. The kubelet removes a pod only after unmounting its volumes, and reports errors only in its own log."), &[(Kind::Node, node)], &[of.pod.lines()]);
     }
 
-    /// A scale-up says nothing about the cause; the scheduler's reasons do.
+    /// Derives the cause from the scheduler's reasons, because a scale-up event does not show it.
     fn scale_up_cause(&mut self, pod: &Pod) -> Cause {
         let seen = self.evidence.seen.pods.get(&pod.meta.namespace, placeholder::as_seen(pod.name()));
         let Some(event) = seen.and_then(|pod| self.evidence.last(pod, &[What::Unschedulable])) else {
@@ -112,8 +113,8 @@ impl Teller<'_> {
         let node = message.get("node").filter(|_| message.fault == Fault::DriverMissing).unwrap_or(node);
         let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
         let (driver_says, node_says) = (
-            say!("ドライバーの返事: {error}", "The driver says: {error}"),
-            say!("ノードの返事: {error}", "The node says: {error}"),
+            say!("ドライバーのエラー: {error}", "Driver error: {error}"),
+            say!("kubelet のエラー: {error}", "Kubelet error: {error}"),
         );
         // A Secret that a CSI driver needs is part of the storage configuration.
         let from_driver =
@@ -123,31 +124,31 @@ impl Teller<'_> {
                 Cause::NotStorage,
                 say!(
                     "{name} は {kind} {what} を待っています。ストレージの問題ではありません。",
-                    "{name} waits for the {kind} {what}. Storage is not the problem."
+                    "{name} is waiting for {kind} {what}. Storage is not the problem."
                 ),
                 node_says,
             ),
             (Operation::Mount(_), _, Fault::ClaimDeleted) => (
                 Cause::InUseProtection,
                 say!(
-                    "{name} は、削除中の PVC {claim} を使おうとしています。",
-                    "{name} wants the claim {claim}, which is being deleted."
+                    "{name} は、削除中の PVC {claim} を参照しています。",
+                    "{name} references PVC {claim}, which is being deleted."
                 ),
                 node_says,
             ),
             (Operation::Mount(_), _, Fault::ClaimMissing) => (
                 Cause::ClaimMissing,
                 say!(
-                    "{name} は PVC {claim} を待っていますが、そんな PVC はありません。",
-                    "{name} waits for the claim {claim}, which does not exist."
+                    "{name} は、存在しない PVC {claim} を参照しています。",
+                    "{name} references PVC {claim}, which does not exist."
                 ),
                 node_says,
             ),
             (_, What::SandboxFailed, _) => (
                 Cause::NotStorage,
                 say!(
-                    "{name} のサンドボックス(ネットワークなど)を作れません。ストレージの問題ではありません。",
-                    "The sandbox of {name}, with its network, cannot be made. Storage is not the problem."
+                    "{name} の Pod サンドボックス(ネットワークなど)を作成できません。ストレージの問題ではありません。",
+                    "The pod sandbox for {name}, which includes its network, cannot be created. Storage is not the problem."
                 ),
                 node_says,
             ),
@@ -157,7 +158,7 @@ impl Teller<'_> {
                     Cause::NotStorage,
                     say!(
                         "{name} はイメージ {image} を待っています。ストレージの問題ではありません。",
-                        "{name} waits for the image {image}. Storage is not the problem."
+                        "{name} is waiting for image {image}. Storage is not the problem."
                     ),
                     say!("イメージを取得できません。", "The image cannot be pulled."),
                 )
@@ -165,25 +166,25 @@ impl Teller<'_> {
             (_, What::ScaleUp, _) => (
                 self.scale_up_cause(&of.pod),
                 say!(
-                    "{name} は、新しいノードが増えるのを待っています。",
-                    "{name} waits for a new node that the autoscaler has asked for."
+                    "{name} は、Cluster Autoscaler がノードを追加するのを待っています。",
+                    "{name} is waiting for the cluster autoscaler to add a node."
                 ),
-                say!("クラスターはノードを増やすことにしました。", "The cluster is being scaled up."),
+                say!("クラスターのスケールアップが開始されました。", "A cluster scale-up was triggered."),
             ),
             (_, What::ChangingOwner, _) => {
                 self.answer.outlook = say!(
-                    "ファイルの数だけ時間がかかり、自分で終わります。",
-                    "It takes as long as there are files, and ends by itself."
+                    "自動的に完了します。所要時間はファイル数によります。",
+                    "This will finish on its own. The time depends on the number of files."
                 );
                 (
                     Cause::SlowButNormal,
                     say!(
-                        "{name} のボリュームでは、すべてのファイルの所有者を変えているところです。",
-                        "On a volume of {name}, every file is being given a new owner."
+                        "kubelet が、{name} のボリューム内の全ファイルの所有権を変更しています。",
+                        "The kubelet is recursively changing file ownership on a volume of {name}."
                     ),
                     say!(
-                        "fsGroup があると、fsGroupChangePolicy が OnRootMismatch でないかぎり、マウントのたびに変えます。",
-                        "With an fsGroup this happens at each mount, unless fsGroupChangePolicy is OnRootMismatch."
+                        "fsGroup を設定すると、fsGroupChangePolicy が OnRootMismatch でない限り、マウントのたびに実行されます。",
+                        "With fsGroup set, this happens on every mount unless fsGroupChangePolicy is OnRootMismatch."
                     ),
                 )
             }
@@ -193,13 +194,13 @@ impl Teller<'_> {
                     .map_or(placeholder::DRIVER, |name| name.trim_end_matches(['.', ',', ')', '"']));
                 self.see_also(
                     format!("kubectl describe csinode {node}"),
-                    say!("ノードに登録されているドライバー", "which drivers the node has"),
+                    say!("ノードに登録されている CSI ドライバー", "which CSI drivers are registered on the node"),
                 );
                 (
                     Cause::DriverMissing,
                     say!(
-                        "{name} は、{node} に CSI ドライバー {driver} が現れるのを待っています。",
-                        "{name} waits for the CSI driver {driver} to appear on {node}."
+                        "{name} は、CSI ドライバー {driver} が {node} に登録されるのを待っています。",
+                        "{name} is waiting for the CSI driver {driver} to register on {node}."
                     ),
                     say!(
                         "{driver} は {node} に登録されていません。起動直後のノードでは、1〜2 分は正常です。",
@@ -210,83 +211,83 @@ impl Teller<'_> {
             (Operation::Attach(..), _, Fault::TooMany) => (
                 Cause::TooManyVolumes,
                 say!(
-                    "{name} のディスクは {node} につながりません。これ以上ディスクを持てないためです。",
-                    "The disk of {name} cannot be attached to {node}, which takes no more disks."
+                    "{node} がアタッチ可能なボリューム数の上限に達しているため、{name} のボリュームをアタッチできません。",
+                    "The volume for {name} cannot be attached because {node} has reached its volume attachment limit."
                 ),
-                say!("クラウドの返事: {error}", "The cloud says: {error}"),
+                say!("クラウドプロバイダーのエラー: {error}", "Cloud provider error: {error}"),
             ),
             (Operation::Attach(..), ..) => (
                 Cause::AttachFailed,
                 say!(
-                    "{name} のディスクを、ストレージが {node} につなげません。",
-                    "The storage does not attach the disk of {name} to {node}."
+                    "{name} のボリュームを {node} にアタッチできません。",
+                    "The volume for {name} failed to attach to {node}."
                 ),
                 driver_says,
             ),
             (_, _, Fault::AttachmentDeleted) => {
                 self.see_also(
                     "kubectl describe volumeattachment".into(),
-                    say!("切り離しのエラー(Detach Error)", "the error of the detach"),
+                    say!("デタッチのエラー(Detach Error)", "the detach error"),
                 );
                 (
                     Cause::DetachFailed,
                     say!(
-                        "{name} は、切り離しが終わらないディスク {volume} を待っています。",
-                        "{name} waits for its disk {volume}, whose detach does not finish."
+                        "{name} は、デタッチが完了しない {volume} を待っています。",
+                        "{name} is waiting for the volume {volume}, which is stuck detaching."
                     ),
                     say!(
-                        "VolumeAttachment は削除中のまま残っています。消えるまで、つなぎ直せません。",
-                        "Its VolumeAttachment is stuck in deletion. Until it is gone, the disk cannot be attached anew."
+                        "VolumeAttachment が削除中のまま残っています。削除が完了するまで、ボリュームは再アタッチできません。",
+                        "Its VolumeAttachment is stuck in deletion. The volume cannot be reattached until it is gone."
                     ),
                 )
             }
             (Operation::Detach(_), ..) if self.kind == Kind::Pv => (
                 Cause::DetachFailed,
                 say!(
-                    "ストレージが {volume} を {node} から外せません。",
-                    "The storage cannot detach {volume} from {node}."
+                    "{volume} を {node} からデタッチできません。",
+                    "{volume} failed to detach from {node}."
                 ),
                 driver_says,
             ),
             (Operation::Detach(_), ..) => (
                 Cause::DetachFailed,
                 say!(
-                    "{name} のディスクを、ストレージが {node} から外せません。",
-                    "The storage cannot detach the disk of {name} from {node}."
+                    "{name} のボリュームを {node} からデタッチできません。",
+                    "The volume for {name} failed to detach from {node}."
                 ),
                 driver_says,
             ),
             (Operation::Unmount(_), ..) if of.pod.name() == name => (
                 Cause::DetachFailed,
                 say!(
-                    "{name} は、{node} でディスクをアンマウントできず、終われません。",
-                    "{name} cannot end, because {node} cannot unmount its disk."
+                    "{node} でボリュームをアンマウントできないため、{name} は Terminating のままです。",
+                    "{name} is stuck Terminating because {node} cannot unmount its volume."
                 ),
                 node_says,
             ),
             (Operation::Unmount(_), ..) => (
                 Cause::DetachFailed,
                 say!(
-                    "{name} は、{node} が手放さないディスクを待っています。",
-                    "{name} waits for a disk that {node} does not let go of."
+                    "{name} は、{node} でアンマウントできないボリュームを待っています。",
+                    "{name} is waiting for a volume that {node} cannot unmount."
                 ),
                 node_says,
             ),
             (Operation::Expand(_), ..) => (
                 Cause::Resize,
-                say!("PVC {name} を大きくできません。", "The claim {name} cannot grow."),
+                say!("PVC {name} の拡張に失敗しています。", "Volume expansion failed for PVC {name}."),
                 driver_says,
             ),
             (Operation::FinalizeVolume(_), ..) => (
                 Cause::Finalizer,
-                say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished."),
+                say!("{name} の削除が完了していません。", "Deletion of {name} has not completed."),
                 driver_says,
             ),
             _ => (
                 Cause::MountFailed,
                 say!(
                     "{name} のボリュームを {node} でマウントできません。",
-                    "A volume of {name} cannot be mounted on {node}."
+                    "A volume for {name} failed to mount on {node}."
                 ),
                 node_says,
             ),
@@ -299,8 +300,8 @@ impl Teller<'_> {
         }
         self.waits(cause, sentence);
         self.unless(say!(
-            "何度も試されますが、原因が直るまで終わりません。",
-            "It is tried again and again, but does not end until the cause is repaired."
+            "自動的に再試行されますが、原因を解消しない限り復旧しません。",
+            "The operation is retried, but will not recover until the cause is fixed."
         ));
         self.because(because, &[(Kind::Pv, volume), (Kind::Node, node)], &[at]);
     }
@@ -309,60 +310,60 @@ impl Teller<'_> {
         let (name, error, who) =
             (of.claim.name(), message.error(), message.get("provisioner").unwrap_or(placeholder::DRIVER));
         let failed = say!(
-            "ストレージが PVC {name} のボリュームを作れません。",
-            "The storage cannot make the volume for the claim {name}."
+            "PVC {name} のボリュームのプロビジョニングに失敗しています。",
+            "Provisioning failed for PVC {name}."
         );
         let (cause, sentence, because) = match message.what {
             What::Provisioning => (
                 Cause::SlowButNormal,
                 say!(
-                    "PVC {name} のボリュームは、作られているところです。",
-                    "The volume for the claim {name} is being made."
+                    "PVC {name} のボリュームはプロビジョニング中です。",
+                    "The volume for PVC {name} is being provisioned."
                 ),
                 say!(
-                    "プロビジョナーが始めていて、失敗は伝えられていません。",
-                    "The provisioner has begun, and nothing tells of a failure."
+                    "プロビジョナーは処理を開始しており、エラーは報告されていません。",
+                    "The provisioner has started, and no errors have been reported."
                 ),
             ),
             What::ProvisionerAsked if self.answer.ends == crate::simulation::Ends::Never => {
                 self.see_also(
                     "kubectl get pods -A".into(),
-                    say!("{who} の Pod が動いているか", "whether the pod of {who} runs"),
+                    say!("{who} のプロビジョナーの Pod が実行中か", "whether the provisioner pod for {who} is running"),
                 );
                 (
                     Cause::ProvisionerSilent,
                     say!(
-                        "PVC {name} は、{who} がボリュームを作るのを待っていますが、{who} は応えていません。",
-                        "The claim {name} waits for {who} to make its volume, but {who} does not answer."
+                        "PVC {name} は {who} によるプロビジョニングを待っていますが、外部プロビジョナーが応答していません。",
+                        "PVC {name} is waiting for {who} to provision its volume, but the external provisioner is not responding."
                     ),
                     say!(
-                        "頼まれた {who} からのイベントが 1 つもありません。",
-                        "There is not one event of {who}, which was asked."
+                        "プロビジョニングは要求済みですが、{who} からのイベントがありません。",
+                        "Provisioning was requested, but there are no events from {who}."
                     ),
                 )
             }
             What::ProvisionerAsked => (
                 Cause::ProvisionerSilent,
                 say!(
-                    "PVC {name} は、{who} がボリュームを作るのを待っています。",
-                    "The claim {name} waits for {who} to make its volume."
+                    "PVC {name} は、{who} がボリュームをプロビジョニングするのを待っています。",
+                    "PVC {name} is waiting for {who} to provision its volume."
                 ),
-                say!("{who} からのイベントはまだありません。", "There is no event of {who} yet."),
+                say!("{who} からのイベントはまだありません。", "There are no events from {who} yet."),
             ),
             What::Unschedulable => (
                 Cause::ProvisioningFailed,
                 failed,
                 say!(
-                    "どのノードのストレージにも、十分な空きがありません。",
-                    "The storage of no node has enough room."
+                    "十分なストレージの空き容量があるノードがありません。",
+                    "No node has enough free storage capacity."
                 ),
             ),
             _ => {
-                self.unless(say!("5 分以内の間隔で試されますが、原因が直るまで終わりません。", "It is tried again at least every 5 minutes, but does not end until the cause is repaired."));
+                self.unless(say!("最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。", "Provisioning is retried at least every 5 minutes, but will not recover until the cause is fixed."));
                 (
                     Cause::ProvisioningFailed,
                     failed,
-                    say!("ドライバーの返事: {error}", "The driver says: {error}"),
+                    say!("ドライバーのエラー: {error}", "Driver error: {error}"),
                 )
             }
         };
@@ -370,7 +371,7 @@ impl Teller<'_> {
         self.because(because, &[(Kind::StorageClass, text(&of.claim.class).unwrap_or_default())], &[at]);
     }
 
-    /// By a filter of the scheduler that the model does not have.
+    /// Explains a pod that is rejected by a scheduler filter that the model does not implement.
     fn filtered_out(&mut self, message: &Message, name: &str) {
         self.scheduler_says(name);
         match reasons(&message.text).into_iter().map(|(reason, ..)| reason).find(|reason| reason.unmodelled())
@@ -378,22 +379,22 @@ impl Teller<'_> {
             Some(Reason::DriverMissing) => self.waits(
                 Cause::DriverMissing,
                 say!(
-                    "{name} は、CSI ドライバーのあるノードを待っています。",
-                    "{name} waits for a node that has its CSI driver."
+                    "{name} は、必要な CSI ドライバーがインストールされたノードを待っています。",
+                    "{name} is waiting for a node with its CSI driver installed."
                 ),
             ),
             Some(Reason::NotOwner) => self.waits(
                 Cause::ClaimMissing,
                 say!(
-                    "{name} の一時ボリュームの名前を、別の PVC が使っています。",
-                    "Another claim has the name that the ephemeral volume of {name} needs."
+                    "{name} の汎用エフェメラルボリュームに必要な名前を、別の PVC が使用しています。",
+                    "Another PVC already has the name that the generic ephemeral volume of {name} needs."
                 ),
             ),
             _ => self.waits(
                 Cause::HeldByRunningPod,
                 say!(
-                    "{name} は、ほかの Pod が使っているディスクを待っています。",
-                    "{name} waits for a disk that other pods are using."
+                    "{name} は、ほかの Pod が使用中のボリュームを待っています。",
+                    "{name} is waiting for a volume that is in use by other pods."
                 ),
             ),
         }
@@ -407,49 +408,49 @@ impl Teller<'_> {
             self.waits(
                 Cause::SlowButNormal,
                 say!(
-                    "{name} は、{node} で優先度の低い Pod が場所を空けるのを待っています。",
-                    "{name} waits for pods with lower priority to leave {node}."
+                    "{name} は、{node} で優先度の低い Pod がプリエンプトされるのを待っています。",
+                    "{name} is waiting for lower-priority pods to be preempted from {node}."
                 ),
             );
             return self.because(
-                say!("{node} は {name} のために空けられています。", "{node} is being cleared for {name}."),
+                say!("{node} が {name} の候補ノード(nominatedNodeName)です。", "{node} is the nominated node for {name}."),
                 &[(Kind::Node, node)],
                 &[lines(&pod.nominated)],
             );
         } else if let Some(gate) = gate {
             (
                 say!(
-                    "{name} は、ゲート {gate} が外されるのを待っています。ストレージの問題ではありません。",
-                    "{name} waits for its scheduling gate {gate} to be removed. Storage is not the problem."
+                    "{name} は、スケジューリングゲート {gate} が削除されるのを待っています。ストレージの問題ではありません。",
+                    "{name} is waiting for scheduling gate {gate} to be removed. Storage is not the problem."
                 ),
                 say!(
-                    "ゲートがある間、スケジューラーはこの Pod を見ません。",
-                    "While it has a gate, no scheduler looks at it."
+                    "スケジューリングゲートがある間、スケジューラーはこの Pod を処理しません。",
+                    "The scheduler ignores a pod while it has a scheduling gate."
                 ),
                 lines(&pod.gates),
             )
         } else if pod.status.is(PodStatus::SchedulingGated) {
             self.see_also(
                 manifest,
-                say!("どのゲートか(spec.schedulingGates)", "which gate it is (spec.schedulingGates)"),
+                say!("どのスケジューリングゲートか(spec.schedulingGates)", "which scheduling gate is set (spec.schedulingGates)"),
             );
             (
                 say!(
-                    "{name} は、スケジューリングのゲートが外されるのを待っています。ストレージの問題ではありません。",
-                    "{name} waits for a scheduling gate to be removed. Storage is not the problem."
+                    "{name} は、スケジューリングゲートが削除されるのを待っています。ストレージの問題ではありません。",
+                    "{name} is waiting for a scheduling gate to be removed. Storage is not the problem."
                 ),
-                say!("状態は SchedulingGated です。", "Its status is SchedulingGated."),
+                say!("ステータスは SchedulingGated です。", "Its status is SchedulingGated."),
                 pod.lines(),
             )
         } else if let Some(by) = pod.other_scheduler() {
             (
                 say!(
                     "{name} は、スケジューラー {by} を待っています。ストレージの問題ではありません。",
-                    "{name} waits for the scheduler {by}. Storage is not the problem."
+                    "{name} is waiting for scheduler {by}. Storage is not the problem."
                 ),
                 say!(
-                    "{by} はこの Pod をまだ見ていません。動いていないようです。",
-                    "{by} has not looked at this pod: it does not seem to run."
+                    "{by} はこの Pod をまだ処理していません。実行されていないようです。",
+                    "{by} has not processed this pod, and does not appear to be running."
                 ),
                 lines(&pod.scheduler),
             )
@@ -457,18 +458,18 @@ impl Teller<'_> {
             self.see_also(
                 manifest,
                 say!(
-                    "どのスケジューラーを待つか(spec.schedulerName)",
-                    "for which scheduler it waits (spec.schedulerName)"
+                    "どのスケジューラーを使うか(spec.schedulerName)",
+                    "which scheduler the pod uses (spec.schedulerName)"
                 ),
             );
             (
                 say!(
-                    "{name} を見たスケジューラーがありません。ストレージの問題ではありません。",
-                    "No scheduler has looked at {name}. Storage is not the problem."
+                    "{name} はどのスケジューラーにも処理されていません。ストレージの問題ではありません。",
+                    "No scheduler has processed {name}. Storage is not the problem."
                 ),
                 say!(
-                    "PodScheduled の条件も、スケジューラーのイベントもありません。",
-                    "It has neither the condition PodScheduled nor an event of a scheduler."
+                    "PodScheduled の Condition も、スケジューラーのイベントもありません。",
+                    "It has no PodScheduled condition and no scheduler events."
                 ),
                 pod.lines(),
             )
@@ -481,28 +482,28 @@ impl Teller<'_> {
         let name = &meta.name;
         let sentence = match meta.foreign_finalizers() {
             Some(who) => say!(
-                "{name} の削除は、ファイナライザー {who} を待っています。",
-                "The deletion of {name} waits for its finalizer {who}."
+                "{name} の削除は、ファイナライザー {who} によってブロックされています。",
+                "Deletion of {name} is blocked by finalizer {who}."
             ),
-            None => say!("{name} の削除は終わっていません。", "The deletion of {name} has not finished."),
+            None => say!("{name} の削除が完了していません。", "Deletion of {name} has not completed."),
         };
         self.waits(Cause::Finalizer, sentence);
         self.because(
             say!(
-                "ファイナライザーを付けたコントローラーが外すまで消えません。",
-                "It goes only when the controller that set the finalizer removes it."
+                "ファイナライザーを追加したコントローラーがそれを取り除くまで、オブジェクトは削除されません。",
+                "The object is deleted only after the controller that added the finalizer removes it."
             ),
             &[],
             &[(meta.line, meta.line), lines(&meta.finalizers)],
         );
     }
 
-    /// A node that answers has had a disk for too long.
+    /// Explains a volume that has stayed attached to a reachable node for too long.
     fn not_let_go(&mut self, of: &Objects) {
         let (name, node) = (self.name, of.node.meta.name.as_str());
         self.see_also(
             "kubectl describe volumeattachment".into(),
-            say!("外せない理由(Detach Error)", "why it cannot be detached (Detach Error)"),
+            say!("デタッチできない理由(Detach Error)", "why the detach fails (Detach Error)"),
         );
         if self.kind == Kind::Pv {
             let all = self.evidence.index.attachments(name).iter();
@@ -511,14 +512,14 @@ impl Teller<'_> {
             self.waits(
                 Cause::DetachFailed,
                 say!(
-                    "{name} は別のノードで使われていますが、{node} からも外れていません。",
-                    "{name} is used on another node, but has not been detached from {node} either."
+                    "{name} は別のノードで使用されていますが、{node} からデタッチされていません。",
+                    "{name} is in use on another node, but has not been detached from {node}."
                 ),
             );
             return self.because(
                 say!(
-                    "ReadWriteOnce のディスクが 2 つのノードにつながっています。",
-                    "A ReadWriteOnce disk is attached to two nodes."
+                    "ReadWriteOnce のボリュームが 2 つのノードにアタッチされています。",
+                    "A ReadWriteOnce volume is attached to two nodes."
                 ),
                 &nodes,
                 &at,
@@ -527,11 +528,11 @@ impl Teller<'_> {
         self.waits(
             Cause::DetachFailed,
             say!(
-                "{name} は、{node} が手放さないディスクを待っています。",
-                "{name} waits for a disk that {node} does not let go of."
+                "{name} は、{node} からデタッチされないボリュームを待っています。",
+                "{name} is waiting for a volume that is not detaching from {node}."
             ),
         );
-        self.unless(say!("正常ならもう外れている時間です。切り離しに何分もかかるストレージでないかぎり、このままでは終わりません。", "A healthy detach would be over by now. Unless your storage takes minutes for one, this does not end by itself."));
+        self.unless(say!("正常ならデタッチが完了している時間です。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。", "A normal detach would have finished by now. Unless your storage takes minutes to detach, this will not recover without action."));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();
         if let Some(last) =
             pods.find(|pod| pod.on() == Some(node) && (pod.finished() || pod.meta.deleted.is_some()))
@@ -539,8 +540,8 @@ impl Teller<'_> {
             let other = last.name();
             self.because(
                 say!(
-                    "{other} は終わるだけの時間が過ぎましたが、ディスクはまだ外れません。",
-                    "{other} has had its time to end, but the disk has not left."
+                    "{other} の終了に十分な時間が経過しましたが、ボリュームはまだデタッチされていません。",
+                    "{other} has had enough time to terminate, but the volume is still attached."
                 ),
                 &[(Kind::Pod, other)],
                 &[last.lines()],
@@ -549,8 +550,8 @@ impl Teller<'_> {
         if of.node.ready() {
             self.because(
                 say!(
-                    "{node} は Ready なので、強制的には外されません。",
-                    "{node} is Ready, so nothing is ever detached from it by force."
+                    "{node} は Ready なので、強制デタッチは行われません。",
+                    "{node} is Ready, so the volume will never be force-detached from it."
                 ),
                 &[(Kind::Node, node)],
                 &[lines(&of.node.status)],

@@ -1,4 +1,4 @@
-//! What a paste can leave open, and the command that shows it.
+//! The questions that the input can leave open, and the commands that answer them.
 
 use crate::answer::Ask;
 use crate::hypothesis::Question;
@@ -11,35 +11,35 @@ impl Question {
     pub(crate) fn whether(&self) -> Text {
         match self {
             Self::NodeAnswers(node) if node == placeholder::LOST_NODE => say!(
-                "テイントのあるノードが、今は Ready に戻っているか",
-                "whether a tainted node is Ready again by now"
+                "taint のあるノードが、現在は Ready に戻っているか",
+                "whether a tainted node has become Ready again"
             ),
-            Self::NodeAnswers(node) => say!("{node} が今は応答しているか", "whether {node} answers now"),
+            Self::NodeAnswers(node) => say!("{node} が現在 Ready か", "whether {node} is currently Ready"),
             Self::OutOfService(node) => say!(
-                "{node} に out-of-service のテイントがあるか",
-                "whether {node} has the taint out-of-service"
+                "{node} に out-of-service taint があるか",
+                "whether {node} has the out-of-service taint"
             ),
-            Self::NodeJoins => say!("新しいノードが来るか", "whether the new node comes"),
-            Self::PodRuns(pod) => say!("{pod} がまだ動いているか", "whether {pod} still runs"),
-            Self::PodFinishes(pod) => say!("{pod} の仕事が終わるか", "whether {pod} finishes its work"),
+            Self::NodeJoins => say!("新しいノードがクラスターに参加するか", "whether a new node joins the cluster"),
+            Self::PodRuns(pod) => say!("{pod} がまだ実行中か", "whether {pod} is still running"),
+            Self::PodFinishes(pod) => say!("{pod} の処理が完了するか", "whether {pod} runs to completion"),
             Self::PodOnNode(pod, node) => {
-                say!("{pod} が本当に {node} にあるか", "whether {pod} really is on {node}")
+                say!("{pod} が実際に {node} 上にあるか", "whether {pod} is actually on {node}")
             }
             Self::MakesRoom(pod) => {
-                say!("終了中の {pod} が場所を空けるか", "whether {pod}, which is ending, makes room")
+                say!("Terminating の {pod} が終了して空きができるか", "whether the termination of {pod} frees enough capacity")
             }
             Self::AttachedElsewhere => {
-                say!("ディスクが別のノードにつながっているか", "whether the disk is attached to another node")
+                say!("ボリュームが別のノードにアタッチされているか", "whether the volume is attached to another node")
             }
-            Self::DetachFails => say!("切り離しが失敗しているか", "whether the detach fails"),
+            Self::DetachFails => say!("デタッチが失敗しているか", "whether the detach is failing"),
             Self::DiskAtNode(node) => {
-                say!("ディスクが {node} の側にあるか", "whether the disk is where {node} is")
+                say!("PV のノードアフィニティが {node} に一致するか", "whether the PV's node affinity matches {node}")
             }
             Self::ClaimPending(claim) => {
-                say!("PVC {claim} が今も Pending か", "whether the claim {claim} is still Pending")
+                say!("PVC {claim} が現在も Pending か", "whether PVC {claim} is still Pending")
             }
             Self::ClaimUsed(claim) => {
-                say!("PVC {claim} を使う Pod があるか", "whether a pod uses the claim {claim}")
+                say!("PVC {claim} を使う Pod があるか", "whether a pod is using PVC {claim}")
             }
             Self::ClaimExists(claim) => {
                 say!("PVC {claim} がまだ存在するか", "whether PVC {claim} still exists")
@@ -53,18 +53,18 @@ impl Question {
                 "whether unmounting a volume of {pod} is failing"
             ),
             Self::ClassProvisions(class) => say!(
-                "クラス {class} が自分でボリュームを作るか",
-                "whether the class {class} makes volumes by itself"
+                "ストレージクラス {class} が動的プロビジョニングを行うか",
+                "whether the storage class {class} provisions volumes dynamically"
             ),
             Self::VolumeReleased(volume) => say!("{volume} が Released か", "whether {volume} is Released"),
-            Self::KeepsFailing(..) => say!("このエラーが続いているか", "whether the error goes on"),
+            Self::KeepsFailing(..) => say!("このエラーが続いているか", "whether the error persists"),
             Self::HeldUp(_, name) => {
-                say!("{name} を止めているものがあるか", "whether anything holds {name} up")
+                say!("{name} をブロックしているものがあるか", "whether anything is blocking {name}")
             }
         }
     }
 
-    /// The verb of kubectl that shows it, and of which object.
+    /// Returns the kubectl verb that answers the question, and the kind and name of the object.
     fn shown_by(&self) -> (&'static str, Kind, &str) {
         match self {
             Self::NodeAnswers(node) => ("get", Kind::Node, node),
@@ -87,7 +87,7 @@ impl Question {
     }
 }
 
-/// The one command that settles the first question, and with it those of the others that it can.
+/// Returns one command that answers the first question, and as many of the others as it can.
 pub(crate) fn ask(questions: &[&Question], namespace: &str) -> Option<Ask> {
     let (verb, _, name) = questions.first()?.shown_by();
 
@@ -97,7 +97,7 @@ pub(crate) fn ask(questions: &[&Question], namespace: &str) -> Option<Ask> {
     });
     let mut objects: Vec<(Kind, &str)> =
         settled.iter().map(|one| (one.shown_by().1, one.shown_by().2)).collect();
-    // Only pods and attachments say which of the nodes that is.
+    // Only the pods and VolumeAttachments show which node that is.
     if objects.contains(&(Kind::Node, placeholder::OTHER_NODE)) {
         objects.extend([(Kind::Pod, ""), (Kind::VolumeAttachment, "")]);
     } else if objects.contains(&(Kind::Node, placeholder::NODE)) {

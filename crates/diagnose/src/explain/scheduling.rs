@@ -1,4 +1,4 @@
-//! Why a pod gets no node.
+//! Explains why a pod cannot be scheduled.
 
 use super::Teller;
 use crate::answer::Cause;
@@ -11,7 +11,7 @@ use tsunagu_model::cluster::{Link, Rule};
 use tsunagu_model::volume::AccessMode;
 
 impl<'a> Teller<'a> {
-    /// Tells a link if it is of this kind, and says whether it is.
+    /// Appends the explanation of a scheduling failure. Returns `false` if `blocker` is not one.
     pub(super) fn scheduling(&mut self, link: &Link, of: &Objects) -> bool {
         let (pod, name, space) = (&of.pod, of.pod.name(), self.space.clone());
         let at = self.message_lines(Kind::Pod, name);
@@ -30,14 +30,14 @@ impl<'a> Teller<'a> {
                 let claim = self.claim_that(pod, |claim| claim.status.is(ClaimStatus::Pending));
                 let short = claim.name();
                 self.answer.sentence = say!(
-                    "{name} は、PVC {short} にボリュームが付くのを待っています。",
-                    "{name} waits for its claim {short}, which has no volume yet."
+                    "{name} は、PVC {short} がバインドされるのを待っています。",
+                    "{name} is waiting for PVC {short}, which is not bound yet."
                 );
                 if link.rule != Rule::ClaimUnbound {
                     self.because(
                         say!(
-                            "{short} にボリュームがないので、{name} は置かれません。",
-                            "{short} has no volume, so {name} is not placed."
+                            "{short} がバインドされていないため、{name} はスケジュールできません。",
+                            "{name} cannot be scheduled because PVC {short} is unbound."
                         ),
                         &[(Kind::Pvc, short)],
                         &[at, lines(&claim.status), pod.lines()],
@@ -51,21 +51,21 @@ impl<'a> Teller<'a> {
                 self.waits(
                     Cause::InUseProtection,
                     say!(
-                        "{name} は、削除中の PVC {claim} を使おうとしています。",
-                        "{name} wants the claim {claim}, which is being deleted."
+                        "{name} は、削除中の PVC {claim} を参照しています。",
+                        "{name} references PVC {claim}, which is being deleted."
                     ),
                 );
                 self.because(
                     say!(
-                        "削除中の PVC に、新しい Pod は置かれません。",
-                        "No new pod is placed for a claim that is being deleted."
+                        "Terminating の PVC を使う新しい Pod はスケジュールされません。",
+                        "A new pod cannot be scheduled while its PVC is Terminating."
                     ),
                     &[(Kind::Pvc, claim)],
                     &[at, (found.meta.line, found.meta.line)],
                 );
                 self.see_also(
                     format!("kubectl describe pvc {claim}{space}"),
-                    say!("誰が使っているか(Used By)", "who uses it (Used By)"),
+                    say!("どの Pod が使用しているか(Used By)", "which pods use the PVC (Used By)"),
                 );
             }
             Rule::VolumeLost => {
@@ -75,15 +75,15 @@ impl<'a> Teller<'a> {
                 self.waits(
                     Cause::Rwop,
                     say!(
-                        "{name} は、別の Pod が使っている ReadWriteOncePod の PVC を待っています。",
-                        "{name} waits for a ReadWriteOncePod claim that another pod has."
+                        "{name} は、別の Pod が使用中の ReadWriteOncePod の PVC を待っています。",
+                        "{name} is waiting for a ReadWriteOncePod PVC that is in use by another pod."
                     ),
                 );
                 let claim = self.claim_that(pod, |claim| claim.modes.is(AccessMode::ReadWriteOncePod));
                 self.because(
                     say!(
-                        "ReadWriteOncePod は 1 つの Pod だけのものです。",
-                        "ReadWriteOncePod is for one pod."
+                        "ReadWriteOncePod の PVC は、同時に 1 つの Pod しか使用できません。",
+                        "Only one pod at a time can use a ReadWriteOncePod PVC."
                     ),
                     &[(Kind::Pvc, claim.name())],
                     &[at, lines(&claim.modes)],
@@ -96,14 +96,14 @@ impl<'a> Teller<'a> {
                 self.waits(
                     Cause::TooManyVolumes,
                     say!(
-                        "{name} は、ディスクをもう 1 つ持てるノードを待っています。",
-                        "{name} waits for a node that takes one more disk."
+                        "{name} は、アタッチ数の上限に達していないノードを待っています。",
+                        "{name} is waiting for a node that has not reached its volume attachment limit."
                     ),
                 );
                 self.because(
                     say!(
-                        "動けるノードは、ディスクの数が上限です。",
-                        "Where it may run, the number of disks is at the limit."
+                        "スケジュール可能なノードは、すべてボリューム数の上限に達しています。",
+                        "Every eligible node has reached its maximum volume count."
                     ),
                     &[],
                     &[at],
@@ -116,14 +116,14 @@ impl<'a> Teller<'a> {
                     nodes.into_iter().max_by_key(|(_, (count, _))| *count)
                 {
                     self.because(
-                        say!("{node} には {count} 個つながっています。", "{node} has {count} attached."),
+                        say!("{node} には {count} 個のボリュームがアタッチされています。", "Volumes attached to {node}: {count}."),
                         &[(Kind::Node, node)],
                         &[at],
                     );
                 }
                 self.see_also(
                     "kubectl describe csinode".into(),
-                    say!("ノードの上限(allocatable.count)", "the node's limit (allocatable.count)"),
+                    say!("ノードのボリューム数の上限(allocatable.count)", "the node's volume limit (allocatable.count)"),
                 );
             }
             Rule::NoVolumeToBind if let Some((_, volume, rule)) = self.outcome.misfit(link) => {
@@ -150,7 +150,7 @@ impl<'a> Teller<'a> {
         let words = reasons(&message.text).into_iter().map(counted).collect::<Vec<_>>().join(", ");
         if !words.is_empty() {
             self.because(
-                say!("スケジューラーの理由: {words}", "The scheduler says: {words}"),
+                say!("スケジューラーの報告: {words}", "The scheduler reports: {words}"),
                 &[(Kind::Pod, pod)],
                 &[at],
             );
@@ -160,7 +160,8 @@ impl<'a> Teller<'a> {
     fn no_node(&mut self, link: &Link, pod: &Pod) {
         let (name, outcome) = (pod.name(), self.outcome);
         self.scheduler_says(name);
-        // Nodes that are ruled out for one reason explain nothing where others fail on a later one.
+        // A filter that rules out some nodes is not the cause if the remaining nodes fail a later
+        // filter.
         if outcome.cause_link() != Some(link) {
             return;
         }
@@ -180,8 +181,8 @@ impl<'a> Teller<'a> {
             self.waits(
                 Cause::NotStorage,
                 say!(
-                    "{name} を置けるノードがありません。ストレージの問題ではありません。",
-                    "No node can take {name}. Storage is not the problem."
+                    "{name} をスケジュールできるノードがありません。ストレージの問題ではありません。",
+                    "{name} cannot be scheduled on any node. Storage is not the problem."
                 ),
             );
         }
@@ -189,28 +190,28 @@ impl<'a> Teller<'a> {
             Some((placeholder::LOST_NODE, ..)) => self.waits(
                 Cause::NodeDead,
                 say!(
-                    "{name} のディスクに届くのは、応答しないノードだけです。",
-                    "Only a node that does not answer can reach the disk of {name}."
+                    "{name} の PV は、到達不能なノードからしか利用できません。",
+                    "The PV of {name} is accessible only from a node that is unreachable."
                 ),
             ),
             Some((placeholder::CORDONED_NODE, ..)) => self.waits(
                 Cause::ZoneConflict,
                 say!(
-                    "{name} のディスクに届くのは、cordon されたノードだけです。",
-                    "Only a node that is cordoned can reach the disk of {name}."
+                    "{name} の PV は、cordon されたノードからしか利用できません。",
+                    "The PV of {name} is accessible only from a node that is cordoned."
                 ),
             ),
             Some((node, true, at)) => {
                 self.waits(
                     Cause::NodeDead,
                     say!(
-                        "{name} のディスクに届くのは {node} だけで、{node} は応答しません。",
-                        "Only {node} can reach the disk of {name}, and {node} does not answer."
+                        "{name} の PV は {node} からしか利用できませんが、そのノードは NotReady です。",
+                        "The PV of {name} is accessible only from {node}, which is NotReady."
                     ),
                 );
                 self.unless(say!(
-                    "{node} が戻るか、人が手を打つまで終わりません。",
-                    "This does not end unless {node} comes back, or you act."
+                    "{node} が復帰しない場合、対処しない限り復旧しません。",
+                    "This will not recover without action, unless {node} comes back."
                 ));
                 self.because(
                     say!("{node} は NotReady です。", "{node} is NotReady."),
@@ -222,8 +223,8 @@ impl<'a> Teller<'a> {
                 self.waits(
                     Cause::ZoneConflict,
                     say!(
-                        "{name} のディスクがある {node_name} は、新しい Pod を受け付けていません。",
-                        "The disk of {name} is with {node_name}, which takes no new pods."
+                        "{name} の PV は {node_name} に固定されていますが、そのノードはスケジュール不可です。",
+                        "The PV of {name} is pinned by node affinity to {node_name}, which is unschedulable."
                     ),
                 );
                 self.because(
@@ -238,8 +239,8 @@ impl<'a> Teller<'a> {
                     let wish = format!("{}={}", one.value.0, one.value.1);
                     self.because(
                         say!(
-                            "{name} は {wish} のラベルを持つノードを求めています。",
-                            "{name} asks for a node with the label {wish}."
+                            "{name} の nodeSelector は、ラベル {wish} を持つノードを要求しています。",
+                            "The nodeSelector of {name} requires a node with the label {wish}."
                         ),
                         &[],
                         &[(one.line, one.line)],
@@ -249,7 +250,7 @@ impl<'a> Teller<'a> {
         }
     }
 
-    /// Where the disks of a pod are.
+    /// Explains a volume node affinity conflict, with the topology of each of the pod's PVs.
     fn disks(&mut self, pod: &Pod) {
         let name = pod.name();
         let mut places: Vec<String> = Vec::new();
@@ -260,8 +261,8 @@ impl<'a> Teller<'a> {
                     let place = shown(seen);
                     self.because(
                         say!(
-                            "PVC {claim} のボリュームは {place} のものです。",
-                            "The volume of the claim {claim} belongs to {place}."
+                            "PVC {claim} の PV は、ノードアフィニティにより {place} に限定されています。",
+                            "The PV bound to PVC {claim} has node affinity for {place}."
                         ),
                         &[(Kind::Pvc, claim)],
                         &[(seen.line, seen.line)],
@@ -270,8 +271,8 @@ impl<'a> Teller<'a> {
                 }
                 None => self.because(
                     say!(
-                        "PVC {claim} のボリュームはもう決まっていて、動きません。",
-                        "The volume of the claim {claim} is already made and does not move."
+                        "PVC {claim} はすでに PV にバインドされており、PV は別のゾーンやノードに移動できません。",
+                        "PVC {claim} is already bound, and its PV cannot move to another zone or node."
                     ),
                     &[(Kind::Pvc, claim)],
                     &[lines(&found.volume), self.message_lines(Kind::Pod, name)],
@@ -281,16 +282,16 @@ impl<'a> Teller<'a> {
         places.dedup();
         let sentence = match &places[..] {
             [] => say!(
-                "{name} のディスクは、{name} が動けるノードからは使えません。",
-                "The disk of {name} cannot be had on any node where {name} may run."
+                "ボリュームのノードアフィニティが競合しています。{name} の PV は、Pod を実行できるどのノードからも利用できません。",
+                "{name} has a volume node affinity conflict: its PV is not accessible from any node where the pod can run."
             ),
             [place] => say!(
-                "{name} のディスクは {place} にあり、{name} はそこで動けません。",
-                "The disk of {name} is in {place}, where {name} cannot run."
+                "ボリュームのノードアフィニティが競合しています。{name} の PV は {place} にありますが、Pod はそこでは実行できません。",
+                "{name} has a volume node affinity conflict: its PV is in {place}, where the pod cannot run."
             ),
             [one, other, ..] => say!(
-                "{name} のディスクは {one} と {other} にあり、両方に届いて {name} が動けるノードはありません。",
-                "The disks of {name} are in {one} and in {other}, and no node where it may run reaches both."
+                "ボリュームのノードアフィニティが競合しています。{name} の PV は {one} と {other} にあり、両方を利用できて Pod を実行できるノードがありません。",
+                "{name} has a volume node affinity conflict: its PVs are in {one} and {other}, and no eligible node can access both."
             ),
         };
         self.waits(Cause::ZoneConflict, sentence);
@@ -298,8 +299,8 @@ impl<'a> Teller<'a> {
             self.see_also(
                 "kubectl describe pv".into(),
                 say!(
-                    "ディスクがどのノードかゾーンのものか(Node Affinity)",
-                    "to which node or zone the disk belongs (Node Affinity)"
+                    "PV がどのノードまたはゾーンに限定されているか(Node Affinity)",
+                    "which node or zone the PV is restricted to (Node Affinity)"
                 ),
             );
         }
@@ -312,8 +313,8 @@ impl<'a> Teller<'a> {
         let at = [self.message_lines(Kind::Pod, name), lines(&claim.status)];
         self.because(
             say!(
-                "どのノードでも、PVC {claim_name} のボリュームが見つかりません。",
-                "On no node a volume for the claim {claim_name} can be found or made."
+                "どのノードでも、PVC {claim_name} にバインドできる PV が見つからず、プロビジョニングもできません。",
+                "No PV can be bound or provisioned for PVC {claim_name} on any node."
             ),
             &[(Kind::Pvc, claim_name)],
             &at,
@@ -324,14 +325,14 @@ impl<'a> Teller<'a> {
             self.waits(
                 Cause::NoMatchingVolume,
                 say!(
-                    "{name} は、PVC {claim_name} に合うボリュームを待っています。",
-                    "{name} waits for a volume that fits its claim {claim_name}."
+                    "{name} は、PVC {claim_name} に一致する PV を待っています。",
+                    "{name} is waiting for an available PV that matches PVC {claim_name}."
                 ),
             );
             return self.because(
                 say!(
-                    "クラス {class_name} は自分ではボリュームを作りません。",
-                    "The class {class_name} makes no volumes by itself."
+                    "ストレージクラス {class_name} は動的プロビジョニングを行いません。",
+                    "The storage class {class_name} does not provision volumes dynamically."
                 ),
                 &named,
                 &[lines(&class.provisioner), lines(&claim.class)],
@@ -340,8 +341,8 @@ impl<'a> Teller<'a> {
         self.waits(
             Cause::ZoneConflict,
             say!(
-                "{name} が動けるノードには、クラス {class_name} のボリュームを作れる場所がありません。",
-                "The class {class_name} cannot make a volume on any node where {name} may run."
+                "ストレージクラス {class_name} は、{name} を実行できるどのノードのトポロジーにもボリュームをプロビジョニングできません。",
+                "The storage class {class_name} cannot provision a volume in the topology of any node where {name} can run."
             ),
         );
         match self.evidence.seen.classes.get("", class_name).and_then(|class| class.places.as_ref()) {
@@ -349,8 +350,8 @@ impl<'a> Teller<'a> {
                 let place = shown(seen);
                 self.because(
                     say!(
-                        "{class_name} は {place} にだけ作ります。",
-                        "{class_name} makes volumes in {place} only."
+                        "StorageClass {class_name} の allowedTopologies は {place} だけを許可しています。",
+                        "StorageClass {class_name} provisions volumes only in {place} (allowedTopologies)."
                     ),
                     &named,
                     &[(seen.line, seen.line)],
@@ -358,18 +359,18 @@ impl<'a> Teller<'a> {
             }
             None => self.see_also(
                 format!("kubectl get storageclass {class_name} -o yaml"),
-                say!("どこにボリュームを作れるか", "where it can make volumes"),
+                say!("ボリュームをプロビジョニングできるトポロジー(allowedTopologies)", "where it can provision volumes (allowedTopologies)"),
             ),
         }
     }
 
-    /// The pod that has a ReadWriteOncePod claim.
+    /// Names the pod that is using a ReadWriteOncePod PVC.
     pub(super) fn single_pod(&mut self, holder: &Objects) {
         let (name, other, space) = (self.name, holder.pod.name(), &self.space);
         if placeholder::is(other) {
             return self.see_also(
                 format!("kubectl describe pvc{space}"),
-                say!("どの Pod が使っているか(Used By)", "which pod has it (Used By)"),
+                say!("どの Pod が使用しているか(Used By)", "which pod uses the PVC (Used By)"),
             );
         }
         let claim = self.claim_that(&holder.pod, |claim| claim.modes.is(AccessMode::ReadWriteOncePod));
@@ -377,12 +378,12 @@ impl<'a> Teller<'a> {
         self.waits(
             Cause::Rwop,
             say!(
-                "{name} は、{other} が使っている PVC {claim} を待っています。",
-                "{name} waits for the claim {claim}, which {other} has."
+                "{name} は、{other} が使用中の PVC {claim} (ReadWriteOncePod) を待っています。",
+                "{name} is waiting for PVC {claim}, which is ReadWriteOncePod and in use by {other}."
             ),
         );
         self.because(
-            say!("使っているのは {other} です。", "{other} uses it."),
+            say!("{other} が使用しています。", "It is in use by {other}."),
             &[(Kind::Pod, other)],
             &[holder.pod.lines()],
         );
@@ -392,7 +393,7 @@ impl<'a> Teller<'a> {
         let (name, seen, space) = (pod.name(), self.evidence.seen, &self.space);
         self.see_also(
             format!("kubectl get pvc{space}"),
-            say!("どんな PVC があるか", "which claims there are"),
+            say!("どの PVC が存在するか", "which PVCs exist"),
         );
         let claim = pod
             .claim_names()
@@ -401,14 +402,14 @@ impl<'a> Teller<'a> {
         self.waits(
             Cause::ClaimMissing,
             say!(
-                "{name} は PVC {claim} を待っていますが、そんな PVC はありません。",
-                "{name} waits for the claim {claim}, which does not exist."
+                "{name} は、存在しない PVC {claim} を参照しています。",
+                "{name} references PVC {claim}, which does not exist."
             ),
         );
         self.because(
             say!(
-                "{name} の Namespace に {claim} はありません。",
-                "There is no {claim} in the namespace of {name}."
+                "{name} の Namespace に PVC {claim} が見つかりません。",
+                "PVC {claim} was not found in the namespace of {name}."
             ),
             &[(Kind::Pvc, claim)],
             &[
@@ -426,8 +427,8 @@ impl<'a> Teller<'a> {
         {
             self.because(
                 say!(
-                    "同じ名前の PVC は {there} にありますが、Namespace を越えては使えません。",
-                    "{there} has a claim of that name, but no pod can use one of another namespace."
+                    "同じ名前の PVC が Namespace {there} にありますが、Pod は別の Namespace の PVC を使用できません。",
+                    "Namespace {there} has a PVC with that name, but a pod cannot use a PVC from another namespace."
                 ),
                 &[],
                 &[at],
@@ -437,8 +438,8 @@ impl<'a> Teller<'a> {
         {
             self.because(
                 say!(
-                    "よく似た名前の {other_name} ならあります。",
-                    "There is one with a similar name: {other_name}."
+                    "名前の似た PVC があります: {other_name}",
+                    "A PVC with a similar name exists: {other_name}."
                 ),
                 &[(Kind::Pvc, other_name)],
                 &[at],
@@ -447,7 +448,7 @@ impl<'a> Teller<'a> {
     }
 }
 
-/// The values of places: `zone-2`.
+/// Formats the values of topology requirements, such as `zone-2`.
 fn shown(places: &Places) -> String {
     let mut values: Vec<&str> =
         places.value.iter().flat_map(|(_, values)| values.iter().map(String::as_str)).collect();
@@ -455,7 +456,8 @@ fn shown(places: &Places) -> String {
     values.join(", ")
 }
 
-/// Whether one name is in the other, or they differ in a letter or two.
+/// Returns whether one name contains the other, or they differ only in their last one or two
+/// characters.
 fn alike(one: &str, other: &str) -> bool {
     let same = one.bytes().zip(other.bytes()).take_while(|(a, b)| a == b).count();
     one.contains(other) || other.contains(one) || (same >= 3 && same + 2 >= one.len().max(other.len()))

@@ -1,4 +1,5 @@
-//! A volume that is at another node than it should be: which node, and who has it there.
+//! Builds hypotheses for a volume that is attached to the wrong node: which node it is, and which
+//! pod uses it there.
 
 use super::objects::{assume, assumed, seen_or_blank};
 use super::question::Question;
@@ -12,13 +13,13 @@ use tsunagu_model::cluster::{Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
 
-/// A pod that waits for a volume which another node has.
+/// A pod that is waiting for a volume that is attached to another node.
 struct Held<'s> {
     pod: &'s Pod,
     volume: VolumeId,
-    /// That node.
+    /// The node that the volume is attached to.
     node: String,
-    /// The event that says so, if one does.
+    /// The event that reports this, if any.
     event: Option<&'s Event>,
 }
 
@@ -78,8 +79,9 @@ impl Draft<'_> {
         }
     }
 
-    /// The pod that has the volume at the other node, or had it last. Each ending of the Multi-Attach message
-    /// says something else of it, and all of them speak of the past.
+    /// Returns the pod that uses the volume on the other node, or used it last. Each variant of the
+    /// Multi-Attach message implies something different about that pod, and all of them describe
+    /// the past.
     fn holder(
         &mut self,
         pod: &Pod,
@@ -89,11 +91,11 @@ impl Draft<'_> {
     ) -> Option<(Pod, Life)> {
         let (evidence, seen) = (self.evidence, self.seen);
         let mut named = event.map(|event| event.message.pods()).unwrap_or_default();
-        // A StatefulSet's new pod has the name of the old.
+        // The replacement pod of a StatefulSet has the same name as the old one.
         named.retain(|name| *name != pod.meta.name);
         let there = |other: &&Pod| other.on().zip(node).is_none_or(|(its, node)| its == node);
         let known = named.iter().filter_map(|name| seen.pods.get(self.namespace, name));
-        // The ReplicaSet of a pod that the event names may have put another in its place.
+        // The pod that the event names may have been replaced by its ReplicaSet.
         let set = named
             .iter()
             .filter(|name| seen.pods.get(self.namespace, name).is_none())
@@ -109,7 +111,8 @@ impl Draft<'_> {
         let known = known.chain(evidence.user_elsewhere(pod, claim)).chain(successor).filter(there);
         let known = known.min_by_key(|other| evidence.life(other) != Life::Running);
         if let Some((holder, life)) = known.and_then(|holder| Some((holder, evidence.life_now(holder)?))) {
-            // Nobody in a list that has the holder waits any more: the event may be of another time.
+            // The pod list has the holder but no starting pod, so the event may be from another
+            // time.
             let nobody_waits = pod.meta.name.is_empty()
                 && seen.lists(Kind::Pod)
                 && !seen
@@ -121,7 +124,7 @@ impl Draft<'_> {
                 || self.probably(Question::PodRuns(holder.name().into()));
             return stays.then(|| (holder.clone(), life));
         }
-        // A pod there whose claims were not seen may be the one.
+        // A pod on that node whose PVCs are unknown may be the holder.
         let unchecked = || {
             seen.pods.iter().find(|other| {
                 other.claims.is_none()
@@ -144,15 +147,17 @@ impl Draft<'_> {
             .then(|| (seen_or_blank(&seen.pods, self.namespace, name), Life::Running))
     }
 
-    /// No pod wants the volume there any more, or soon none will. Whether it is on its way shows in the time.
+    /// Handles a volume that no pod on the other node needs any more, or soon will not. The elapsed
+    /// time shows whether the detach is progressing.
     fn released(&mut self, held: &Held<'_>, holder: Option<(&Pod, PodId)>) {
         let &Held { pod, volume, event, .. } = held;
         let key = (self.volume(volume).meta.name.clone(), held.node.clone());
         let watched = self.seen.released.get(&key).copied();
-        // The pod that the event names has gone at some time since, perhaps just now.
+        // The pod that the event names was deleted at some point since, possibly just now.
         let wanted_then =
             event.is_some_and(|event| matches!(event.message.what, What::UsedByPods | What::UsedByOthers));
-        // The controller tries to attach it here only after a detach there has failed.
+        // The controller attempts to attach to the new node only after a detach from the old node
+        // has failed.
         let tried = pod.on().and_then(|here| self.evidence.attachment(&key.0, here));
         if tried.is_some_and(|one| one.meta.made.ago > Some(super::LASTING)) {
             self.fails(Operation::Detach(volume), Sign::State);
@@ -170,7 +175,7 @@ impl Draft<'_> {
             return;
         }
         let ending = holder.filter(|(holder, _)| self.evidence.life(holder) == Life::Ending);
-        // Where the driver is seen to have been asked, it may be a slow one.
+        // The detach has been requested, but the driver may be slow.
         let detaching =
             self.evidence.attachment(&key.0, &key.1).and_then(|one| Some(one.meta.deleted.as_ref()?.value));
         if let Some(asked) = detaching.filter(|asked| asked.ago <= Some(super::LASTING)) {
@@ -181,7 +186,8 @@ impl Draft<'_> {
             }
             return;
         }
-        // A table does not show whether the driver has been asked. By this time it has, and most have answered.
+        // A table does not show whether the detach was requested. After this long it has been, and
+        // most drivers have finished.
         let limit = ending.map_or(0, |(holder, _)| self.grace_period(holder)) + self.letting_go();
         let unwanted = |event: &&Event| {
             event.message.what == What::AttachedElsewhere || event.message.fault == Fault::HeldElsewhere
@@ -215,7 +221,7 @@ impl Draft<'_> {
         if let Some((_, id)) = ending {
             self.pod(id).ended.get_or_insert_default();
         }
-        // Times prove something only of a node and a pod that were seen.
+        // Elapsed time is evidence only if both the node and the pod are in the input.
         let seen = self.evidence.node_life(&held.node) == NodeLife::Ready
             && !self.so_far.assumed.iter().any(|(question, _)| matches!(question, Question::PodRuns(_)));
         if let Some(event) = ending.and_then(|(holder, _)| self.evidence.last(holder, &[What::UnmountFailed]))
@@ -228,14 +234,14 @@ impl Draft<'_> {
         } else if !seen || since.most().is_none_or(|most| most > limit) {
             self.may_fail(operation, Question::DetachFails);
         }
-        // The node may have yet to unmount and to report.
+        // The kubelet may still have to unmount the volume and update the node status.
         if ending.is_none() {
             let timings = &mut self.so_far.timings;
             timings.detach.latest += timings.unmount.latest + timings.report.latest;
         }
     }
 
-    /// A volume that does not go, or does not leave a node.
+    /// Adds a PV that is stuck in deletion or stuck attached to a node.
     pub(super) fn waiting_volume(&mut self, volume: &Volume) -> VolumeId {
         let name = &volume.meta.name;
         let id = self.add_volume(name);

@@ -1,4 +1,5 @@
-//! A claim that does not go, does not grow, or has lost its volume; and who uses it.
+//! Builds hypotheses for a PVC that is stuck Terminating, is expanding or is Lost, and for the pods
+//! that use it.
 
 use super::objects::{assume, reported, seen_or_blank};
 use super::question::Question;
@@ -20,7 +21,7 @@ impl Draft<'_> {
         }
     }
 
-    /// The pods that mount a claim, be they seen or only named.
+    /// Returns the pods that mount a PVC, whether they are in the input or only named.
     pub(super) fn users(&self, claim: &str) -> Vec<Pod> {
         let named = self
             .seen
@@ -38,7 +39,7 @@ impl Draft<'_> {
         named.value.iter().map(user).collect()
     }
 
-    /// A Pending claim that is asked about by itself, with the pod for which it may wait.
+    /// Adds a Pending PVC that is itself the subject, and the pod that it may be waiting for.
     fn pending_alone(&mut self, claim: &Claim) -> ClaimId {
         let name = claim.name();
         let id = self.pending_claim(name, None);
@@ -46,7 +47,7 @@ impl Draft<'_> {
             return id;
         }
         let event = self.evidence.last(claim, &[What::WaitsForConsumer, What::WaitsForPod]);
-        // Every such claim is told once, at its beginning, that it waits for a pod.
+        // Every such PVC gets one `WaitForFirstConsumer` event when it is created.
         let outdated = claim.status.is_none()
             && (self.seen.cut
                 || !claim.meta.name.is_empty()
@@ -104,10 +105,10 @@ impl Draft<'_> {
     fn growing_claim(&mut self, claim: &Claim, growth: &Growth<'_>) -> ClaimId {
         let name = claim.name();
         let (id, volume) = self.add_bound_claim(name, None);
-        // The sizes may be unseen, and only their order matters.
+        // The sizes may be unknown, and only their order matters.
         let (small, large) = ("1Gi", "2Gi");
         assume(&mut self.volume(volume).capacity, if growth.disk_grown { large } else { small });
-        // Where it can be used is no part of this wait.
+        // The topology of the PV is irrelevant to expansion.
         (self.volume(volume).affinity, self.volume(volume).places) = (None, None);
         let found = self.claim(id);
         found.capacity = Some(Fact::new(small.into(), 0));
@@ -120,7 +121,7 @@ impl Draft<'_> {
         users.retain(|user| !matches!(self.evidence.life(user), Life::Over | Life::Stopped | Life::Ending));
         let runs = users.iter().any(|user| self.evidence.life(user) == Life::Running);
         if let Some(sign) = growth.failed.map(Sign::from).or(growth.refused.map(reported)) {
-            // Some drivers refuse only while the volume is in use.
+            // Some drivers reject expansion only while the volume is in use.
             let freed = ending && users.is_empty();
             let lasts = !freed || self.probably(Question::KeepsFailing(Kind::Pvc, name.into()));
             self.failure(Operation::Expand(id), sign, lasts);

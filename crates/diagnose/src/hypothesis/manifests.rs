@@ -1,5 +1,6 @@
-//! The cluster as its manifests show it. A hypothesis has just enough objects to explain one wait, but a
-//! fix also affects the other replicas, their volumes and the other pods of a node.
+//! Rebuilds a hypothesis from the manifests in the input. A hypothesis has just enough objects to
+//! explain one problem, but a fix also affects the other replicas, their volumes and the other pods
+//! of a node.
 
 use super::pod::unmounting_since;
 use super::{Failure, Hypothesis, SLOW_CALL, Sign};
@@ -18,7 +19,8 @@ const MAX_PODS: usize = 64;
 const MAX_NODES: usize = 24;
 
 impl Hypothesis {
-    /// This hypothesis with its objects taken unchanged from the input, and everything that depends on them.
+    /// Returns this hypothesis with its objects taken unchanged from the input, and everything that
+    /// depends on them.
     ///
     /// Pods, PVCs and PVs keep their IDs. Returns `None` unless the input has their manifests.
     pub(crate) fn observed(&self, index: &Index<'_>) -> Option<(Hypothesis, Seen)> {
@@ -100,7 +102,7 @@ impl Hypothesis {
         // Events can name a PVC that no longer exists.
         slice.claims.retain(|claim| claim.status.is_some());
         put_first(claims, &mut slice.claims);
-        // A free PV of another class may be meant for someone else.
+        // An available PV of another StorageClass may be meant for someone else.
         slice.volumes.retain(|volume| {
             !volume.status.is(VolumeStatus::Available)
                 || filled(&volume.claim).is_some()

@@ -1,5 +1,5 @@
-//! What stands around a wait: the other pods of its workloads, some more nodes. Of a large cluster a few
-//! of each stand for all.
+//! Adds the context of a blocked object: the other pods of its workloads, and additional nodes. In
+//! a large cluster, a few of each represent the rest.
 
 use super::objects::assumed;
 use super::{Draft, MOST_NEIGHBOURS};
@@ -9,7 +9,7 @@ use tsunagu_kubectl::observed::{Kind, Node, Owner, Pod, Volume, Workload, many_n
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{HOSTNAME, Operator, PodId, WorkloadKind};
 
-/// How many nodes of each sort.
+/// The maximum number of nodes to sample per category.
 const MOST_NODES: usize = 3;
 
 impl Draft<'_> {
@@ -21,7 +21,7 @@ impl Draft<'_> {
             self.attach_what_is_used(pod);
         }
         if let Some(first) = self.pod_ids().next() {
-            // Those for a pod without a node are there, as its scheduler described them.
+            // The nodes for an unscheduled pod were already added from the scheduler's message.
             if self.pod(first).on().is_some() {
                 self.add_nodes_for(first);
                 self.reserve_attachments();
@@ -65,7 +65,7 @@ impl Draft<'_> {
         (0..self.so_far.cluster.pods.iter().len() as u32).map(PodId::nth)
     }
 
-    /// A pod as it was seen, on a node that is well unless it was seen not to be.
+    /// Adds a pod as it was observed. Its node is healthy unless the input shows otherwise.
     pub(super) fn add_neighbour(&mut self, pod: &Pod) -> PodId {
         match self.evidence.life(pod) {
             Life::Unplaced => self.add_pod(pod, Life::Unplaced, ""),
@@ -74,7 +74,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Somebody makes this pod again, without a look at any other.
+    /// Gives the pod a generic controller that recreates it independently of other pods.
     pub(super) fn some_controller(&mut self, id: PodId) {
         self.pod(id).owner = assumed(Some(Owner::new(Kind::Other, "?")));
     }
@@ -83,7 +83,7 @@ impl Draft<'_> {
         let pod = self.pod(id).clone();
         let key = workload_key(&pod);
         let manifest = key.and_then(|(kind, _, name)| self.seen.workloads(kind).get(self.namespace, name));
-        // Of a pod that somebody deleted nobody knows whether another is wanted, unless one is there.
+        // Whether a deleted pod is to be replaced is unknown, unless a replacement already exists.
         let mut pods = self.so_far.cluster.pods.iter();
         let wanted = pod.meta.deleted.is_none()
             || id.index() == 0 && !matches!(self.evidence.home(&pod).1, NodeLife::Ready | NodeLife::Unknown)
@@ -100,7 +100,8 @@ impl Draft<'_> {
             Some((Kind::StatefulSet, _, name)) => {
                 self.add_stateful_set(&pod, name, first && manifest.is_none_or(|one| !one.stateful.parallel))
             }
-            // The nodes for a pod that has none are as the scheduler described them: no neighbour may bring another.
+            // The nodes for an unscheduled pod must match the scheduler's message, so other
+            // replicas must not add any.
             Some((kind, _, name)) if self.so_far.cluster.pods[0].on().is_some() => {
                 let replicas = [self.namespace, ""]
                     .map(|namespace| self.evidence.index.replicas((kind, namespace, name)))
@@ -120,8 +121,9 @@ impl Draft<'_> {
         }
     }
 
-    /// A pod on a dead node is made again only when those before it run. That is played where they were all
-    /// seen, each with claims of its own; else each pod of the set stands for itself.
+    /// Adds the StatefulSet of a pod. A pod on a failed node is recreated only when all lower
+    /// ordinals are running. This is simulated if they are all in the input, each with its own
+    /// PVCs. Otherwise each pod of the StatefulSet is treated independently.
     fn add_stateful_set(&mut self, pod: &Pod, name: &str, ordered: bool) {
         let dead = !matches!(self.evidence.home(pod).1, NodeLife::Ready | NodeLife::Unknown);
         let last = ordinal(pod).filter(|last| {
@@ -151,7 +153,8 @@ impl Draft<'_> {
         }
     }
 
-    /// A pod that runs has its volumes, unless a list shows that they need no attachment.
+    /// Attaches the volumes of a running pod, unless a list shows that they need no
+    /// VolumeAttachment.
     fn attach_what_is_used(&mut self, id: PodId) {
         let volumes = self.volumes_of(id);
         let pod = self.pod(id);
@@ -170,7 +173,8 @@ impl Draft<'_> {
         }
     }
 
-    /// Some nodes that could take a pod, some that would if they were open, and one each that does and does not reach its volumes.
+    /// Adds a sample of nodes: some that fit the pod, some that would if they were schedulable, and
+    /// one each that can and cannot access its volumes.
     pub(super) fn add_nodes_for(&mut self, id: PodId) {
         let volumes: Vec<Volume> =
             self.volumes_of(id).into_iter().map(|at| self.volume(at).clone()).collect();
@@ -201,7 +205,7 @@ impl Draft<'_> {
         for node in nodes.chain(closed.filter(near).take(MOST_NODES)) {
             self.add_node(&node.meta.name);
         }
-        // A list of one node, which is dead, is rather a part of a cluster than all of it.
+        // A list with a single node that is down is more likely part of a cluster than all of it.
         if !seen.lists(Kind::Node) || seen.nodes.iter().len() <= 1 && !seen.nodes.iter().any(Node::ready) {
             self.add_node(placeholder::SPARE_NODE);
         }
@@ -224,7 +228,7 @@ impl Draft<'_> {
         }
     }
 
-    /// A node whose labels were not seen has those that the pod and its volumes ask for.
+    /// Gives each node with unknown labels those that the pod and its PVs require.
     fn label_nodes(&mut self, id: PodId) {
         let mut wanted: Vec<(String, String)> =
             self.pod(id).selector.iter().map(|one| one.value.clone()).collect();
@@ -239,7 +243,8 @@ impl Draft<'_> {
             let own = cluster.pods[id.index()].on() == Some(&node.meta.name);
             node.labels = wanted.iter().filter(|(key, _)| own || key != HOSTNAME).cloned().collect();
             cluster.pods.iter_mut().for_each(|pod| pod.constraints.clear_label_constraints());
-            // What these labels do not meet was cut off, or is more than they can say.
+            // If these labels do not satisfy the affinity, it was truncated or is more complex than
+            // they can express.
             for volume in cluster.volumes.iter_mut().filter(|volume| own && !reaches(volume, node)) {
                 if self
                     .seen

@@ -1,4 +1,4 @@
-//! Objects come into a hypothesis as they were seen; what is missing of them is as usual.
+//! Adds objects to a hypothesis as they were observed, with typical values for what is missing.
 
 use super::question::Question;
 use super::{Draft, Sign};
@@ -13,12 +13,13 @@ use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, PodId, Requirement, Term, VolumeId};
 use tsunagu_model::place::NodeId;
 
-/// Something that no line says.
+/// Creates a fact that no input line supports.
 pub(super) fn assumed<T>(value: T) -> Option<Fact<T>> {
     Some(Fact { value, line: 0 })
 }
 
-/// Gives a fact this value, also against what was seen. Its line stays if that is what it says.
+/// Sets a fact to `value`, even if the input says otherwise. Keeps its line number if it already
+/// has that value.
 pub(super) fn assume<T: PartialEq>(seen: &mut Option<Fact<T>>, value: impl Into<T>) {
     let value = value.into();
     if seen.value() != Some(&value) {
@@ -26,7 +27,7 @@ pub(super) fn assume<T: PartialEq>(seen: &mut Option<Fact<T>>, value: impl Into<
     }
 }
 
-/// An object as it was seen, or one of which only the name is known.
+/// Returns an object from the input, or else a default object with only its name set.
 pub(super) fn seen_or_blank<T: Object>(table: &Table<T>, namespace: &str, name: &str) -> T {
     let as_seen = if [placeholder::POD, placeholder::CLAIM].contains(&name) { "" } else { name };
     let mut object = table.get(namespace, as_seen).cloned().unwrap_or_default();
@@ -35,7 +36,7 @@ pub(super) fn seen_or_blank<T: Object>(table: &Table<T>, namespace: &str, name: 
     object
 }
 
-/// An error in the status of an object.
+/// Converts an error in the status of an object into a symptom.
 pub(super) fn reported(error: &Fact<String>) -> Sign {
     Sign::Message(Message::read(&error.value), (error.line, error.line))
 }
@@ -57,7 +58,7 @@ impl Draft<'_> {
         &mut self.so_far.cluster.nodes[id.index()]
     }
 
-    /// `node` is empty for a pod that has none.
+    /// Adds a pod. `node` is empty if it is not scheduled.
     pub(super) fn add_pod(&mut self, seen: &Pod, life: Life, node: &str) -> PodId {
         if let Some(at) = self.so_far.cluster.pods.position(seen.name()) {
             return PodId::nth(at);
@@ -65,7 +66,8 @@ impl Draft<'_> {
         let mut pod = seen.clone();
         (pod.meta.namespace, pod.meta.name) = (self.namespace.into(), seen.name().into());
         pod.meta.line = seen.lines().0;
-        // Many names end in a number. Nobody is told to scale a StatefulSet unless a claim has its pod's name, too.
+        // Many names end in a number. Assume a StatefulSet, which fixes may scale, only if a PVC is
+        // also named after the pod.
         let cluster = &self.so_far.cluster;
         let likely = |owner: &Owner| {
             owner.kind != Kind::StatefulSet
@@ -73,7 +75,8 @@ impl Draft<'_> {
                 || cluster.claims.iter().any(|claim| claim.name().ends_with(seen.name()))
         };
         pod.owner = pod.owner.or_else(|| assumed(Some(owner(seen.name()).filter(likely)?)));
-        // The pod that waits is of the newest version, although a pod of the old one may have been made since.
+        // The blocked pod is of the newest revision, even if a pod of the old revision was created
+        // after it.
         let same_version = self
             .so_far
             .cluster
@@ -119,7 +122,7 @@ impl Draft<'_> {
         self.pod(pod).claim_names().map(Into::into).collect()
     }
 
-    /// `None` for a node that is gone.
+    /// Adds a node. Returns `None` if it has been deleted.
     pub(super) fn add_node(&mut self, name: &str) -> Option<NodeId> {
         if name.is_empty() || self.evidence.node_life(name) == NodeLife::Gone {
             return None;
@@ -141,7 +144,7 @@ impl Draft<'_> {
         ClaimId::nth(self.so_far.cluster.claims.insert(claim))
     }
 
-    /// A claim with its volume, which has this name unless the claim was seen to say another.
+    /// Adds a bound PVC and its PV. The PV is named `volume` unless the input shows another name.
     pub(super) fn add_bound_claim(&mut self, name: &str, volume: Option<&str>) -> (ClaimId, VolumeId) {
         let known = self.so_far.cluster.claims.position(name).map(ClaimId::nth);
         let id = known.unwrap_or_else(|| self.add_claim(name, ClaimStatus::Bound));
@@ -158,7 +161,7 @@ impl Draft<'_> {
         (id, at)
     }
 
-    /// A volume with the attachments that were seen of it.
+    /// Adds a PV and its VolumeAttachments from the input.
     pub(super) fn add_volume(&mut self, name: &str) -> VolumeId {
         if let Some(at) = self.so_far.cluster.volumes.position(name) {
             return VolumeId::nth(at);
@@ -167,7 +170,8 @@ impl Draft<'_> {
         if volume.status.is(VolumeStatus::Terminating) {
             volume.meta.deleted = volume.meta.deleted.or(assumed(When::default()));
         }
-        // A claimRef is to this namespace unless both were seen, and differ.
+        // Assume that the claimRef is to this namespace, unless both namespaces are known and
+        // differ.
         if let Some(owner) = volume.claim.as_mut().filter(|owner| !owner.value.is_empty()) {
             let (namespace, claim) = owner.value.split_once('/').unwrap_or(("", &owner.value));
             if namespace.is_empty() || self.namespace.is_empty() {
@@ -191,7 +195,7 @@ impl Draft<'_> {
         id
     }
 
-    /// The attachment of a volume to a node; a new one is attached.
+    /// Returns the VolumeAttachment of a PV to a node. If there is none, adds one that is attached.
     pub(super) fn attach(&mut self, volume: VolumeId, node: &str) -> &mut Attachment {
         self.add_node(node);
         let volume = self.volume(volume).meta.name.clone();
@@ -202,7 +206,8 @@ impl Draft<'_> {
         one
     }
 
-    /// The volumes of a pod. Its claims are bound, unless they came in as something else.
+    /// Returns the PVs of a pod. Its PVCs are assumed to be bound, unless they were already added
+    /// in another phase.
     pub(super) fn volumes_of(&mut self, pod: PodId) -> Vec<VolumeId> {
         let mut names = self.mounted(pod);
         names.retain(|name| {
@@ -213,7 +218,7 @@ impl Draft<'_> {
         names.iter().map(|name| self.add_bound_claim(name, None).1).collect()
     }
 
-    /// The volume that a message about a pod speaks of, with the name of its claim.
+    /// Returns the PV that a message about a pod refers to, and the name of its PVC.
     pub(super) fn volume_in_question(&mut self, pod: PodId, volume: Option<&str>) -> (String, VolumeId) {
         let names = self.mounted(pod);
         let of = |name: &str| {
@@ -238,7 +243,7 @@ impl Draft<'_> {
         (claim.into(), self.add_bound_claim(claim, volume).1)
     }
 
-    /// Only this node reaches the volume.
+    /// Makes the PV accessible only from this node.
     pub(super) fn pin(&mut self, volume: VolumeId, node: &str) {
         let labels = self.seen.nodes.get("", node).into_iter().flat_map(|node| &node.labels);
         let host = labels.filter(|(key, _)| key == HOSTNAME).map(|(_, host)| host.as_str()).next();

@@ -1,4 +1,5 @@
-//! A pod that has a node: it does not start, does not end, or its node is in doubt.
+//! Builds hypotheses for a scheduled pod that does not start, does not terminate, or is on a node
+//! that may be down.
 
 use super::objects::{assume, assumed};
 use super::question::Question;
@@ -15,9 +16,9 @@ use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, Binding};
 
-/// How long a pod may take to start, its image included, before anybody doubts it, in seconds.
+/// How long a pod may take to start, including the image pull, before it is suspect, in seconds.
 const SLOW_START: u64 = 60;
-/// A forecast does not look far enough for a longer grace period.
+/// A longer grace period exceeds the forecast horizon.
 const LONGEST_GRACE: Millis = Millis::hours(12);
 
 impl Draft<'_> {
@@ -34,7 +35,7 @@ impl Draft<'_> {
         }
         let in_doubt = life == Life::Ending || life == Life::Running && self.evidence.lost(pod).is_some();
         if !self.node_answers(&node, Some(pod), in_doubt) {
-            // Few pods with a disk are without a controller.
+            // Most pods with a PVC have a controller.
             if self.pod(id).owner.is_none() {
                 self.some_controller(id);
             }
@@ -53,7 +54,7 @@ impl Draft<'_> {
         id
     }
 
-    /// The node of a pod.
+    /// Returns the name of a pod's node, or `placeholder` if it is unknown.
     pub(super) fn home(&mut self, pod: &Pod, nameless: &'static str) -> String {
         let (node, _) = self.evidence.home(pod);
         if pod.on().is_none() && !node.is_empty() {
@@ -62,7 +63,8 @@ impl Draft<'_> {
         placeholder::or(&node, nameless).into()
     }
 
-    /// Whether a node, on which this pod is, answers. One that was not seen does, unless it is `in_doubt`.
+    /// Returns whether the node of `pod` is reachable. A node that is not in the input is assumed
+    /// to be, unless it is `in_doubt`.
     pub(super) fn node_answers(&mut self, name: &str, pod: Option<&Pod>, in_doubt: bool) -> bool {
         let Some(id) = self.add_node(name) else {
             self.so_far.head_start += self.so_far.timings.orphaned.earliest.as_secs();
@@ -81,13 +83,14 @@ impl Draft<'_> {
             if node.status.as_ref().is_some_and(|status| status.line == 0) && node.ready() {
                 node.status = Some(Fact::new(NodeStatus::NOT_READY, lost.unwrap_or_default().0));
             }
-            // No pod is evicted that was not seen to be.
+            // Do not evict pods unless the input shows their eviction.
             node.since.ago.get_or_insert(0);
         }
         answers
     }
 
-    /// A table of nodes does not show taints. `replaced`: how long ago a pod was made in this one's place.
+    /// Considers an out-of-service taint, because a table of nodes does not show taints. `replaced`
+    /// is the age of the pod's replacement in seconds.
     pub(super) fn perhaps_out_of_service(&mut self, pod: &Pod, node: &str, replaced: Option<u64>) {
         if let Some(id) = self.add_node(node)
             && self.node(id).taints.is_none()
@@ -118,14 +121,14 @@ impl Draft<'_> {
                 self.fails(Operation::Unmount(id), Sign::State);
             }
         } else if deleted.is_none_or(|ago| ago > limit)
-            // The last timestamp of a dump may be this pod's own, however long ago that was.
+            // The latest timestamp in a dump may be this pod's own, however old it is.
             || unmounting_since(pod).is_some_and(|since| since.most() != since.ago)
         {
             self.may_fail(Operation::Unmount(id), Question::HeldUp(Kind::Pod, pod.name().into()));
         }
     }
 
-    /// How many seconds the containers of a pod that is ending may take.
+    /// Returns how many seconds the containers of a terminating pod may take to stop.
     pub(super) fn grace_period(&mut self, pod: &Pod) -> u64 {
         let grace = Millis::secs(pod.constraints.grace.into());
         if grace > LONGEST_GRACE {
@@ -136,21 +139,23 @@ impl Draft<'_> {
         stop.as_secs()
     }
 
-    /// From the end of a pod's last container until its node has let go of the volume and says so.
+    /// Returns the seconds from the exit of a pod's last container until its node reports the
+    /// volume as no longer in use.
     pub(super) fn letting_go(&self) -> u64 {
         (self.so_far.timings.unmount.latest + self.so_far.timings.report.latest).as_secs()
     }
 
     fn containers_fail(&mut self, pod: &Pod, id: PodId) {
         let image = || self.evidence.newest(pod, |event| event.message.get("image").is_some());
-        // A container that crashes has its image and its configuration, whatever older events say.
+        // A crashing container already has its image and its configuration, whatever older events
+        // say.
         let ran = pod.status.value().is_some_and(PodStatus::is_crash_loop);
         let event = self.evidence.last(pod, &[What::ConfigMissing]).or_else(image).filter(|_| !ran);
         self.has_its_volumes(id);
         self.fails(Operation::Start(id), event.map_or(Sign::State, Sign::from));
     }
 
-    /// The volumes of a pod are attached to its node, unless more is known of them.
+    /// Attaches the volumes of a pod to its node, unless they already have an attachment.
     fn has_its_volumes(&mut self, id: PodId) {
         let node = self.pod(id).on().unwrap_or_default().to_owned();
         for volume in self.volumes_of(id) {
@@ -165,8 +170,8 @@ impl Draft<'_> {
     fn starting(&mut self, pod: &Pod, id: PodId, node: NodeId) {
         let mut troubles = self.evidence.volume_troubles(pod);
         troubles.truncate(MOST_NEIGHBOURS);
-        // What is said of attachments first: a failure to mount takes them for granted.
-        // A missing Secret comes last, so that it does not hide a storage error.
+        // Handle attach errors first, because a mount error assumes that the volume is attached. A
+        // missing Secret comes last, so that it does not hide a storage error.
         troubles.sort_by_key(|event| {
             (
                 matches!(event.message.what, What::MountFailed | What::ConfigMissing),
@@ -179,7 +184,8 @@ impl Draft<'_> {
         }
     }
 
-    /// What attachments say of the volumes of which no event tells; whether that is any trouble.
+    /// Checks the VolumeAttachments of the volumes that no event mentions. Returns whether any
+    /// shows a problem.
     fn by_attachments(&mut self, pod: &Pod, id: PodId, node: NodeId, told: &[&Event]) -> bool {
         let (evidence, mut trouble) = (self.evidence, false);
         let Some(here) = pod.on() else { return false };
@@ -261,12 +267,12 @@ impl Draft<'_> {
         }
     }
 
-    /// No event tells of a failure.
+    /// Handles a starting pod for which no event reports a volume error.
     fn quiet(&mut self, pod: &Pod, id: PodId, node: NodeId) {
         let (evidence, here) = (self.evidence, self.node(node).meta.name.clone());
         let scheduled = evidence.last(pod, &[What::Scheduled]);
         let claims = evidence.claims_of(pod);
-        // The scheduler lets no pod pass before its claims are bound.
+        // The scheduler does not bind a pod until its PVCs are bound.
         for claim in
             claims.iter().filter(|claim| scheduled.is_none() && claim.status.is(ClaimStatus::Pending))
         {
@@ -279,7 +285,7 @@ impl Draft<'_> {
         }
         if let Some(event) = evidence.last(pod, &[What::ChangingOwner]).filter(|_| mounted.is_none()) {
             self.has_its_volumes(id);
-            // The kubelet reports its progress every minute while it is at work.
+            // The kubelet reports its progress every minute while it is changing ownership.
             let stalled = event.outdated() && self.possibly(Question::HeldUp(Kind::Pod, pod.name().into()));
             return self.failure(
                 Operation::Mount(id),
@@ -306,10 +312,10 @@ impl Draft<'_> {
         if let Some(event) = scheduled.filter(|_| young) {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
-        // That nothing tells of a failure counts only where it would stand.
+        // The absence of errors counts only if the input has all of the pod's events.
         let all_events = self.seen.all_events_of(Kind::Pod, &pod.meta.name);
         let attached = evidence.last(pod, &[What::Attached]).or(mounted).is_some();
-        // The Multi-Attach event is told once, and is gone after an hour.
+        // The Multi-Attach event is emitted once, and expires after an hour.
         if let [claim] = claims[..]
             && claim.modes.is(AccessMode::ReadWriteOnce)
             && evidence.index.volume_of(claim).is_none_or(|volume| evidence.attachable(volume))
@@ -320,14 +326,15 @@ impl Draft<'_> {
         {
             return self.held(pod, id, filled(&claim.volume), None);
         }
-        // Nothing says that another node keeps them from this one.
+        // There is no evidence that an attachment to another node blocks these volumes.
         for volume in self.volumes_of(id) {
             assume(&mut self.volume(volume).modes, AccessModes::of([AccessMode::ReadWriteMany]));
         }
         if attached && !attaching {
             self.has_its_volumes(id);
         }
-        // Without the scheduler nobody has checked that the node reaches the volumes.
+        // If the pod bypassed the scheduler, nothing has checked that the volumes are accessible
+        // from the node.
         let checked = scheduled.is_some() || !self.node(node).labels.is_empty();
         if !(young && all_events && checked) {
             self.may_fail(Operation::Start(id), Question::HeldUp(Kind::Pod, pod.name().into()));
@@ -335,8 +342,8 @@ impl Draft<'_> {
     }
 }
 
-/// Since when a deleted pod with a PVC has had no running container. From then on, the kubelet waits only
-/// for its volumes to unmount (`SyncTerminatedPod` in pkg/kubelet/kubelet.go).
+/// Returns since when a deleted pod with a PVC has had no running container. From then on, the
+/// kubelet waits only for its volumes to unmount (`SyncTerminatedPod` in pkg/kubelet/kubelet.go).
 pub(super) fn unmounting_since(pod: &Pod) -> Option<When> {
     pod.claim_names().next()?;
     [pod.ended?, pod.meta.deleted.as_ref()?.value].into_iter().min_by_key(|when| when.ago)

@@ -1,4 +1,5 @@
-//! A claim without a volume: its class, the volumes that it could take, and what its provisioner does.
+//! Builds hypotheses for an unbound PVC: its StorageClass, the PVs that it could bind to, and the
+//! state of its provisioner.
 
 use super::objects::{assume, assumed, seen_or_blank};
 use super::question::Question;
@@ -15,11 +16,13 @@ use tsunagu_model::cluster::{ClaimId, HOSTNAME, Label, Operation, Requirement, V
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
-/// Within so many seconds the binder takes a volume that fits, and a provisioner says that it has begun.
+/// The seconds within which the PV controller binds a matching PV, or a provisioner reports that it
+/// has started.
 const PROMPT: u64 = 20;
 
 impl Draft<'_> {
-    /// `binding`: that of its class, as far as the state of a pod tells.
+    /// Adds a Pending PVC. `binding` is the binding mode of its StorageClass, if the state of a pod
+    /// implies it.
     pub(super) fn pending_claim(&mut self, name: &str, binding: Option<Binding>) -> ClaimId {
         if let Some(at) = self.so_far.cluster.claims.position(name) {
             return ClaimId::nth(at);
@@ -32,7 +35,7 @@ impl Draft<'_> {
         let classless = evidence.last(&claim, &[What::ClassMissing, What::NoClass]);
         let classless = classless
             .filter(|event| !provisioner.into_iter().chain(waits).any(|other| event.older_than(other)));
-        // A list of events keeps the binder's complaint for an hour after a volume has come.
+        // The PV controller's error stays in the event list for an hour after the PVC is bound.
         let outdated = claim.status.is_none()
             && !placeholder::is(name)
             && classless.is_some_and(|event| event.last.ago.is_some() && event.first == event.last);
@@ -50,7 +53,7 @@ impl Draft<'_> {
             self.may_fail(Operation::Provision(id), held_up);
             return id;
         }
-        // Once a provisioner is asked, the choice of a node lies behind.
+        // Once provisioning is requested, a node has already been selected.
         let asked = provisioner.is_some() || claim.selected_node.is_some();
         self.add_class(id, classless, waits.map(|_| Binding::WaitForFirstConsumer).or(binding));
         if let Some(class) = self.class_of(id).filter(|_| asked) {
@@ -80,25 +83,27 @@ impl Draft<'_> {
         self.class_of(claim).is_some_and(|class| class.binding.is(Binding::WaitForFirstConsumer))
     }
 
-    /// The class of a claim exists, unless a list or the binder's complaint says otherwise.
+    /// Adds the StorageClass of a PVC, unless a list or an error from the PV controller shows that
+    /// it does not exist.
     fn add_class(&mut self, id: ClaimId, complaint: Option<&Event>, binding: Option<Binding>) {
         let (seen, claim) = (self.seen, self.claim(id).clone());
         let in_event = self.evidence.events_of(&claim).find_map(|event| event.message.get("class"));
-        // A class that was fetched by name need not be the only one, nor that of this PVC.
+        // A StorageClass that was fetched by name need not be the only one, nor that of this PVC.
         let fits = |class: &&Class| {
             !seen.commands.iter().any(|command| Get::read(command).name == class.meta.name)
                 && binding.zip(class.binding.value()).is_none_or(|(wanted, has)| *has == wanted)
         };
         let mut classes = seen.classes.iter().filter(|_| claim.class.is_none()).filter(fits);
         let only = classes.next().filter(|_| classes.next().is_none());
-        // A default class is written into a claim when that is made, and a volume that fits is taken soon after.
+        // The default StorageClass is set when a PVC is created, and a matching PV is bound soon
+        // after.
         let settled = lines(&claim.status).0 > 0
             && (claim.meta.made.ago >= Some(PROMPT) || seen.lists(Kind::Pv) && claim.request.is_some());
         let name = filled(&claim.class).or(in_event);
         if name.is_none() && (complaint.is_some() || claim.class.is_some() && settled) {
             return assume(&mut self.claim(id).class, "");
         }
-        // Whether a selector is an error depends on the class, and that would be a guess.
+        // Whether a selector is an error depends on the StorageClass, which would be a guess.
         if name.is_none() && claim.selector.as_ref().is_some_and(|selector| !selector.value.is_empty()) {
             self.so_far.untried = Some(Question::DefaultClass);
         }
@@ -112,20 +117,21 @@ impl Draft<'_> {
         let mut class = seen_or_blank(&seen.classes, "", name);
         class.provisioner = class.provisioner.or(claim.provisioner).or(fact(placeholder::DRIVER, 0));
         class.binding = class.binding.or(binding.map(Parsed::Known).and_then(assumed));
-        // Without the labels of nodes, only the scheduler can tell that it allows none of them.
+        // Without node labels, only the scheduler's message can show that `allowedTopologies`
+        // excludes every node.
         class.places = class.places.filter(|_| seen.nodes.iter().any(|node| !node.labels.is_empty()));
         class.default = None;
         self.so_far.cluster.classes.insert(class);
     }
 
-    /// What was not seen of a claim or a volume does not keep them apart.
+    /// Adds a PV, filling in the unknown fields of the PV and the PVC so that they match.
     fn add_fitting(&mut self, id: ClaimId, name: &str) -> VolumeId {
         let at = self.add_volume(name);
         let claim = self.claim(id);
         claim.request = claim.request.take().or(assumed(Size::from("1")));
         let claim = claim.clone();
         let volume = self.volume(at);
-        // One that is Released and still there is kept.
+        // A PV that is Released and still exists is being retained.
         assume(&mut volume.reclaim, Parsed::Known(Reclaim::Retain));
         volume.capacity = volume.capacity.take().or(claim.request);
         match_unless_both_observed(&mut volume.modes, claim.modes.filter(|modes| !modes.value.is_empty()));
@@ -134,7 +140,7 @@ impl Draft<'_> {
         at
     }
 
-    /// The volume that a claim names, as the binder's refusal describes it.
+    /// Adds the PV that a PVC names in `volumeName`, as the PV controller's error describes it.
     fn named_volume(&mut self, id: ClaimId, name: &str, refused: Option<&Event>) {
         assume(&mut self.claim(id).volume, name);
         let seen = self.seen.volumes.get("", name);
@@ -173,7 +179,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Volumes made by hand that a claim might take.
+    /// Adds the statically provisioned PVs that a PVC might bind to.
     fn add_candidates(&mut self, id: ClaimId) -> Vec<VolumeId> {
         let claim = self.claim(id).clone();
         let by_hand = |volume: &&Volume| {
@@ -181,7 +187,8 @@ impl Draft<'_> {
                 && volume.provisioned != Some(true)
                 && !volume.meta.name.starts_with("pvc-")
         };
-        // A PV of another class may be meant for someone else, unless it is reserved for this PVC.
+        // A PV of another StorageClass may be meant for someone else, unless it is reserved for
+        // this PVC.
         let related = |volume: &&Volume| {
             text(&volume.class)
                 .zip(text(&claim.class))
@@ -194,7 +201,8 @@ impl Draft<'_> {
         if volumes.len() > MOST_NEIGHBOURS && claim.meta.made.ago < Some(PROMPT) && !self.binds_late(id) {
             self.so_far.untried = Some(Question::ClaimPending(claim.name().into()));
         }
-        // One that fits would have been taken by now, so the claim asks for something that was not seen.
+        // A matching PV would have been bound by now, so the PVC has a requirement that the input
+        // does not show.
         if claim.selector.is_none()
             && claim.meta.made.ago >= Some(PROMPT)
             && !self.binds_late(id)
@@ -206,7 +214,7 @@ impl Draft<'_> {
         volumes.iter().take(MOST_NEIGHBOURS).map(|volume| self.add_fitting(id, &volume.meta.name)).collect()
     }
 
-    /// The scheduler found no volume for a claim on any node, and none can be made there.
+    /// Handles a PVC for which the scheduler could not find or provision a PV on any node.
     pub(super) fn nothing_to_bind(&mut self, id: ClaimId) {
         let Some(class) = self.class_of(id).cloned() else { return };
         let name = &class.meta.name;
@@ -235,13 +243,14 @@ impl Draft<'_> {
         }
     }
 
-    /// A provisioner was asked. Whether it works shows in its own events, and in the time.
+    /// Handles a PVC whose provisioning was requested. The provisioner's events and the elapsed
+    /// time show whether it works.
     fn provisioning(&mut self, claim: &Claim, id: ClaimId, asked: &Event) {
         let (evidence, operation) = (self.evidence, Operation::Provision(id));
         if let Some(failed) = evidence.last(claim, &[What::ProvisioningFailed]) {
             return self.error(operation, failed);
         }
-        // The pod that waits for it has been refused for as long.
+        // The pod that uses the PVC has been unschedulable for just as long.
         let unbound =
             || {
                 evidence
@@ -255,7 +264,7 @@ impl Draft<'_> {
         let (own, before): (Vec<_>, Vec<_>) = evidence
             .events_of(claim)
             .partition(|event| matches!(event.message.what, What::ProvisionerAsked | What::Provisioning));
-        // A claim that waited for a pod or a class is older than the request.
+        // A PVC that waited for a pod or a StorageClass is older than the provisioning request.
         let at_once = before.is_empty() && claim.selected_node.is_none();
         let since = own
             .iter()

@@ -2,7 +2,7 @@
 
 use tsunagu_kubectl::observed::Kind;
 
-/// Something that is so or not, with the name of what it is about.
+/// A yes-or-no question, with the name of the object that it is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Question {
     NodeAnswers(String),
@@ -22,8 +22,8 @@ pub(crate) enum Question {
     UnmountFails(String),
     ClassProvisions(String),
     VolumeReleased(String),
-    /// Whether an error that often passes goes on.
+    /// Whether an error that is often transient persists.
     KeepsFailing(Kind, String),
-    /// Whether something is wrong of which no sign was seen.
+    /// Whether an object is blocked by something that the input does not show.
     HeldUp(Kind, String),
 }

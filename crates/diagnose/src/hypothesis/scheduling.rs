@@ -1,4 +1,5 @@
-//! A pod without a node. The scheduler's message says how claims and nodes stand that were not seen.
+//! Builds hypotheses for an unscheduled pod. The scheduler's message implies the state of the PVCs
+//! and nodes that are not in the input.
 
 use super::objects::{assume, assumed, seen_or_blank};
 use super::question::Question;
@@ -15,7 +16,7 @@ use tsunagu_model::cluster::{ClaimId, HOSTNAME, Operation, PodId, VolumeId};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{AccessMode, Binding};
 
-/// After so many seconds a scheduler that runs has looked at a pod.
+/// The seconds within which a running scheduler has processed a new pod.
 const CONSIDERED: u64 = 10;
 /// Seconds until the cluster-autoscaler notices an unschedulable pod (`--scan-interval`).
 const AUTOSCALER_SCAN: u64 = 10;
@@ -33,7 +34,7 @@ impl Draft<'_> {
             self.fails(Operation::Schedule(id), Sign::Message(message.clone(), at));
             reasons.retain(|reason| reason.unmodelled());
         }
-        // The node that was cordoned has been opened since: the message is of another time.
+        // The message is outdated: the cordoned node has since been uncordoned.
         if reasons.contains(&Reason::Cordoned)
             && self.seen.lists(Kind::Node)
             && !self.seen.nodes.iter().any(Node::cordoned)
@@ -41,7 +42,7 @@ impl Draft<'_> {
         {
             reasons.clear();
         }
-        // Newer schedulers do not say which taint it is: that of a dead node is one, too.
+        // Newer schedulers do not name the taint, so it may be that of an unreachable node.
         let any_taint = all.iter().any(|(reason, _, words)| *reason == Reason::Taint && !words.contains('{'));
         if any_taint && !self.seen.lists(Kind::Node) && !reasons.iter().any(|reason| reason.decides()) {
             reasons.push(Reason::Dead);
@@ -65,20 +66,22 @@ impl Draft<'_> {
             }
             self.failure(schedule, Sign::State, false);
         } else if message.what == What::ScaleUp {
-            // The autoscaler asks for a node that will do.
+            // The autoscaler requests a node that fits the pod.
             self.add_node(placeholder::SPARE_NODE);
             let joins = self.probably(Question::NodeJoins);
             self.failure(schedule, Sign::Message(message, at), !joins);
         } else if told.is_none() && !chosen && self.ignored(pod) {
             self.fails(schedule, Sign::State);
         } else if !(chosen || follows || pending && reasons.contains(&Reason::Unbound)) {
-            // Where the model finds a node, the real scheduler may know a reason that the model does not.
+            // Even if the model finds a node, the real scheduler may reject it for a reason that is
+            // not modeled.
             self.may_fail(schedule, Question::HeldUp(Kind::Pod, pod.name().into()));
         }
         id
     }
 
-    /// Leaves the answer open if a FailedScheduling event is too old or too fresh to prove a lasting wait.
+    /// Leaves the diagnosis unknown if a FailedScheduling event is too old or too recent to prove
+    /// that the pod is stuck.
     fn check_scheduler_event_age(&mut self, pod: &Pod, message: &Message) {
         let Some(event) = self.evidence.newest(pod, |event| event.message == *message) else { return };
         let fresh = event.count == Some(1)
@@ -94,11 +97,11 @@ impl Draft<'_> {
         }
     }
 
-    /// Whether no scheduler looks at a pod of which none has said anything.
+    /// Given a pod without a scheduler message, returns whether no scheduler is processing it.
     fn ignored(&self, pod: &Pod) -> bool {
         let gated = pod.gates.as_ref().is_some_and(|gates| !gates.value.is_empty())
             || pod.status.is(PodStatus::SchedulingGated);
-        // A scheduler that has chosen a node says so on the claim, and on the pod only later.
+        // The scheduler records the selected node on the PVC before it updates the pod.
         let claims_seen = pod.claim_names().all(|name| {
             self.seen
                 .claims
@@ -110,7 +113,8 @@ impl Draft<'_> {
                 && (pod.other_scheduler().is_some() || pod.considered == Some(false) && claims_seen)
     }
 
-    /// Adds the claims of a pod, and says whether one is Pending. What was seen of a claim is newer than a message.
+    /// Adds the PVCs of a pod and returns whether any is Pending. The observed status of a PVC
+    /// takes precedence over the message.
     fn claims_as_told(
         &mut self,
         pod: &Pod,
@@ -154,7 +158,7 @@ impl Draft<'_> {
                 _ => {}
             }
         }
-        // The message speaks of one that was not seen, if there can be one.
+        // If a PVC may be missing from the input, assume that the message refers to it.
         let unseen = unseen.or((pod.claim_names().next().is_none()).then(|| placeholder::CLAIM.into()));
         let unbound = has(Reason::Unbound)
             || has(Reason::NoVolume)
@@ -171,7 +175,7 @@ impl Draft<'_> {
             }
             _ => {}
         }
-        // Of several, it is rather one whose class cannot make a volume everywhere.
+        // Of several PVCs, prefer one whose StorageClass cannot provision everywhere.
         pending.sort_by_key(|claim| {
             let name = text(&self.so_far.cluster.claims[claim.index()].class).unwrap_or_default();
             !seen
@@ -196,14 +200,15 @@ impl Draft<'_> {
         !pending.is_empty()
     }
 
-    /// A claim that is being deleted is still there, so something keeps it.
+    /// Adds a PVC that is being deleted. It still exists, so something blocks its deletion.
     fn deleted_under(&mut self, name: &str) {
         let (claim, _) = self.add_bound_claim(name, None);
         self.claim(claim).meta.deleted = assumed(When::default());
         self.fails(Operation::FinalizeClaim(claim), Sign::Unseen);
     }
 
-    /// Another pod has a ReadWriteOncePod claim of this one. Says whether that pod is ending.
+    /// Adds another pod that uses a ReadWriteOncePod PVC of this one. Returns whether that pod is
+    /// terminating.
     pub(super) fn single_pod_claim(&mut self, pod: &Pod, id: PodId) -> bool {
         let (evidence, seen) = (self.evidence, self.seen);
         let modes = |name: &str| seen.claims.get(&pod.meta.namespace, name)?.modes.value();
@@ -246,7 +251,8 @@ impl Draft<'_> {
         ending
     }
 
-    /// Adds a node for each of the scheduler's reasons. `crowded`: some reason can end when another pod leaves.
+    /// Adds a node for each of the scheduler's reasons. `crowded` is whether any reason can clear
+    /// when another pod leaves.
     fn nodes_as_told(&mut self, id: PodId, reasons: &[Reason], crowded: bool) {
         let has = |reason| reasons.contains(&reason);
         if (has(Reason::VolumePlace) || has(Reason::TooMany)) && self.mounted(id).is_empty() {
@@ -293,7 +299,7 @@ impl Draft<'_> {
             .map(|driver| (filled(driver).unwrap_or(placeholder::DRIVER).to_owned(), Some(0)))
             .collect();
         for node in cluster.nodes.iter_mut() {
-            // Of room and limits the scheduler has seen more than any paste shows.
+            // The scheduler knows more about capacity and limits than any input shows.
             node.drivers = assumed(none_more.clone()).filter(|_| full);
             if node.open() {
                 node.allocatable = None;
@@ -306,7 +312,8 @@ impl Draft<'_> {
                     .any(|one| one.status.is(VolumeStatus::Available) && reaches(one, node)),
                 false => !(has(Reason::TooMany) || has(Reason::SinglePod) || has(Reason::Full)),
             };
-            // So it is one of those that the message rules out for CPU, taints, labels or other pods.
+            // This must be one of the nodes that the message rules out for CPU, taints, labels or
+            // other pods.
             let ruled_out =
                 unfit || placeholder::is(&node.meta.name) && (has(Reason::Dead) || has(Reason::Cordoned));
             node.unfit = ruled_out
@@ -314,7 +321,7 @@ impl Draft<'_> {
                 && storage_allows
                 && volumes.iter().all(|at| near(&cluster.volumes[at.index()]));
         }
-        // A message about storage comes of a node that the pod itself would take.
+        // A storage reason comes from a node that satisfies the pod's own constraints.
         if !self.so_far.cluster.nodes.iter().any(|node| !node.labels.is_empty()) || !unfit {
             let pod = self.pod(id);
             pod.selector.retain(|one| unfit && one.value.0 != HOSTNAME);
@@ -331,7 +338,8 @@ impl Draft<'_> {
         }
     }
 
-    /// Which nodes reach a pod's disk, where the scheduler says that not all do and no labels show it.
+    /// Infers which nodes can access a pod's PV, when the scheduler reports that some cannot and no
+    /// labels show which.
     fn locate(&mut self, id: PodId, volumes: &[VolumeId], reasons: &[Reason]) {
         let (cluster, evidence) = (&self.so_far.cluster, self.evidence);
         let labelled = cluster
@@ -350,7 +358,7 @@ impl Draft<'_> {
             .iter()
             .find(|node| affinity(found).is_some() && reaches(found, node))
             .map(|node| node.meta.name.as_str());
-        // It is where it was made, and where it was attached last.
+        // The volume is where it was provisioned, and where it was last attached.
         let attached = evidence.index.attachments(&found.meta.name).iter().find_map(|one| filled(&one.node));
         let claims = cluster.pods[id.index()].claim_names().filter_map(|name| cluster.claims.get("", name));
         let hint = reached

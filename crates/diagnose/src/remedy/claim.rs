@@ -1,5 +1,5 @@
-//! Plans against a PVC that is not bound or not deleted. Where somebody has to write a new object, the
-//! simulation is given a suitable one.
+//! Plans for a PVC that is not bound or is stuck Terminating. If the user has to write a new
+//! object, the simulation uses a suitable stand-in.
 
 use super::simulation::working_class;
 use super::{Context, Intent, Plan};
@@ -51,7 +51,7 @@ impl<'a> Context<'a> {
                 ));
                 plans.push(Plan::new(
                     say!(
-                        "{class} という名前の StorageClass を作る。",
+                        "{class} という名前の StorageClass を作成する。",
                         "Create a StorageClass named {class}."
                     ),
                     [Action::manual(Command::CreateClass(working_class(spec.class.clone()?)?))],
@@ -67,7 +67,7 @@ impl<'a> Context<'a> {
             }
             Rule::NoVolumeToBind if !self.cluster().classes.get("", class).is_some_and(Class::by_hand) => {
                 let wanted = say!(
-                    "ノードのある場所を allowedTopologies に含む StorageClass",
+                    "allowedTopologies に一致するノードがある StorageClass",
                     "a StorageClass whose allowedTopologies include a node"
                 );
                 plans.extend(self.reprovision(claim, None, wanted));
@@ -93,7 +93,8 @@ impl<'a> Context<'a> {
         Some(())
     }
 
-    /// The StorageClass that a PVC most likely should have, among those that can provision it.
+    /// Returns the StorageClass that a PVC most likely should have, among those that can provision
+    /// it.
     fn best_class(&self, claim: &Claim, allowed: impl Fn(&Class) -> bool) -> Option<&'a str> {
         let distance = |class: &Class| {
             let unknown = filled(&claim.class).filter(|wanted| self.input.classes.get("", wanted).is_none());
@@ -101,7 +102,8 @@ impl<'a> Context<'a> {
             distance.filter(|distance| *distance <= MAX_TYPO_DISTANCE)
         };
         let driver = |class: &Class| self.input.drivers.get("", text(&class.provisioner)?);
-        // A file share needs no attachment, unlike block storage, and binds at once, unlike node-local storage.
+        // A file share needs no attachment, unlike block storage, and binds immediately, unlike
+        // node-local storage.
         let shareable = |class: &Class| {
             let mut volumes =
                 self.input.volumes.iter().filter(|volume| text(&volume.class) == Some(&class.meta.name));
@@ -123,13 +125,14 @@ impl<'a> Context<'a> {
         best.map(|class| class.meta.name.as_str())
     }
 
-    /// Recreates a PVC so that it gets a new volume of `class`. Without one, the user has to supply what is `wanted`.
+    /// Recreates a PVC so that it gets a new volume of `class`. Without a class, the user has to
+    /// supply what `wanted` describes.
     fn reprovision(&self, claim: &'a Claim, class: Option<&str>, wanted: Text) -> Option<Plan> {
         let Text { ja, en } =
             class.map_or(wanted, |class| say!("StorageClass {class}", "StorageClass {class}"));
         let (name, object) = (claim.name(), ObjectRef::of(claim));
         let class = class.map_or_else(placeholder, String::from);
-        let sentence = say!("{ja} を指定して PVC {name} を作り直す。", "Recreate PVC {name} with {en}.");
+        let sentence = say!("{ja} を指定して PVC {name} を再作成する。", "Recreate PVC {name} with {en}.");
         if let Some(plan) = self.reprovision_from_template(claim, &class, sentence.clone()) {
             return Some(plan);
         }
@@ -139,14 +142,15 @@ impl<'a> Context<'a> {
         if self.may_have_template(claim) {
             plan.actions = plan.actions.into_iter().map(Action::by_hand).collect();
             plan.warn(say!(
-                "テンプレートから作られた PVC は同じ内容で再作成されるので、先にテンプレートを直します。volumeClaimTemplates は変更できないため、StatefulSet を --cascade=orphan で削除して作り直します。",
+                "テンプレートから作成された PVC は同じ内容で再作成されるため、先にテンプレートを修正してください。volumeClaimTemplates を変更するには、StatefulSet を --cascade=orphan で削除して再作成します。",
                 "If the PVC comes from a template, change that first, or the same PVC is created again. To change volumeClaimTemplates, delete the StatefulSet with --cascade=orphan and recreate it."
             ));
         }
         Some(plan)
     }
 
-    /// A driver has refused to provision a multi-node volume. No retry helps, because access modes are immutable.
+    /// Handles a driver that rejects a multi-node access mode. No retry helps, because access modes
+    /// are immutable.
     pub(super) fn unsupported_access_mode(&self, id: ClaimId, error: &str) -> Option<Plan> {
         // The terms of the CSI specification: `VolumeCapability.AccessMode.MULTI_NODE_*`.
         let error = error.to_lowercase().replace([' ', '_', '-'], "");
@@ -175,8 +179,8 @@ impl<'a> Context<'a> {
             || numbered && self.users(claim).all(|pod| self.input_owner(pod).is_none())
     }
 
-    /// Has a StatefulSet recreate a PVC, and its siblings that are Pending with the same class. Returns `None`
-    /// if the PVC does not come from a simulated template.
+    /// Makes a StatefulSet recreate a PVC, and its siblings that are Pending with the same
+    /// StorageClass. Returns `None` if the PVC does not come from a simulated template.
     fn reprovision_from_template(&self, claim: &'a Claim, class: &str, sentence: Text) -> Option<Plan> {
         let (world, user) = (self.outcome.forecast.world(), self.template_user(claim)?);
         let workload = self.workload(user)?;
@@ -198,7 +202,7 @@ impl<'a> Context<'a> {
         if template.class != name(class) {
             plan.actions.push(Action::SetTemplateClass { workload, index, class: class.into() });
             plan.sentence = plan.sentence.and(&say!(
-                "volumeClaimTemplates は変更できないため、statefulset/{set} も作り直します(--cascade=orphan で実行中の Pod は残ります)。",
+                "volumeClaimTemplates は変更できないため、statefulset/{set} も再作成します(--cascade=orphan により、実行中の Pod は残ります)。",
                 "Because volumeClaimTemplates are immutable, also recreate statefulset/{set} (--cascade=orphan keeps its pods running)."
             ));
         }
@@ -214,7 +218,8 @@ impl<'a> Context<'a> {
         Some(plan)
     }
 
-    /// Gives up a volume that is in the wrong place. Among several, the input has to show which one that is.
+    /// Abandons a volume that is in the wrong topology. If the pod has several, the input has to
+    /// show which one.
     pub(super) fn replace_volumes(&self, link: &Link) -> impl Iterator<Item = Plan> {
         let claims: Vec<_> = self.outcome.claims(link).filter_map(|id| self.claim(id)).collect();
         let only = claims.len() == 1;
@@ -223,7 +228,8 @@ impl<'a> Context<'a> {
             if !only && volume.is_none_or(|volume| volume.places.is_none()) {
                 return None;
             }
-            // The deletion would hang on any other user, so commands require that the input shows them all.
+            // The deletion would hang on any other consumer, so commands require that the input
+            // shows them all.
             let mut others = self
                 .input
                 .pods
@@ -238,8 +244,8 @@ impl<'a> Context<'a> {
 
     fn lost(&self, claim: &'a Claim, spec: &ClaimSpec, plans: &mut Vec<Plan>) -> Option<()> {
         let sentence = say!(
-            "ディスクが残っていれば、同じ名前で PV を作り直す。",
-            "If the disk still exists, recreate its PV under the same name."
+            "ストレージ側にボリュームが残っていれば、同じ名前で PV を再作成する。",
+            "If the backing volume still exists, recreate its PV with the same name."
         );
         plans.push(Plan { sentence, ..create_volume(spec)? });
         let mut plan = self.reprovision(claim, None, say!("空の volumeName", "no volumeName"))?;
@@ -253,14 +259,15 @@ impl<'a> Context<'a> {
         Some(())
     }
 
-    /// The deletion of a PVC cannot be cancelled, so it has to finish. Protection turns that into a rebinding.
+    /// Handles a Terminating PVC. Its deletion cannot be canceled, so it has to finish. The
+    /// protective steps then rebind the PV.
     fn terminating(&self, id: ClaimId, claim: &'a Claim, plans: &mut Vec<Plan>) {
         let (name, finalize) = (claim.name(), Operation::FinalizeClaim(id));
         let holders: Vec<&Pod> = self.users(claim).filter(|pod| pod.on().is_some()).collect();
         let mut actions: Vec<_> = holders.iter().map(|pod| Action::DeletePod(ObjectRef::of(*pod))).collect();
         if holders.is_empty() || self.outcome.hypothesis.failure(finalize).is_some() {
             let sentence = say!(
-                "PVC {name} を使う Pod をすべて止めて、削除を完了させる。",
+                "PVC {name} を使う Pod をすべて停止して、削除を完了させる。",
                 "Stop all pods that use PVC {name}, so that its deletion finishes."
             );
             actions.insert(0, Action::manual(Command::Repair(finalize)));
@@ -291,7 +298,7 @@ impl<'a> Context<'a> {
                 "PVC もデータも不要なら、{pods} を削除するだけにする。",
                 "If you no longer need the PVC or its data, just delete {pods}."
             );
-            // A pod that nothing recreates is not deleted by a command that does not bring it back.
+            // Print no command that deletes a pod that nothing would recreate.
             if holders.iter().any(|pod| !pod.finished() && pod.controller().is_none()) {
                 actions = actions.into_iter().map(Action::by_hand).collect();
             }
@@ -299,7 +306,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// A PV was deleted while it is still bound.
+    /// Handles a PV that was deleted while it is still bound.
     fn migrate(&self, link: &Link, id: ClaimId) -> Option<Plan> {
         let volume = self.outcome.objects(&link.about).volume;
         let claim = text(&volume.claim)?.trim_start_matches('/');
@@ -311,7 +318,7 @@ impl<'a> Context<'a> {
             [Action::manual(Command::DeleteClaim(id))],
         );
         plan.warn(say!(
-            "PV の削除は取り消せません。今の Pod が止まると、このボリュームは再アタッチできません。",
+            "PV の削除は取り消せません。現在の Pod が停止すると、このボリュームは再アタッチできません。",
             "The deletion of the PV cannot be cancelled. Once the pod stops, the volume cannot be attached again."
         ));
         Some(plan)
@@ -321,7 +328,7 @@ impl<'a> Context<'a> {
         let world = &self.outcome.world;
         let pod = &world.pod(link.about.pod?)?.spec;
         let missing = pod.claims.iter().find(|name| world.claim_named(&pod.namespace, name).is_none())?;
-        // It is still Terminating in the input. Protection adds the steps that bring it back.
+        // The PVC is still Terminating in the input. The protective steps recreate it.
         if self
             .cluster()
             .claims
@@ -330,7 +337,7 @@ impl<'a> Context<'a> {
         {
             return Some(Plan::new(
                 say!(
-                    "PVC {missing} の削除が終わるのを待つ。",
+                    "PVC {missing} の削除が完了するのを待つ。",
                     "Wait for the deletion of PVC {missing} to finish."
                 ),
                 [],
@@ -344,7 +351,7 @@ impl<'a> Context<'a> {
         let create = [Action::CreateMissingClaim(claim.clone())];
         let Some(volume) = self.input.former_volume(pod.namespace.as_str(), missing.as_str()) else {
             let sentence = say!(
-                "その PVC を Pod と同じ Namespace に作るか、Pod の claimName を直す。",
+                "Pod と同じ Namespace に PVC を作成するか、Pod の claimName を修正する。",
                 "Create the PVC in the pod's namespace, or correct the pod's claimName."
             );
             let mut plan = Plan::new(sentence, create);
@@ -366,7 +373,7 @@ impl<'a> Context<'a> {
             return Some(Plan { warnings: vec![super::rebinding()], ..Plan::new(sentence, actions) });
         }
         let sentence = say!(
-            "PVC {missing} を作り直し、データの残っている PV {volume} に再バインドする。",
+            "PVC {missing} を再作成し、データが残っている PV {volume} に再バインドする。",
             "Recreate PVC {missing} and rebind it to PV {volume}, which still has its data."
         );
         if self.cluster().volumes.get("", &volume).is_none() {
@@ -376,7 +383,7 @@ impl<'a> Context<'a> {
         Some(Plan::new(sentence, [Action::RebindReleased(VolumeRef { name: volume, claim })]))
     }
 
-    /// A PV nearly matches the PVC.
+    /// Handles a PV that nearly matches the PVC.
     fn misfit(
         &self,
         id: ClaimId,
@@ -403,7 +410,7 @@ impl<'a> Context<'a> {
             let VolumeSpec { class, size, modes, block, .. } = volume.spec.clone();
             let matching = ClaimSpec { class, size, modes, block, selector: Vec::new(), ..spec.clone() };
             plans.push(Plan::new(
-                say!("{name} に合わせて PVC を作り直す。", "Recreate the PVC so that it matches {name}."),
+                say!("{name} に一致するように PVC を再作成する。", "Recreate the PVC so that it matches {name}."),
                 [
                     Action::DeleteClaim(ObjectRef::of(claim)).by_hand(),
                     Action::manual(Command::CreateClaim(matching)),
@@ -420,7 +427,7 @@ fn binds_late(class: &Class) -> bool {
     class.binding.is(Binding::WaitForFirstConsumer)
 }
 
-/// Makes sure that a PVC that is about to be deleted is still as the input shows it.
+/// Returns a step that checks that a PVC is still as the input shows it, before it is deleted.
 fn check_unchanged(claim: &Claim) -> Action {
     match filled(&claim.volume).filter(|_| !claim.status.is(ClaimStatus::Pending)) {
         Some(volume) => Action::CheckBound(VolumeRef { name: volume.into(), claim: ObjectRef::of(claim) }),
@@ -451,12 +458,12 @@ fn start_consumer(claim: &Claim, spec: &ClaimSpec) -> Option<Plan> {
 
 fn create_volume(claim: &ClaimSpec) -> Option<Plan> {
     Some(Plan::new(
-        say!("PVC に合う PV を作る。", "Create a PV that matches the PVC."),
+        say!("PVC に一致する PV を作成する。", "Create a PV that matches the PVC."),
         [Action::manual(fitting_volume(claim)?)],
     ))
 }
 
-/// The name of an object that somebody has yet to write.
+/// Returns the name of an object that the user has yet to create.
 fn placeholder() -> String {
     placeholder::nth(placeholder::CLASS, 1)
 }

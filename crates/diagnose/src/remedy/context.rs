@@ -7,7 +7,7 @@ use crate::simulation::data_loss::Loss;
 use tsunagu_kubectl::observed::{Claim, Kind, Observation, Owner, Pod, Situation, text};
 use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
 
-/// The input, and the simulated wait for which fixes are sought.
+/// The input, and the simulated outcome that is to be fixed.
 #[derive(Clone, Copy)]
 pub(super) struct Context<'a> {
     pub(super) input: &'a Situation,
@@ -15,24 +15,24 @@ pub(super) struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
-    /// The simulated objects, in the order of their IDs.
+    /// Returns the simulated objects, in the order of their IDs.
     pub(super) fn cluster(&self) -> &'a Situation {
         &self.outcome.hypothesis.cluster
     }
 
-    /// A simulated pod, or the one that it has replaced under the same name.
+    /// Returns a simulated pod, or the one that it has replaced under the same name.
     pub(super) fn pod(&self, id: PodId) -> Option<&'a Pod> {
         let (pods, pod) = (&self.cluster().pods, self.outcome.world.pod(id)?);
         pods.iter().nth(id.index()).or_else(|| pods.get(pod.spec.namespace.as_str(), pod.name.as_str()))
     }
 
-    /// A simulated PVC, or the one that it has replaced.
+    /// Returns a simulated PVC, or the one that it has replaced.
     pub(super) fn claim(&self, id: ClaimId) -> Option<&'a Claim> {
         let (claims, spec) = (&self.cluster().claims, &self.outcome.world.claim(id)?.spec);
         claims.iter().nth(id.index()).or_else(|| claims.get(spec.namespace.as_str(), spec.name.as_str()))
     }
 
-    /// The original pods of a simulated pod's workload.
+    /// Returns the original pods of a simulated pod's workload.
     pub(super) fn replicas(&self, id: PodId) -> impl Iterator<Item = (PodId, &'a Pod)> + use<'a> {
         let workload = self.outcome.world.pod(id).and_then(|pod| pod.owner).map(|owner| owner.workload);
         let pods = self.outcome.forecast.world().pods().zip(self.cluster().pods.iter());
@@ -47,8 +47,8 @@ impl<'a> Context<'a> {
             .filter(|pod| pod.meta.namespace == claim.meta.namespace && pod.mounts(claim.name()))
     }
 
-    /// The StatefulSet pod for which a PVC was created from `volumeClaimTemplates`. Unless the input has the
-    /// StatefulSet, this is inferred from the names.
+    /// Returns the StatefulSet pod for which a PVC was created from `volumeClaimTemplates`. Unless
+    /// the input has the StatefulSet, this is inferred from the names.
     pub(super) fn template_user(&self, claim: &'a Claim) -> Option<&'a Pod> {
         self.users(claim).find(|pod| {
             let owner = self.input_owner(pod).or(pod.owner.value().map(Option::as_ref));
@@ -78,7 +78,7 @@ impl<'a> Context<'a> {
         (!claim.is_some_and(|claim| self.is_unbound(claim))).then(|| Loss::new(self.cluster(), before, loss))
     }
 
-    /// The Deployment or StatefulSet of a pod.
+    /// Returns the Deployment or StatefulSet of a pod.
     pub(super) fn workload(&self, pod: &Pod) -> Option<WorkloadRef> {
         let (kind, namespace, name) = workload_key(pod)?;
         // A ReplicaSet can also stand alone or belong to another controller.

@@ -1,4 +1,4 @@
-//! Withdraws time estimates that rest on scheduling or admission that is not simulated.
+//! Withdraws time estimates that depend on scheduling or admission behavior that is not simulated.
 
 use super::join;
 use super::simulation::{Simulation, related};
@@ -22,8 +22,8 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Remedy
     fix.risk = join(fix.risk.take().into_iter().chain([caveat, gap.sentence()]));
 }
 
-/// Turns "resolves by itself" into "unknown" if a manifest has something unmodelled that could prevent it.
-/// What the input omits is already covered by the hypotheses.
+/// Turns "resolves on its own" into "unknown" if a manifest has something unmodelled that could
+/// prevent recovery. What the input omits is already covered by the hypotheses.
 pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, answer: &mut Answer) {
     if answer.ends != Ends::Itself {
         return;
@@ -31,14 +31,14 @@ pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, answer: &mu
     let Some(gap) = gaps(index, outcome, &[]).into_iter().find(|gap| !gap.is_omission()) else { return };
     (answer.ends, answer.within) = (Ends::Unknown, None);
     answer.outlook =
-        say!("自然に回復するかどうかは判定できません。", "Cannot tell whether this recovers by itself.")
+        say!("自動的に解消するかどうかは判定できません。", "Cannot tell whether this will resolve on its own.")
             .and(&gap.sentence());
     if answer.cause == Cause::SlowButNormal {
         answer.cause = Cause::Unknown;
     }
 }
 
-/// The gaps around every pod that has to be scheduled, or replaced, after `actions`.
+/// Returns the gaps around every pod that has to be scheduled or replaced after `actions`.
 fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
     let before = outcome.forecast.world();
     let Some(end) = Simulation::run(before, actions).map(Simulation::settled) else { return Vec::new() };

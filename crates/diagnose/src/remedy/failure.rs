@@ -1,4 +1,4 @@
-//! Against an operation that fails: a repair, after which it is tried again.
+//! Plans for a failing operation: a repair, after which the operation is retried.
 
 use super::{Context, Plan};
 use crate::answer::action::{Action, ObjectRef};
@@ -31,83 +31,83 @@ impl Context<'_> {
         }
         let sentence = match (operation, message.what, message.fault) {
             _ if let Some((kind, what)) = message.missing_object() => say!(
-                "同じ Namespace に {kind} {what} を作るか、直す。Pod はその後、自分で起動します。",
-                "Create or correct the {kind} {what} in the pod's namespace. The pod then starts by itself."
+                "Pod と同じ Namespace に {kind} {what} を作成するか、内容を修正する。その後、Pod は自動的に起動します。",
+                "Create or correct {kind} {what} in the pod's namespace. The pod then starts automatically."
             ),
             (_, What::ImageFailed, _) => say!(
-                "イメージの名前とタグ、レジストリの認証を直す。",
-                "Correct the image's name and tag, or the registry's credentials."
+                "イメージの名前とタグ、またはレジストリの認証情報を修正する。",
+                "Correct the image name and tag, or the registry credentials."
             ),
             (Operation::Schedule(_), What::Unschedulable, _) => {
-                say!("スケジューラーが挙げている理由を取り除く。", "Remove what the scheduler objects to.")
+                say!("スケジューラーが報告している原因を解消する。", "Resolve the reasons that the scheduler reports.")
             }
             (Operation::Start(_), What::Other, _) => {
-                say!("コンテナが動かない原因を直す。", "Repair what keeps the container from running.")
+                say!("コンテナが起動できない原因を修正する。", "Fix the problem that prevents the container from running.")
             }
             (Operation::Schedule(_), ..)
                 if of.pod.gates.is_some() || of.pod.status.is(PodStatus::SchedulingGated) =>
             {
                 say!(
-                    "ゲートを付けた側(コントローラーや人)に外してもらう。",
-                    "Let whoever set the gate remove it: a controller or a person."
+                    "スケジューリングゲートを設定したコントローラーまたは担当者に、ゲートを削除してもらう。",
+                    "Have the controller or person that set the scheduling gate remove it."
                 )
             }
             (Operation::Schedule(_), ..) => say!(
-                "そのスケジューラーを動かすか、schedulerName を消して Pod を作り直す。",
-                "Start that scheduler, or make the pod anew without schedulerName."
+                "そのスケジューラーを起動するか、schedulerName を削除して Pod を再作成する。",
+                "Start that scheduler, or recreate the pod without schedulerName."
             ),
             _ if let Some(who) = message.get("provisioner") => say!(
-                "{who} の Pod を入れるか、直す。名前がクラスの provisioner と同じか確かめる。",
-                "Install or repair the pod of {who}, and check that its name is the class's provisioner."
+                "{who} の外部プロビジョナーをインストールまたは修復し、名前が StorageClass の provisioner と一致していることを確認する。",
+                "Install or repair the external provisioner for {who}, and check that its name matches the provisioner field of the StorageClass."
             ),
             (_, What::Unschedulable, _) => {
-                say!("ストレージを空けるか、増やす。", "Free some storage, or add some.")
+                say!("ストレージの空き容量を確保するか、容量を追加する。", "Free up or add storage capacity.")
             }
             (Operation::Provision(_), _, Fault::Full) => say!(
-                "空きを作る: 使っていないボリューム(Released)を消すか、上限を上げる。",
-                "Make room: delete volumes that nobody needs (status Released), or raise the limit."
+                "不要なボリューム(Released の PV)を削除して空き容量を確保するか、クォータを引き上げる。",
+                "Free up capacity by deleting volumes that are no longer needed (Released PVs), or raise the storage quota."
             ),
             (Operation::Attach(..) | Operation::Mount(_), _, Fault::DriverMissing) => say!(
-                "ドライバーの DaemonSet の Pod を {node} で動かす(テイント、nodeSelector、Pod のログを見る)。",
-                "Get the driver's DaemonSet pod to run on {node}: look at taints, its node selector, its log."
+                "CSI ドライバーの DaemonSet の Pod が {node} で実行されるようにする(taint と toleration、nodeSelector、Pod のログを確認)。",
+                "Get the CSI driver's DaemonSet pod running on {node}. Check the node's taints, and the pod's nodeSelector and logs."
             ),
             (Operation::Attach(..), _, Fault::TooMany) => {
-                say!("{node} から、要らないディスクを外す。", "Detach a disk that {node} does not need.")
+                say!("{node} から不要なボリュームをデタッチする。", "Detach a volume that {node} does not need.")
             }
             _ if let Some(path) = message.get("path") => say!(
-                "ノードに {path} を作るか、Pod の hostPath を直す。",
+                "ノード上に {path} を作成するか、Pod の hostPath を修正する。",
                 "Create {path} on the node, or correct the pod's hostPath."
             ),
             (Operation::Unmount(_), ..) => say!(
-                "{node} で、マウントを使っているプロセスを終わらせる。アンマウントはそのあと自分で進みます。",
-                "On {node}, end the process that keeps the mount busy. The unmount is tried again by itself."
+                "{node} で、マウントを使用中のプロセスを停止する。kubelet がアンマウントを自動的に再試行します。",
+                "On {node}, stop the process that keeps the mount busy. The kubelet retries the unmount automatically."
             ),
             (Operation::Detach(_), ..) if message.text.is_empty() => say!(
-                "{node} の kubelet のログでアンマウントの、VolumeAttachment で切り離しのエラーを見て直す。",
-                "Repair what fails: the unmount (see the kubelet's log on {node}) or the detach (see the VolumeAttachment)."
+                "失敗しているアンマウント({node} の kubelet のログを確認)またはデタッチ(VolumeAttachment を確認)を修正する。",
+                "Fix the failing unmount (see the kubelet log on {node}) or detach (see the VolumeAttachment)."
             ),
             (Operation::Detach(_), _, Fault::AttachmentDeleted) => say!(
-                "ドライバーの attacher が動いているか、切り離しのエラーが何かを見て直す。",
-                "See whether the driver's attacher runs and why the detach fails, and repair that."
+                "CSI ドライバーの external-attacher が実行中かを確認し、デタッチのエラーを修正する。",
+                "Check that the CSI driver's external-attacher is running, and fix the detach error."
             ),
             (Operation::Expand(_), ..) => say!(
-                "エラーの原因を直す。使用中に大きくできないドライバーなら、Pod をいったん止めます。",
-                "Repair what the error names. If the driver grows only what is not in use, stop the pods for a while."
+                "エラーの原因を修正する。ドライバーがオフライン拡張にしか対応していない場合は、Pod を一時的に停止します。",
+                "Fix the cause of the error. If the driver supports only offline expansion, stop the pods temporarily."
             ),
             (
                 Operation::FinalizePod(_) | Operation::FinalizeClaim(_) | Operation::FinalizeVolume(_),
                 What::Other,
                 _,
             ) => say!(
-                "ファイナライザーを付けたコントローラーを動かすか、直す。",
-                "Start or repair the controller that set the finalizer."
+                "ファイナライザーを追加したコントローラーを起動または修復する。",
+                "Start or repair the controller that added the finalizer."
             ),
             _ => say!(
-                "上のエラーの原因を直す。次の試みは自分で始まります。",
-                "Repair what the error names. The next try comes by itself."
+                "上記のエラーの原因を修正する。操作は自動的に再試行されます。",
+                "Fix the cause of the error. The operation is retried automatically."
             ),
         };
-        // One repair ends all that fails alike.
+        // One repair fixes all failures of the same kind.
         let alike = self
             .outcome
             .hypothesis

@@ -1,4 +1,4 @@
-//! Plans against an unreachable node, a pod that holds a volume, and the lack of a suitable node.
+//! Plans for an unreachable node, a pod that holds a volume, and the lack of a suitable node.
 
 use super::{Context, Intent, Plan, script};
 use crate::answer::action::{Action, Manifest, ObjectRef, PodEdit, WorkloadRef};
@@ -13,7 +13,7 @@ use tsunagu_model::cluster::{
 use tsunagu_model::place::NodeId;
 use tsunagu_model::volume::AccessMode;
 
-/// For how many unavailable nodes a plan is proposed.
+/// The maximum number of unavailable nodes for which a plan is proposed.
 const MAX_NODES: usize = 4;
 
 impl Context<'_> {
@@ -34,7 +34,7 @@ impl Context<'_> {
                 self.reopen_nodes(link, plans);
                 plans.push(Plan::new(
                     say!(
-                        "ノードを追加するか、ボリュームを使うほかの Pod を移す。",
+                        "ノードを追加するか、ボリュームを使うほかの Pod を移動する。",
                         "Add a node, or move another pod that has a volume."
                     ),
                     [self.add_node(link, true)?],
@@ -54,7 +54,7 @@ impl Context<'_> {
         Some(())
     }
 
-    /// The pod that waits: the one asked about, or its replacement.
+    /// Returns the blocked pod: the one being diagnosed, or its replacement.
     fn waiting_pod(&self) -> Option<PodId> {
         self.outcome
             .chain
@@ -63,13 +63,13 @@ impl Context<'_> {
             .filter(|_| matches!(self.outcome.goal, Goal::Pod(_)))
     }
 
-    /// A pod of the input that has the same template as a simulated one.
+    /// Returns a pod of the input that has the same template as a simulated one.
     fn pod_like(&self, id: PodId) -> Option<&Pod> {
         self.pod(id).or_else(|| Some(self.replicas(id).next()?.1))
     }
 
-    /// Changes a pod where it is defined: in its owner's template, or else by recreating it. Also returns what
-    /// a sentence calls that place.
+    /// Changes a pod where it is defined: in its owner's template, or else by recreating it. Also
+    /// returns the start of the sentence that describes the change.
     fn edit_pod(&self, id: PodId, edit: PodEdit) -> Option<(Text, Vec<Action>)> {
         let pod = self.pod_like(id)?;
         let (object, name) = (ObjectRef::of(pod), pod.name());
@@ -78,7 +78,7 @@ impl Context<'_> {
             let actions =
                 [Action::Save(manifest.clone()), Action::DeletePod(object), Action::Create(manifest)];
             return Some(match self.input_owner(pod) {
-                Some(None) => (say!("{name} を作り直して", "Recreate {name}"), actions.into()),
+                Some(None) => (say!("{name} を再作成して", "Recreate {name}"), actions.into()),
                 _ => (
                     say!(
                         "{name} (コントローラーがあればそのテンプレート) を変更して",
@@ -92,7 +92,7 @@ impl Context<'_> {
             let owner = WorkloadRef { object: object.clone(), pod: object.clone() };
             let place = match pod.controller() {
                 Some((Kind::Job, job)) => say!(
-                    "job/{job} (Pod テンプレートは変更不可) を作り直して",
+                    "job/{job} (Pod テンプレートは変更不可) を再作成して",
                     "Recreate job/{job}, whose pod template is immutable,"
                 ),
                 _ => say!(
@@ -129,7 +129,7 @@ impl Context<'_> {
         let (Text { ja, en }, actions) = self.edit_pod(id, PodEdit::Reschedule)?;
         Some(Plan::new(
             say!(
-                "{ja}、スケジューラーを迂回する nodeName を外す。ノードの指定には nodeSelector を使います。",
+                "{ja}、スケジューラーを迂回する nodeName を削除する。ノードの指定には nodeSelector を使います。",
                 "{en} to remove nodeName, which bypasses the scheduler. To choose a node, use a nodeSelector."
             ),
             actions,
@@ -143,7 +143,7 @@ impl Context<'_> {
         let (manifest, name) = (Manifest::Pod(ObjectRef::of(pod), PodEdit::Reschedule), pod.name());
         Some(Plan::new(
             say!(
-                "{name} にはコントローラーがないので、削除されたら作り直す。",
+                "{name} にはコントローラーがないため、削除されたら再作成する。",
                 "Recreate {name} once it is gone: it has no controller."
             ),
             [Action::Create(manifest).by_hand()],
@@ -173,11 +173,11 @@ impl Context<'_> {
         ))
     }
 
-    /// The two ways to make the pods of an unreachable node end.
+    /// Returns the two plans that let the pods of an unreachable node terminate.
     pub(super) fn recover_node(&self, node: &str) -> [Plan; 2] {
         let sentence = say!(
-            "{node} に out-of-service テイントを付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら外します。",
-            "Taint {node} out-of-service, which evicts all its pods (1.26 and later). Remove the taint when it returns."
+            "{node} に out-of-service taint を付けて、すべての Pod を退避させる(1.26 以降)。ノードが復旧したら taint を削除します。",
+            "Add the out-of-service taint to {node}, which evicts all its pods (1.26 and later). Remove the taint when the node recovers."
         );
         let mut taint = Plan::new(sentence, [Action::TaintOutOfService(node.into())]);
         taint.warn(fencing(node));
@@ -227,7 +227,7 @@ impl Context<'_> {
         Some(())
     }
 
-    /// A running pod holds the volume for which another waits.
+    /// Handles a running pod that holds the volume that another pod is waiting for.
     fn holder(&self, id: PodId, plans: &mut Vec<Plan>) -> Option<()> {
         if self.for_stuck_unmount(id, plans) {
             return Some(());
@@ -276,21 +276,21 @@ impl Context<'_> {
             plan.actions.insert(0, Action::Save(Manifest::Pod(object, PodEdit::Reschedule)));
             if !placeholder::is(name) {
                 plan.warn(say!(
-                    "ボリュームが空いたら、kubectl create -f {file} で作り直せます。",
+                    "ボリュームが解放されたら、kubectl create -f {file} で Pod を再作成できます。",
                     "Once the volume is free again, recreate the pod with: kubectl create -f {file}."
                 ));
             }
         }
         if self.input_owner(holder) != Some(None) {
             plan.warn(say!(
-                "コントローラーが Pod を作り直すと、先にボリュームを取り返すことがあります。",
+                "コントローラーが Pod を再作成すると、その Pod が先にボリュームを再び使用することがあります。",
                 "If a controller recreates the pod, it may take the volume back first."
             ));
         }
         plan
     }
 
-    /// Two pods of one workload compete for a volume.
+    /// Handles two pods of one workload that compete for a volume.
     fn stop_sharing(&self, workload: WorkloadRef, waiting: PodId, holder: PodId) -> Option<Plan> {
         let owner = |id| self.outcome.world.pod(id)?.owner;
         let (kind, name) = (workload.object.kind, workload.object.kind.object(&workload.object.name));
@@ -312,14 +312,14 @@ impl Context<'_> {
             "HorizontalPodAutoscaler があれば、先に maxReplicas を 1 にしてください。",
             "If it has a HorizontalPodAutoscaler, set maxReplicas to 1 first."
         ));
-        // Where each replica is simulated on its own, scaling the set down means stopping the one that waits.
+        // If each replica is simulated on its own, scaling down means stopping the blocked one.
         if owner(waiting)?.workload != owner(holder)?.workload {
             plan.actions.insert(0, Action::manual(Command::Scale(owner(waiting)?.workload, 0)));
         }
         Some(plan)
     }
 
-    /// The keys of a pod's `nodeSelector` that rule out a node.
+    /// Returns the keys of a pod's `nodeSelector` that rule out a node.
     fn conflicting_keys(&self, pod: PodId, node: NodeId) -> Option<Vec<String>> {
         let (world, mut keys) = (&self.outcome.world, Vec::new());
         let labels = &world.node(node)?.labels;
@@ -353,7 +353,7 @@ impl Context<'_> {
         }
         let mut plan = Plan::new(
             say!(
-                "{ja}、{other} と同じ {node} で動かす。同じノードの Pod は ReadWriteOnce のボリュームを共有できます。",
+                "{ja}、{other} と同じ {node} で実行する。同じノードの Pod は ReadWriteOnce のボリュームを共有できます。",
                 "{en} to run on {node}, next to {other}. Pods on one node can share a ReadWriteOnce volume."
             ),
             actions,
@@ -365,7 +365,7 @@ impl Context<'_> {
         Some(plan)
     }
 
-    /// The running pods that mount one of the pod's single-node volumes.
+    /// Returns the running pods that mount one of the pod's single-node volumes.
     fn holders(&self, link: &Link) -> impl Iterator<Item = PodId> {
         let volumes = self.outcome.volumes(link).into_iter().filter(|volume| !volume.spec.modes.many_nodes());
         volumes
@@ -374,14 +374,14 @@ impl Context<'_> {
             .map(|session| session.pod)
     }
 
-    /// One of the [`Context::holders`] that belongs to another workload.
+    /// Returns one of the [`Context::holders`] that belongs to another workload.
     fn foreign_holder(&self, link: &Link) -> Option<PodId> {
         let workload = |id| Some(self.outcome.world.pod(id)?.owner?.workload);
         let own = workload(link.about.pod?);
         self.holders(link).find(|id| own.is_none() || workload(*id) != own)
     }
 
-    /// Removes as little of the `nodeSelector` as lets the pod run where its volumes are.
+    /// Removes the fewest `nodeSelector` keys that let the pod run where its volumes are.
     fn relax_selector(&self, link: &Link) -> Option<Plan> {
         let pod = link.about.pod?;
         let options = self.outcome.nodes_near(link).into_iter().filter_map(|node| {
@@ -403,11 +403,11 @@ impl Context<'_> {
         let keys = remove.join(", ");
         let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::Selector { remove, host: None })?;
         let mut plan = Plan::new(
-            say!("{ja}、nodeSelector から {keys} を外す。", "{en} to remove {keys} from its nodeSelector."),
+            say!("{ja}、nodeSelector から {keys} を削除する。", "{en} to remove {keys} from its nodeSelector."),
             actions,
         );
         plan.warn(say!(
-            "Pod がほかのノードでも動ける場合に限ります。",
+            "Pod をほかのノードで実行してよい場合に限ります。",
             "Only if the pod may run on other nodes."
         ));
         Some(plan)
@@ -424,11 +424,11 @@ impl Context<'_> {
         }
         let (Text { ja, en }, actions) = self.edit_pod(pod, PodEdit::RemoveNodeAffinity)?;
         let mut plan = Plan::new(
-            say!("{ja}、必須の nodeAffinity を外す。", "{en} to remove its required nodeAffinity."),
+            say!("{ja}、必須の nodeAffinity を削除する。", "{en} to remove its required nodeAffinity."),
             actions,
         );
         plan.warn(say!(
-            "Pod がほかのノードでも動ける場合に限ります。",
+            "Pod をほかのノードで実行してよい場合に限ります。",
             "Only if the pod may run on other nodes."
         ));
         Some(plan)
@@ -445,7 +445,8 @@ impl Context<'_> {
         Some(Plan::new(sentence, actions))
     }
 
-    /// A new node that can access the pod's volumes; if `matching`, it also has the labels that the pod selects.
+    /// Adds a node that can access the pod's volumes. If `matching`, it also has the labels that
+    /// the pod selects.
     fn add_node(&self, link: &Link, matching: bool) -> Option<Action> {
         let volumes = self.outcome.volumes(link);
         let places = volumes.iter().flat_map(|volume| volume.spec.requirements());
@@ -463,7 +464,7 @@ impl Context<'_> {
             required.map(|one| Label::new(&one.key, one.values.first().map_or("", |value| value))).collect();
         // No new node has the hostname of an existing one.
         labels.extend(pod.selector.iter().filter(|label| matching && *label.key != *HOSTNAME).cloned());
-        // Where the pod and its volumes leave the choice, the node is in a new topology domain.
+        // Unless the pod or its volumes require otherwise, the node is in a new topology domain.
         for key in pod.scheduling.pod_anti_affinity.iter().map(|term| &term.topology_key) {
             if **key != *HOSTNAME && Label::find(&labels, key).is_none() {
                 labels.push(Label::new(key, placeholder::SPARE_NODE));
@@ -545,12 +546,12 @@ impl Context<'_> {
                 plans.push(Plan::new(sentence, [self.add_node(link, true)?]));
             }
             let sentence = say!(
-                "ボリュームのある場所で Pod を動かす: そこに空きのあるノードを用意し、nodeSelector と affinity を合わせる。",
+                "ボリュームを利用できる場所で Pod を実行する。そこに空きのあるノードを用意し、nodeSelector と affinity を合わせます。",
                 "Run the pod where its volume is: provide a node with capacity there, and a nodeSelector and affinity that allow it."
             );
             let (_, edit) = self.edit_pod(pod, PodEdit::Unconstrain)?;
             plans.push(Plan::new(sentence, [self.add_node(link, false)?].into_iter().chain(edit)));
-            // A volume is not given up just because its node is full or tainted.
+            // A volume is not abandoned just because its node is full or tainted.
             if relaxed.is_some() || self.outcome.nodes_near(link).is_empty() {
                 plans.extend(
                     self.replace_volumes(link).map(|plan| Plan { intent: Intent::AbandonVolume, ..plan }),
@@ -584,11 +585,11 @@ fn fencing(node: &str) -> Text {
 fn remove_taint(node: &str, key: &str) -> Plan {
     let remove = Action::RemoveTaint { node: node.into(), key: key.into() };
     let mut plan = Plan::new(
-        say!("{node} からテイント {key} を外す。", "Remove the taint {key} from {node}."),
+        say!("{node} から taint {key} を削除する。", "Remove the taint {key} from {node}."),
         [remove],
     );
     plan.warn(say!(
-        "テイントの理由がなくなっている場合に限ります。ほかの Pod もスケジュールされるようになります。",
+        "taint を付けた理由がなくなっている場合に限ります。ほかの Pod もスケジュールされるようになります。",
         "Only if the reason for the taint no longer applies: other pods can then be scheduled there too."
     ));
     plan

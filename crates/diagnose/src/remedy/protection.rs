@@ -1,5 +1,6 @@
-//! Adds to a fix whatever the simulation shows it would destroy: PVs are retained and rebound, and PVCs and
-//! pods that no controller recreates are saved first and created again afterwards.
+//! Adds steps to a fix that protect whatever the simulation shows it would destroy: PVs are
+//! retained and rebound, and PVCs and pods that no controller recreates are saved first and
+//! recreated afterwards.
 
 use super::simulation::{Simulation, losses_between};
 use super::{Context, Intent, Plan, script};
@@ -14,7 +15,7 @@ use tsunagu_model::cluster::{self, Command, Goal, PodId, VolumeId, World};
 use tsunagu_model::volume::Reclaim;
 
 impl Context<'_> {
-    /// The plan with its protective steps. Returns `None` if the simulator rejects it.
+    /// Returns the plan with its protective steps, or `None` if the simulator rejects it.
     pub(super) fn protect(&self, mut plan: Plan) -> Option<Plan> {
         if plan.intent == Intent::FinishDeletion {
             return Some(plan);
@@ -50,7 +51,8 @@ impl Context<'_> {
         Some(retain.into_iter().flatten().fold(plan, |plan, retain| retain.then(plan)))
     }
 
-    /// The PVs that are deleted or doomed in `end`, except generic ephemeral volumes.
+    /// Returns the PVs that are deleted or about to be deleted in `end`, except generic ephemeral
+    /// volumes.
     pub(super) fn deleted_volumes(&self, end: &World) -> Vec<(VolumeId, Loss)> {
         let losses = losses_between(self.outcome.forecast.world(), end).into_iter();
         let losses = losses
@@ -59,7 +61,7 @@ impl Context<'_> {
         losses.filter(|(_, loss)| !loss.ephemeral).collect()
     }
 
-    /// The step that sets these PVs to `Retain`, if there are any.
+    /// Returns the step that sets these PVs to `Retain`, if there are any.
     pub(super) fn retain_volumes(&self, volumes: &[(VolumeId, Loss)]) -> Option<Plan> {
         let Text { ja, en } = match (volumes, volumes.len()) {
             ([], _) => return None,
@@ -82,8 +84,8 @@ impl Context<'_> {
         Some(plan)
     }
 
-    /// Only its manifest shows whether a PVC is owned by a pod or Job, and is garbage-collected with it. That is
-    /// assumed for a bare pod or a Job's pod that is gone in `end`.
+    /// Retains the PVs whose PVC may be garbage-collected with its pod or Job, which only the PVC's
+    /// manifest would show. This is assumed for a bare pod or a Job's pod that is gone in `end`.
     fn retain_possibly_owned(&self, end: &World, deleted: &[(VolumeId, Loss)]) -> Option<Plan> {
         let (input, cluster) = (self.input, self.cluster());
         let may_own = |pod: &&Pod| {
@@ -123,13 +125,14 @@ impl Context<'_> {
         held.filter_map(|(id, _)| self.claim(id)).map(|claim| {
             let name = claim.name();
             say!(
-                "PVC {name} は Terminating のままで、次に Pod が止まると削除されます。続けて pvc/{name} を診断してください。",
+                "PVC {name} は Terminating のままで、次に Pod が停止すると削除されます。続けて pvc/{name} を診断してください。",
                 "PVC {name} stays Terminating and is deleted when its pod next stops: diagnose pvc/{name} next."
             )
         })
     }
 
-    /// Warns if the plan ends pods whose PVCs or PVs may be Terminating, as far as the input shows.
+    /// Warns if the plan terminates pods whose PVCs or PVs may be Terminating, as far as the input
+    /// shows.
     fn unseen_claims(&self, plan: &Plan, end: &World) -> Option<Text> {
         let input = self.input;
         // A Bound PV does not show whether its PVC is Terminating.
@@ -157,7 +160,7 @@ impl Context<'_> {
         };
         let command = format!("kubectl get pvc,pv{scope}{}", cluster_options(input));
         Some(say!(
-            "先に Terminating の PVC や PV がないか確認してください({command})。Pod が止まると、そのボリュームは失われるおそれがあります。",
+            "先に Terminating の PVC や PV がないか確認してください({command})。Pod が停止すると、そのデータは失われるおそれがあります。",
             "Check first that no PVC or PV is Terminating ({command}): its data can be lost once its pod stops."
         ))
     }
@@ -195,7 +198,7 @@ impl Context<'_> {
                 .then(|| Action::RetainVolume(VolumeRef { name: name.into(), claim: ObjectRef::of(claim) }))
         };
         let sentence = say!(
-            "Pod が止まると PVC が削除されるおそれのある、ほかの PV を Retain にする。",
+            "Pod が停止すると PVC が削除されるおそれのある、ほかの PV を Retain にする。",
             "Retain the other PVs whose PVCs may be deleted when the affected pods stop."
         );
         let mut retain = Plan::new(sentence, input.claims.iter().filter_map(retain));
@@ -247,7 +250,7 @@ impl Context<'_> {
         });
         let Some((claim, finalizers)) = held else { return };
         plan.warn(say!(
-            "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが外すまで削除は完了しないので、先にその状態を確認してください。",
+            "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが取り除くまで削除は完了しないため、先にコントローラーの状態を確認してください。",
             "PVC {claim} has the finalizer {finalizers}. Its deletion hangs until the controller that set it removes it, so check on that controller first."
         ));
         for action in plan.actions.iter_mut().filter(|action| !action.is_independent()) {
@@ -311,19 +314,19 @@ impl Context<'_> {
                     let file = script::file(&object);
                     plan.actions.insert(0, Action::Save(Manifest::Claim(object.clone(), ClaimEdit::Rebind)));
                     plan.warn(say!(
-                        "PVC {name} は、今も PV と一致する volumeClaimTemplates から作られたものと仮定しています。再作成されない場合は、{file} から作ってください。",
+                        "PVC {name} は、今も PV と一致する volumeClaimTemplates から作成されたものと仮定しています。再作成されない場合は、{file} から作成してください。",
                         "PVC {name} is assumed to come from volumeClaimTemplates that still match its PV. If it is not recreated, create it from {file}."
                     ));
                 }
                 plan.actions.push(Action::AwaitClaim(object));
                 plan.describe(say!(
-                    "先に claimRef.uid を消しておくと、StatefulSet が作り直す PVC {name} は同じ PV に再バインドされます。",
+                    "先に claimRef.uid を削除しておくと、StatefulSet が再作成する PVC {name} は同じ PV に再バインドされます。",
                     "Clearing claimRef.uid beforehand rebinds the PV when the StatefulSet recreates PVC {name}."
                 ));
             } else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
                 plan.describe(say!(
-                    "事前に PVC {name} をファイルに保存して PV の claimRef.uid を消し、最後に PVC を作り直して再バインドする。",
+                    "事前に PVC {name} をファイルに保存して PV の claimRef.uid を削除し、最後に PVC を再作成して再バインドする。",
                     "Beforehand, save PVC {name} to a file and clear the PV's claimRef.uid. Finally recreate the PVC, which rebinds the PV."
                 ));
             }
@@ -336,7 +339,8 @@ impl Context<'_> {
         let mut names = Vec::new();
         for ((id, old), pod) in before.pods().zip(self.cluster().pods.iter()) {
             let object = ObjectRef::of(pod);
-            // On an unreachable node a Terminating pod was evicted; elsewhere somebody wants it gone.
+            // On an unreachable node, a Terminating pod was evicted. Elsewhere it was deleted on
+            // purpose.
             let evicted = old.on().and_then(|node| before.node(node)).is_some_and(|node| !node.ready());
             let blocks_goal =
                 matches!(self.outcome.goal, Goal::Pod(goal) if goal != id && self.shares_claim(goal, pod));
@@ -362,7 +366,7 @@ impl Context<'_> {
         if !names.is_empty() {
             let names = listed(&names);
             plan.describe(say!(
-                "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて作り直す。",
+                "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて再作成する。",
                 "Save and recreate pods that have no controller ({names})."
             ));
         }
@@ -374,7 +378,7 @@ impl Context<'_> {
             || deleted.iter().any(|(_, loss)| loss.volume == volume)
     }
 
-    /// The scheduled pods that are gone in `end`.
+    /// Returns the scheduled pods that are gone in `end`.
     fn ended_pods(&self, end: &World) -> impl Iterator<Item = &Pod> {
         let pods = self.outcome.forecast.world().pods().zip(self.cluster().pods.iter());
         pods.filter(|((id, old), _)| old.on().is_some() && end.pod(*id).is_some_and(|pod| pod.gone))

@@ -1,7 +1,7 @@
-//! Actions as commands for a POSIX shell.
+//! Renders actions as commands for a POSIX shell.
 //!
-//! Names come from untrusted input. An action with a name that could mean anything to the shell, to JSON or
-//! to kubectl has no command.
+//! Names come from untrusted input. An action has no command if one of its names could have a
+//! special meaning to the shell, to JSON or to kubectl.
 
 use crate::answer::ManualStep;
 use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
@@ -21,13 +21,13 @@ const RESERVE: &str = r#"{"claimRef":{"uid":null,"resourceVersion":null}}"#;
 pub(super) struct Script {
     /// One command per line, joined with `&&`: nothing runs after a failure, even when pasted as a whole.
     pub(super) text: Option<String>,
-    /// The human work that the fix needs beyond the commands.
+    /// The manual steps that the fix needs beyond the commands.
     pub(super) manual_steps: Vec<ManualStep>,
     /// Whether a command lacks `-n` because the input shows no namespace.
     pub(super) namespace_unknown: bool,
-    /// Whether the commands pause until somebody has restarted a node.
+    /// Whether the commands pause until the user has restarted a node.
     pub(super) waits_for_node: bool,
-    /// The steps whose commands are left out because they depend on manual work.
+    /// The steps whose commands are omitted because they depend on manual steps.
     pub(super) deferred: Vec<Action>,
 }
 
@@ -35,7 +35,7 @@ impl Script {
     pub(super) fn new(input: &Situation, actions: &[Action]) -> Script {
         let kubectl = Kubectl { input, options: cluster_options(input), namespace_unknown: Cell::new(false) };
         let printable = actions.iter().take_while(|action| kubectl.commands(action).is_some()).count();
-        // Nothing is deleted or stopped for a fix that somebody still has to work out.
+        // Nothing is deleted or stopped for a fix that the user still has to work out.
         let open_ended = actions[printable..]
             .iter()
             .any(|action| kubectl.commands(action).is_none() && !manual_step(action).is_repair());
@@ -93,7 +93,8 @@ fn manual_step(action: &Action) -> ManualStep {
     }
 }
 
-/// The length of the longest prefix, up to `end`, that does not start to recreate an object without finishing.
+/// Returns the length of the longest prefix, up to `end`, that does not start to recreate an object
+/// without finishing.
 fn complete_prefix(actions: &[Action], end: usize) -> usize {
     let recreated_later = |object: &ObjectRef| {
         actions[end..].iter().any(|later| match later.inner() {
@@ -112,7 +113,7 @@ fn complete_prefix(actions: &[Action], end: usize) -> usize {
 
 struct Kubectl<'a> {
     input: &'a Situation,
-    /// ` --context prod`
+    /// The cluster options, such as ` --context prod`.
     options: String,
     namespace_unknown: Cell<bool>,
 }
@@ -193,7 +194,7 @@ impl Kubectl<'_> {
         format!("kubectl {arguments}{}", self.options)
     }
 
-    /// ` -n shop`
+    /// Returns the namespace flag, such as ` -n shop`.
     fn namespace(&self, object: &ObjectRef) -> Option<String> {
         if object.namespace.is_empty() {
             self.namespace_unknown.set(true);
@@ -202,12 +203,12 @@ impl Kubectl<'_> {
         Some(format!(" -n {}", name(&object.namespace)?))
     }
 
-    /// `pod web-0 -n shop`
+    /// Returns the arguments that select an object, such as `pod web-0 -n shop`.
     fn object(&self, object: &ObjectRef) -> Option<String> {
         Some(format!("{} {}{}", object.kind.short(), name(&object.name)?, self.namespace(object)?))
     }
 
-    /// A shell word that expands to a field of a live object.
+    /// Returns a shell word that expands to a field of a live object.
     fn lookup(&self, object: &str, path: &str) -> String {
         format!("\"$({})\"", self.command(&format!("get {object} -o jsonpath='{{{path}}}'")))
     }
@@ -219,7 +220,8 @@ impl Kubectl<'_> {
         Some(format!("pv {}", name(&volume.name)?))
     }
 
-    /// Checks first that the PVC is still on its way out: on a second run, the patch would make its successor Lost.
+    /// Reserves a PV, after checking that its PVC is still being deleted. On a second run, the
+    /// patch would make the PVC's successor Lost.
     fn reserve(&self, volume: &VolumeRef) -> Option<Vec<String>> {
         let claim = self.input.claims.get(&volume.claim.namespace, &volume.claim.name);
         let field = match claim {
@@ -270,11 +272,12 @@ impl Kubectl<'_> {
         ])
     }
 
-    /// Goes through a variable so that a second run, after the object is gone, cannot truncate the only copy.
-    /// The file is private because a pod spec can have credentials in `env`.
+    /// Saves a manifest. It goes through a variable so that a second run, after the object is gone,
+    /// cannot truncate the only copy. The file is private because a pod spec can have credentials
+    /// in `env`.
     ///
-    /// A server-side dry run then makes sure that RBAC and admission accept the copy, before the original is
-    /// deleted. It fails on any message but those that the original itself causes.
+    /// A server-side dry run then makes sure that RBAC and admission accept the copy, before the
+    /// original is deleted. It fails on any message except those that the original itself causes.
     fn save(&self, object: &ObjectRef, patch_type: &str, patch: &str) -> Option<Vec<String>> {
         let copy = format!(
             "patch {} --dry-run=client -o yaml --type={patch_type} -p '{patch}'",
@@ -324,7 +327,7 @@ impl Kubectl<'_> {
     }
 }
 
-/// The file to which an object's manifest is saved.
+/// Returns the file to which an object's manifest is saved.
 pub(super) fn file(object: &ObjectRef) -> String {
     let parts = ["tsunagu", &object.namespace, object.kind.short(), &object.name, "yaml"];
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(".")
@@ -338,7 +341,7 @@ fn patch(object: &str, spec: &str) -> String {
     format!(r#"patch {object} -p '{{"spec":{spec}}}'"#)
 }
 
-/// The members of a merge patch for a pod's `spec`.
+/// Returns the members of a merge patch for a pod's `spec`.
 fn pod_fields(edit: &PodEdit) -> Option<String> {
     let selector = match edit {
         PodEdit::Reschedule => String::new(),
@@ -356,7 +359,8 @@ fn pod_fields(edit: &PodEdit) -> Option<String> {
     Some(format!(r#""nodeName":null{selector}"#))
 }
 
-/// The API server resets the UID, the timestamps and the status itself when the copy is created.
+/// Returns the patch that prepares a saved manifest for creation. The API server itself resets the
+/// UID, the timestamps and the status.
 fn manifest_patch(manifest: &Manifest) -> Option<String> {
     // `kubectl create` would store the whole live object there, and the next `kubectl apply` would then try
     // to remove immutable fields.

@@ -1,4 +1,4 @@
-//! Actions as steps of the simulator, and what comes of them.
+//! Runs the actions of a fix in the simulator and collects the results.
 
 use super::script::TIMEOUT;
 use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, WorkloadRef};
@@ -19,16 +19,17 @@ use tsunagu_model::volume::{Binding, Reclaim};
 /// How long the controllers get after a fix. Their longest chain, eviction and force detach, takes 12 minutes.
 const SETTLE: Millis = Millis::minutes(30);
 
-/// The result of a fix in every world of a forecast. These include a NotReady node being only partitioned.
+/// The result of a fix in every scenario of a forecast, including one in which a NotReady node is
+/// only partitioned.
 pub(super) struct Trial {
     /// When the goal is reached.
     pub(super) ready: When,
     pub(super) losses: BTreeSet<DataLoss>,
-    /// Running pods that end and are not replaced.
+    /// The running pods that are terminated and not replaced.
     pub(super) stopped: BTreeSet<PodId>,
-    /// Running pods that end and are replaced.
+    /// The running pods that are terminated and replaced.
     pub(super) restarted: BTreeSet<PodId>,
-    /// A final state in which something still waits, and what that is.
+    /// A final state in which something is still blocked, and the goal that it has not reached.
     pub(super) stuck: Option<(World, Goal)>,
 }
 
@@ -67,7 +68,8 @@ impl Trial {
     }
 }
 
-/// What is lost between two states, including the volumes that were doomed and still are.
+/// Returns the data lost between two states, including volumes whose deletion was already pending
+/// and still is.
 pub(super) fn losses_between(before: &World, after: &World) -> BTreeSet<DataLoss> {
     let doomed = before.volumes().filter(|(id, _)| after.is_doomed(*id));
     let doomed = doomed.map(|(volume, _)| DataLoss { volume, kind: LossKind::Doomed });
@@ -98,8 +100,8 @@ pub(super) fn related(one: &Pod, other: &Pod) -> bool {
     }
 }
 
-/// A pod that is not Ready and belongs to the workload of the goal's pod, or to a user of its PVC;
-/// or else one of those whose workload lacks replicas.
+/// Returns a pod that is not Ready and belongs to the workload of the goal's pod or of a consumer
+/// of its PVC. Failing that, returns one of those pods whose workload lacks replicas.
 fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
     let concerned = |(id, pod): &(PodId, &Pod)| match goal {
         Goal::Pod(goal) => goal == *id,
@@ -117,7 +119,7 @@ fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
     waiting.or_else(|| before.pods().filter(concerned).find(short)).map(|(id, _)| id)
 }
 
-/// One world to which actions have been applied.
+/// A simulated cluster to which actions have been applied.
 pub(crate) struct Simulation<'a> {
     before: &'a World,
     world: World,
@@ -133,7 +135,7 @@ impl<'a> Simulation<'a> {
         Some(simulation)
     }
 
-    /// The world once the controllers have finished.
+    /// Returns the state after the controllers have finished.
     pub(super) fn settled(mut self) -> World {
         self.world.run_until(SETTLE, |_| false);
         self.world
@@ -286,7 +288,7 @@ impl<'a> Simulation<'a> {
         Some(Command::ReplaceWorkload(owner.workload, spec.into(), owner.revision))
     }
 
-    /// A StorageClass. One that this world leaves out is added, and assumed to work.
+    /// Returns a StorageClass. One that is not in the simulation is added, and assumed to work.
     fn class(&mut self, class: &str) -> Option<Class> {
         let name = name(class)?;
         if !self.world.classes().iter().any(|class| class.name == name) {
@@ -309,7 +311,8 @@ impl<'a> Simulation<'a> {
         self.apply(Command::CreateClaim(spec))
     }
 
-    /// Creates the PVC on behalf of a StatefulSet whose `volumeClaimTemplates` this world leaves out.
+    /// Creates the PVC on behalf of a StatefulSet whose `volumeClaimTemplates` are not in the
+    /// simulation.
     fn await_claim(&mut self, claim: &ObjectRef) -> Option<()> {
         let has_template = self.world.workloads().any(|(_, set)| {
             set.spec
@@ -343,7 +346,8 @@ fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
     spec
 }
 
-/// A StorageClass whose volumes are provisioned immediately and are accessible from every node.
+/// Returns a StorageClass whose volumes are provisioned immediately and are accessible from every
+/// node.
 pub(super) fn working_class(class: Name) -> Option<Class> {
     Some(Class {
         name: class,

@@ -7,23 +7,25 @@ use crate::triage;
 use tsunagu_kubectl::observed::Situation;
 use tsunagu_words::Lang;
 
-/// Answers for everything in a situation that waits, in one language.
+/// Diagnoses every blocked object, in one language.
 #[must_use]
 pub fn answer(seen: &Situation, lang: Lang) -> Answers {
     Answers::new(&triage::answers(seen), seen, lang)
 }
 
-/// The answers about some objects, such as `pod/web-0`, `pvc/data` or `pv/old`, waiting or not.
+/// Diagnoses the given objects, such as `pod/web-0`, `pvc/data` or `pv/old`, whether or not they
+/// are blocked.
 ///
 /// # Errors
-/// The first of them that the situation does not have.
+/// Returns the first object that is not in the input.
 pub fn answer_about<'o>(seen: &Situation, objects: &[&'o str], lang: Lang) -> Result<Answers, &'o str> {
     let answers: Result<Vec<_>, _> =
         objects.iter().map(|object| triage::about(seen, object).ok_or(*object)).collect();
     Ok(Answers::new(&answers?, seen, lang))
 }
 
-/// Every pod with a claim, every claim and every volume that waits; what never ends comes first.
+/// Diagnoses every blocked PVC, PV and pod with a PVC. Problems that will not recover without
+/// action come first.
 #[must_use]
 pub fn waits(seen: &Situation, lang: Lang) -> Vec<LocalizedAnswer> {
     Answers::new(&triage::storage_waits(seen), seen, lang).answers

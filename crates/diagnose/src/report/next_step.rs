@@ -1,4 +1,4 @@
-//! Keeps an answer from asking for output that the input already contains.
+//! Prevents a diagnostic from asking for output that the input already contains.
 
 use crate::answer::{Answer, Ask};
 use crate::shell::in_namespace;
@@ -7,8 +7,8 @@ use crate::text::say;
 use tsunagu_kubectl::observed::{Kind, Object, Situation, Table};
 use tsunagu_kubectl::parse::Get;
 
-/// The commands to suggest for an answer. If an undecided answer has had all it asks for, this is a dump
-/// of the namespace, and after that a watch: only time can show more.
+/// Returns the commands to suggest for a diagnostic. If it is inconclusive and the input already
+/// has everything it asks for, suggests a dump of the namespace, and after that a watch.
 pub(crate) fn next_steps(answer: &Answer, seen: &Situation) -> Vec<Ask> {
     let is_new = |ask: &Ask| !has_output(seen, &ask.command);
     let new: Vec<Ask> = answer.ask.iter().filter(|ask| is_new(ask)).cloned().collect();
@@ -82,7 +82,8 @@ fn has_objects(seen: &Situation, wanted: &Get<'_>, kind: Kind) -> Option<bool> {
     }
 }
 
-/// [`has_objects`] for one table. `has_row` says whether the columns of `kubectl get` are known for an object.
+/// Implements [`has_objects`] for one table. `has_row` returns whether the columns of `kubectl get`
+/// are known for an object.
 fn shows<T: Object>(
     seen: &Situation,
     wanted: &Get<'_>,

@@ -1,44 +1,45 @@
-//! A whole cluster at a glance: what waits for storage, and which node has which disk.
+//! An overview of a whole cluster: what is blocked on storage, and which volumes are attached to
+//! which node.
 
 use super::picture::{NodeState, PodPicture, PodState};
 use crate::convert::Index;
 use std::collections::BTreeMap;
 use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, Situation, many_nodes, text};
 
-/// A node with the disks that are attached to it or wanted there.
+/// A node and the volumes that are attached to it or needed on it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeOverview {
-    /// Its name.
+    /// The name of the node.
     pub name: String,
-    /// Its zone.
+    /// The zone of the node.
     pub zone: Option<String>,
-    /// Whether it answers.
+    /// Whether the node is reachable.
     pub state: NodeState,
-    /// `spec.unschedulable`
+    /// The value of `spec.unschedulable`.
     pub cordoned: bool,
-    /// Those for which a pod waits come first.
+    /// The volumes, starting with those that a pod is waiting for.
     pub disks: Vec<DiskOverview>,
 }
 
-/// A disk at one node.
+/// The state of a volume on one node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DiskOverview {
-    /// The namespace of its claim.
+    /// The namespace of its PVC.
     pub namespace: String,
-    /// The name of its claim.
+    /// The name of its PVC.
     pub claim: String,
-    /// Whether it is attached or mounted here.
+    /// Whether it is attached to or mounted on this node.
     pub here: bool,
-    /// The other node that has it, and keeps it from this one.
+    /// The other node that it is attached to, if that blocks this node.
     pub held_by: Option<String>,
-    /// Whether a pod on another node waits for it.
+    /// Whether a pod on another node is waiting for it.
     pub wanted_elsewhere: bool,
-    /// The pods of this node that mount it.
+    /// The pods on this node that mount it.
     pub pods: Vec<PodPicture>,
 }
 
 impl DiskOverview {
-    /// Whether some pod waits for it.
+    /// Returns whether any pod is waiting for the volume.
     #[must_use]
     pub fn awaited(&self) -> bool {
         self.wanted_elsewhere || self.pods.iter().any(|pod| pod.state == PodState::Waits)
@@ -46,14 +47,15 @@ impl DiskOverview {
 }
 
 impl NodeOverview {
-    /// Whether there is more to say of it than how much it has.
+    /// Returns whether the node is unhealthy, is cordoned, or has a volume that a pod is waiting
+    /// for.
     #[must_use]
     pub fn troubled(&self) -> bool {
         self.state != NodeState::Well || self.cordoned || self.disks.iter().any(DiskOverview::awaited)
     }
 }
 
-/// Every node, by name.
+/// Returns an overview of every node, sorted by name.
 #[must_use]
 pub fn overview(seen: &Situation) -> Vec<NodeOverview> {
     let index = Index::new(seen);

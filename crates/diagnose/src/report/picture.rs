@@ -1,5 +1,6 @@
-//! The part of a cluster that an answer is about, for somebody who draws it: as it is now, and after
-//! each way out. A disk that moves is played by the model; of other waits only the end is sketched.
+//! Describes the part of a cluster that a diagnostic is about, for rendering: its current state,
+//! and its state after each fix. A volume that moves between nodes is simulated. For other
+//! problems, only the final state is sketched.
 
 mod sketch;
 
@@ -14,92 +15,94 @@ use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, PodId, PodPhase, VolumeId, World};
 use tsunagu_model::time::Millis;
 
-/// Nodes, with the disk that a pod waits for and the pods that use it or want it.
+/// A set of nodes, with the volume that a pod is waiting for and the pods that use or need it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Picture {
-    /// The one that has the disk now is the first.
+    /// The nodes, starting with the one that the volume is currently attached to.
     pub nodes: Vec<NodePicture>,
 }
 
 /// A node in a [`Picture`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NodePicture {
-    /// Its name; empty where it was not seen.
+    /// The name of the node, or empty if it is unknown.
     pub name: String,
-    /// Whether it answers, if that is known.
+    /// The state of the node, as far as it is known.
     pub state: NodeState,
-    /// The disk that is attached to it: its claim's name, or its own where no claim was seen.
+    /// The attached volume: the name of its PVC, or of the PV if the PVC is unknown.
     pub disk: Option<String>,
-    /// The pods on it.
+    /// The pods on the node.
     pub pods: Vec<PodPicture>,
 }
 
-/// What is known of a node in a [`Picture`].
+/// The state of a node in a [`Picture`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum NodeState {
-    /// Nothing speaks against it.
+    /// There is no evidence that the node is unhealthy.
     Well,
-    /// It does not answer.
+    /// The node is unreachable.
     Silent,
-    /// It is no longer in the cluster.
+    /// The node is no longer in the cluster.
     Gone,
-    /// No node was chosen yet: this is where the pod waits for one.
+    /// Not a node, but a placeholder for an unscheduled pod.
     Unscheduled,
-    /// No node, but where disks are made, and lie while no node has them.
+    /// Not a node, but the storage backend, which holds the volumes that are not attached.
     Storage,
 }
 
 /// A pod in a [`Picture`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PodPicture {
-    /// Its name. One that is made only later has the name of its workload and `-…`.
+    /// The name of the pod. A pod that is created later has the name of its workload followed by
+    /// `-…`.
     pub name: String,
-    /// How it stands.
+    /// The state of the pod.
     pub state: PodState,
 }
 
-/// How a pod in a [`Picture`] stands.
+/// The state of a pod in a [`Picture`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PodState {
-    /// It uses the disk.
+    /// The pod is using the volume.
     Uses,
-    /// It waits for the disk.
+    /// The pod is waiting for the volume.
     Waits,
-    /// Its node does not answer: nobody knows whether it still uses the disk.
+    /// The pod's node is unreachable, so whether it still uses the volume is unknown.
     Unconfirmed,
 }
 
-/// An answer as pictures.
+/// The pictures for one diagnostic.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pictures {
-    /// As it is.
+    /// The current state.
     pub now: Picture,
-    /// What becomes of it if nobody acts; empty where it does not end, or nobody can tell.
+    /// What happens if no action is taken. Empty if it will not recover or the outcome is unknown.
     pub itself: Vec<Frame>,
-    /// The same after each of the answer's ways out.
+    /// What happens after each of the diagnostic's fixes.
     pub ways: Vec<Vec<Frame>>,
 }
 
-/// How it looks from a moment on. In the last of a row the wait is over.
+/// The state from a given time onward. In the last frame of a sequence, the problem is resolved.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Frame {
-    /// Seconds from now.
+    /// The time in seconds from now.
     pub at: u64,
-    /// What is seen.
+    /// The state at that time.
     pub picture: Picture,
 }
 
-/// At how many moments a way out is looked at.
+/// The maximum number of times that the simulation of a fix is sampled.
 const LOOKS: u64 = 60;
 
-/// The pictures of an answer. There are none where no disk is on its way to a pod: all is well, storage
-/// is not the cause, a claim grows, a finalizer stays.
+/// Returns the pictures for a diagnostic, or `None` if no pod is waiting for a volume: everything
+/// is healthy, storage is not the cause, a PVC is expanding, or a finalizer blocks a deletion.
 #[must_use]
 pub fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
     played(seen, answer).or_else(|| sketch::pictures(seen, answer))
 }
 
-/// Where a node has the disk and should let go, the likeliest hypothesis is drawn as the model plays it.
+/// Draws the simulation of the most likely hypothesis, if the volume has to be detached from
+/// another node.
 fn played(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
     if !matches!(answer.cause, Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait) {
         return None;
@@ -112,7 +115,7 @@ fn played(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
     let scene = Scene { outcome, volume: held.or_else(|| Some(world.attachments().first()?.volume))? };
     let mut now = scene.draw(world)?;
     if diagnosis.ends() == Ends::Unknown {
-        // Nothing is drawn as sure that was only assumed.
+        // Do not draw an assumption as a fact.
         for node in &mut now.nodes {
             if node.state == NodeState::Silent
                 && !seen.nodes.get("", &node.name).is_some_and(|node| node.silent())
@@ -138,14 +141,14 @@ fn played(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
     Some(Pictures { now, itself: scene.frames(&[]).unwrap_or_default(), ways })
 }
 
-/// One disk of an outcome, with the nodes and pods that have to do with it.
+/// One volume of an outcome, with the nodes and pods that involve it.
 struct Scene<'o> {
     outcome: &'o Outcome,
     volume: VolumeId,
 }
 
 impl Scene<'_> {
-    /// Each picture that differs from the one before, until the wait is over.
+    /// Returns each picture that differs from the previous one, until the problem is resolved.
     fn frames(&self, commands: &[Command]) -> Option<Vec<Frame>> {
         let end = self.outcome.forecast.world_after(self.outcome.goal, commands)?;
         let mut world = self.outcome.forecast.world().clone();
@@ -184,7 +187,7 @@ impl Scene<'_> {
             .filter(|id| !users(before, *id).is_empty() || !users(world, *id).is_empty())
             .collect();
         if ids.is_empty() {
-            // Where the next pod may go.
+            // Show a node on which the replacement pod could run.
             ids.extend(others().find(|(_, node)| node.ready()).map(|(id, _)| id));
         }
         let nodes = [first].into_iter().chain(ids).filter_map(|id| {
@@ -218,7 +221,7 @@ impl Scene<'_> {
         };
         let name = match seen.iter().nth(id.index()).or(seen.get("", pod.name.as_str())).or_else(namesake) {
             Some(seen) => placeholder::as_seen(seen.name()).into(),
-            // Whoever makes it will draw lots for the end of its name.
+            // The controller generates a random suffix for its name.
             None => {
                 let owner = format!("{}-", world.workload(pod.owner?.workload)?.name());
                 if seen.iter().any(|one| one.name().starts_with(&owner)) {

@@ -1,5 +1,5 @@
-//! What an answer rests on, short enough for a link: names and states of its objects, and its events
-//! in the fixed words of Kubernetes.
+//! Minimizes the input behind a diagnostic so that it fits in a link: the names and states of its
+//! objects, and its events in the fixed wording of Kubernetes.
 
 mod anonymize;
 mod print;
@@ -12,9 +12,11 @@ use tsunagu_kubectl::observed::Situation;
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
-/// The part of a situation that an answer rests on, as `kubectl` and `etcdctl` print it. No text of the
-/// paste is in it: each line is written anew, and what a driver said in its own words is left out.
-/// `None` where that does not lead to the same cause and the same end.
+/// Returns the part of the observed state that a diagnostic depends on, as `kubectl` and `etcdctl`
+/// print it.
+///
+/// No text is copied from the input: every line is regenerated, and free-form driver errors are
+/// omitted. Returns `None` if the result does not lead to the same cause and resolution.
 #[must_use]
 pub fn reduced(seen: &Situation, answer: &LocalizedAnswer, names: Names) -> Option<String> {
     let names = anonymize::Dictionary::new(names);
@@ -32,7 +34,7 @@ pub fn reduced(seen: &Situation, answer: &LocalizedAnswer, names: Names) -> Opti
     let same = |again: &LocalizedAnswer| (again.cause, again.ends) == (answer.cause, answer.ends);
     let (prompt, whole) =
         [true, false].into_iter().find_map(|prompt| Some((prompt, judged(&items, prompt).filter(same)?)))?;
-    // What changes no word of the answer is nobody else's business.
+    // Drop everything that does not affect the diagnostic, so that it is not shared.
     for at in (0..items.len()).rev() {
         let item = items.remove(at);
         if item.needed || judged(&items, prompt).as_ref() != Some(&whole) {

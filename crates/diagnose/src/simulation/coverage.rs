@@ -20,9 +20,9 @@ pub(crate) enum Gap {
     MissingObject(String),
     /// The input covers only these namespaces.
     LimitedScope(String),
-    /// A List is cut off.
+    /// A List is truncated.
     Truncated,
-    /// The pods come from tables or descriptions.
+    /// The pods come from `kubectl get` tables or `kubectl describe` output.
     NoManifests,
     /// The state of this object contradicts the rest of the input.
     Inconsistent(String),
@@ -112,7 +112,7 @@ impl Gap {
             ),
             Gap::NoManifests => say!(
                 "表や describe の出力には Pod の spec がありません。-o yaml を使ってください。",
-                "Tables and descriptions omit the pod spec. Use -o yaml."
+                "Tables and kubectl describe output omit the pod spec. Use -o yaml."
             ),
             Gap::Inconsistent(object) => say!(
                 "{object} の状態をシミュレートできません。まず tsunagu why で確認してください。",
@@ -216,7 +216,8 @@ impl<'a, 's> Coverage<'a, 's> {
         self.check_new_pod(&new);
     }
 
-    /// Only `proven_node`, on which the pod's predecessor runs, is known to have its `hostPath` volumes.
+    /// Checks the `hostPath` volumes of a pod. Only `proven_node`, where its predecessor runs, is
+    /// known to have them.
     pub(crate) fn check_host_path(&mut self, pod: &Pod, proven_node: Option<&str>) {
         if pod.constraints.depends_on_host_path
             && self.feasible_nodes(pod).any(|node| proven_node != Some(&node.meta.name))
@@ -382,7 +383,8 @@ impl<'a, 's> Coverage<'a, 's> {
             .map_or(seen.default_class().filter(|_| !claim.classless), |name| seen.classes.get("", name))
     }
 
-    /// The simulated driver provisions anything anywhere, so look for evidence that the real one does.
+    /// Looks for evidence that the real driver can provision the PVC. The simulated driver
+    /// provisions anything anywhere.
     pub(crate) fn check_provisioning(&mut self, claim: &Claim, pod: &Pod) {
         let seen = self.index.seen;
         self.gaps.extend(Gap::fields(Kind::Pvc, claim.name(), &claim.meta.unmodelled));
@@ -423,7 +425,8 @@ impl<'a, 's> Coverage<'a, 's> {
         }
     }
 
-    /// The PVC of a generic ephemeral volume is not simulated, so nothing may restrict it.
+    /// Checks that nothing restricts the PVC of a generic ephemeral volume, because that PVC is not
+    /// simulated.
     fn check_ephemeral(&mut self, template: &Claim, pod: &Pod) {
         let mut quotas =
             self.index.seen.quotas.in_namespace(&pod.meta.namespace).flat_map(|quota| quota.hard.iter());

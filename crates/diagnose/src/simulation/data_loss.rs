@@ -63,7 +63,7 @@ impl Loss {
         self.assumptions().fold(sentence, |all, next| all.and(&next))
     }
 
-    /// Announces a deletion that happens even if nobody acts.
+    /// Returns the warning about a deletion that happens even if no action is taken.
     pub(crate) fn headline(&self) -> Text {
         let Text { ja, en } = self.subject();
         let headline = say!(
@@ -73,7 +73,7 @@ impl Loss {
         self.assumptions().fold(headline, |all, next| all.and(&next))
     }
 
-    /// `PV pvc-1 (PVC data)`, as far as the input names them.
+    /// Formats the PV and PVC as `PV pvc-1 (PVC data)`, omitting names that are not in the input.
     pub(crate) fn subject(&self) -> Text {
         match (placeholder::as_seen(&self.volume), placeholder::as_seen(&self.claim)) {
             ("", "") => say!("この PV", "the PV"),

@@ -1,4 +1,5 @@
-//! Members of etcd that do not answer, or do not belong together. The arithmetic is the model's.
+//! Diagnoses etcd members that are unreachable or have inconsistent membership. The quorum
+//! arithmetic comes from the model.
 
 use crate::answer::{Answer, Cause};
 use crate::evidence::{Evidence, NodeLife};
@@ -25,45 +26,45 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
         (
             Symptom::ClusterIdMismatch,
             say!(
-                "etcd のメンバーが、別々のクラスターに属しています{who}。",
-                "Members of etcd belong to different clusters{who}."
+                "etcd のメンバー間でクラスター ID が一致しません{who}。",
+                "The etcd members have a cluster ID mismatch{who}."
             ),
             say!(
-                "新しいクラスターとして起動したメンバーがあります。",
-                "One of them was started as a new cluster instead of joining the old one."
+                "既存のクラスターに参加せず、新しいクラスターとして起動したメンバーがあります。",
+                "One member was bootstrapped as a new cluster instead of joining the existing one."
             ),
         ),
         (
             Symptom::MemberRemoved,
             say!(
-                "etcd のメンバーの一覧から外されたものが、まだ動いています{who}。",
-                "A member of etcd runs that was removed from the list{who}."
+                "クラスターから削除された etcd メンバーが、まだ実行されています{who}。",
+                "An etcd member that was removed from the cluster is still running{who}."
             ),
             say!(
-                "外されたメンバーは、そのままでは戻れません。",
-                "A member that was removed cannot come back as it is."
+                "削除されたメンバーは、そのままでは再参加できません。",
+                "A removed member cannot rejoin with its old data."
             ),
         ),
         (
             Symptom::RaftLogLost,
             say!(
-                "etcd のメンバーが、書いたはずのデータを失っています{who}。",
-                "A member of etcd has lost data that it had acknowledged{who}."
+                "etcd のメンバーが、書き込み済みとして応答したデータを失っています{who}。",
+                "An etcd member has lost data that it had acknowledged{who}."
             ),
             say!(
-                "ディスクを失ったメンバーは、同じ名前では続けられません。",
-                "A member that lost its disk cannot go on under its old identity."
+                "データディレクトリを失ったメンバーは、同じメンバー ID では再参加できません。",
+                "A member that lost its data directory cannot rejoin with its old member ID."
             ),
         ),
         (
             Symptom::MemberListMismatch,
             say!(
-                "etcd の起動時のメンバーの一覧が、実際の一覧と違います{who}。",
-                "A member of etcd was started with a list that is not the cluster's{who}."
+                "etcd のメンバーが、実際のクラスターと異なるメンバーリストで起動されました{who}。",
+                "An etcd member was started with a member list that does not match the cluster{who}."
             ),
             say!(
-                "--initial-cluster が今の一覧と合いません。",
-                "Its --initial-cluster does not match the list."
+                "--initial-cluster が現在のメンバーリストと一致しません。",
+                "Its --initial-cluster does not match the current member list."
             ),
         ),
     ];
@@ -74,13 +75,13 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
                     .because(reason, &[], &[at])
                     .advice(
                         say!(
-                            "正しいデータを持つ側を確かめ、もう一方のデータディレクトリーを空にして、member remove と member add でやり直す(--initial-cluster-state existing)。",
-                            "Find out which side has the real data. Empty the data directory of the other, then member remove, member add, and start it with --initial-cluster-state existing."
+                            "どちらが正しいデータを持っているかを確認する。もう一方のデータディレクトリを空にし、member remove と member add を実行して、--initial-cluster-state existing で起動する。",
+                            "Determine which side has the correct data. On the other, empty the data directory, run member remove and member add, and start it with --initial-cluster-state existing."
                         ),
                         &["etcdctl member list".into(), "etcdctl endpoint status --cluster -w table".into()],
-                        Some(say!("逆の側を空にすると、データを失います。先にスナップショットを取ります。", "Emptying the wrong side loses the data. Take a snapshot first.")),
+                        Some(say!("空にする側を間違えると、データが失われます。先にスナップショットを取得してください。", "Emptying the wrong side loses the data. Take a snapshot first.")),
                     )
-                    .ask("etcdctl endpoint status --cluster -w json".into(), say!("それぞれのクラスター ID とリビジョン", "the cluster id and revision of each")),
+                    .ask("etcdctl endpoint status --cluster -w json".into(), say!("各メンバーのクラスター ID とリビジョン", "the cluster ID and revision of each member")),
             ];
     }
     if let Some(answer) = stranger(evidence, etcd) {
@@ -92,7 +93,7 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
     let up = voters.iter().filter(|endpoint| endpoint.up).count();
     let needed = quorum(all);
     let leads = voters.iter().any(|endpoint| endpoint.is_leader || endpoint.healthy);
-    // Without the whole list there may be others that answer.
+    // Without the full member list, other members may be reachable.
     let whole = members > 0 || etcd.requested_endpoints > 0 || voters.len() > 2;
     let leaderless = voters.iter().find(|endpoint| endpoint.leaderless);
     let down: Vec<&str> =
@@ -109,101 +110,101 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
         if let Some(endpoint) = leaderless.filter(|_| lost && !whole) {
             let address = &endpoint.address;
             let sentence = say!(
-                "etcd は書き込めません。{address} は応答しますが、リーダーがいません。",
-                "etcd accepts no writes: {address} answers, but nobody leads."
+                "etcd は書き込みを受け付けられません。{address} は応答していますが、リーダーがいません。",
+                "etcd cannot accept writes: {address} responds, but there is no leader."
             );
             return vec![
                 Answer::new(of(), Ends::Never, Cause::QuorumLost, sentence)
                     .because(
-                        say!("過半数のメンバーがそろっていません。", "No majority of the members is there."),
+                        say!("過半数のメンバーがそろわず、クォーラムを失っています。", "Quorum is lost: a majority of the members is not available."),
                         &[],
                         &[(endpoint.line, endpoint.line)],
                     )
                     .advice(
-                        say!("止まっているメンバーを起動する。", "Start the members that are down."),
+                        say!("停止しているメンバーを起動する。", "Start the members that are down."),
                         &[],
                         None,
                     )
                     .ask(
                         "etcdctl member list".into(),
                         say!(
-                            "メンバーがいくつあり、どれが応答しないか",
-                            "how many members there are, and which do not answer"
+                            "メンバーの数と、到達できないメンバー",
+                            "how many members there are, and which are unreachable"
                         ),
                     ),
             ];
         }
         if lost {
             let sentence = say!(
-                "etcd は書き込めません。{all} メンバーのうち {needed} が必要ですが、応答するのは {up} です。",
-                "etcd accepts no writes: of {all} members {needed} are needed, but only {up} can be reached."
+                "etcd はクォーラムを失い、書き込みを受け付けられません。{all} メンバーのうち {needed} が必要ですが、到達できるのは {up} だけです。",
+                "etcd has lost quorum and cannot accept writes: it needs {needed} of {all} members, but only {up} can be reached."
             );
             let line = leaderless.map_or((0, 0), |endpoint| (endpoint.line, endpoint.line));
             let answer = Answer::new(of(), Ends::Never, Cause::QuorumLost, sentence);
             let answer = if down.is_empty() {
-                answer.because(say!("リーダーがいません。", "Nobody leads."), &[], &[line])
+                answer.because(say!("リーダーがいません。", "There is no leader."), &[], &[line])
             } else {
-                answer.because(say!("応答しないのは {silent} です。", "{silent} do not answer."), &[], &at)
+                answer.because(say!("到達できないメンバー: {silent}", "Unreachable members: {silent}."), &[], &at)
             };
             return vec![
                     answer
-                        .advice(say!("止まっているメンバーを起動する。データがあれば、それだけで戻ります。", "Start the members that are down. If their data is there, that is all it needs."), &[], None)
+                        .advice(say!("停止しているメンバーを起動する。データが残っていれば、それだけで復旧します。", "Start the members that are down. If their data is intact, nothing else is needed."), &[], None)
                         .advice(
-                            say!("ディスクを失ったなら、スナップショットから新しいクラスターを作る。", "If their disks are lost, make a new cluster from a snapshot."),
+                            say!("データが失われている場合は、スナップショットから新しいクラスターを復元する。", "If their data is lost, restore a new cluster from a snapshot."),
                             &[],
-                            Some(say!("スナップショットより後の書き込みは失われます。元のメンバーが戻りうる間はしてはいけません。", "All that was written after the snapshot is lost. Never do it while an old member may come back.")),
+                            Some(say!("スナップショット以降の書き込みは失われます。元のメンバーが復帰する可能性がある間は、実行しないでください。", "All writes after the snapshot are lost. Never do this while an old member might come back.")),
                         ),
                 ];
         }
         if up <= needed && leads && all > 1 {
             let sentence = say!(
-                "etcd は動いていますが、予備がありません。{all} メンバーのうち {up} が応答し、{needed} が必要です。",
-                "etcd works, but without reserve: {up} of {all} members answer, and {needed} are needed."
+                "etcd は稼働していますが、これ以上の障害には耐えられません。{all} メンバーのうち {up} が応答しており、クォーラムは {needed} です。",
+                "etcd is available but has no failure tolerance left: {up} of {all} members are reachable, and quorum is {needed}."
             );
             let answer = Answer::new(of(), Ends::Healthy, Cause::QuorumAtRisk, sentence)
-                .outlook(say!("あと 1 つ失うと、書き込みが止まります。", "The next loss stops all writes."));
+                .outlook(say!("あと 1 メンバーが停止すると、書き込みができなくなります。", "Losing one more member stops all writes."));
             let answer = if down.is_empty() {
                 answer
             } else {
-                answer.because(say!("応答しないのは {silent} です。", "{silent} do not answer."), &[], &at)
+                answer.because(say!("到達できないメンバー: {silent}", "Unreachable members: {silent}."), &[], &at)
             };
             return vec![answer.advice(
-                    say!("止まっているメンバーを今のうちに起動する。ディスクを失ったものは、先に member remove、それから member add。", "Start the members that are down now. Replace one whose disk is lost: member remove first, then member add."),
+                    say!("停止しているメンバーをすぐに起動する。データを失ったメンバーは、member remove、member add の順で置き換える。", "Start the members that are down now. To replace a member whose data is lost, run member remove first, then member add."),
                     &["etcdctl member list".into()],
                     None,
                 )];
         }
         if up >= needed && (leads || whole) {
             let sentence = say!(
-                "etcd は動いています。{all} メンバーのうち {up} が応答しています。",
-                "etcd works: {up} of {all} members answer."
+                "etcd は稼働しています。{all} メンバーのうち {up} が応答しています。",
+                "etcd has quorum: {up} of {all} members are reachable."
             );
             let answer = Answer::new(of(), Ends::Healthy, Cause::Healthy, sentence);
             return vec![if down.is_empty() {
                 answer
             } else {
-                answer.because(say!("応答しないのは {silent} です。", "{silent} does not answer."), &[], &at)
+                answer.because(say!("到達できないメンバー: {silent}", "Unreachable members: {silent}."), &[], &at)
             }];
         }
     }
     if let Some(at) = found(Symptom::ReconfigurationRejected) {
         let sentence = say!(
-            "etcd はメンバーの変更を断りました。起動したことのあるメンバーが、足りなくなるからです。",
-            "etcd refused to change its members: too few would be left that have ever started."
+            "起動済みのメンバーが不足するため、etcd はメンバーの変更を拒否しました。",
+            "etcd rejected the membership change because there would not be enough started members."
         );
         return vec![
             Answer::new(of(), Ends::Unknown, Cause::QuorumAtRisk, sentence)
-                .outlook(say!("何も変わっていません。", "Nothing was changed."))
+                .outlook(say!("何も変更されていません。", "Nothing was changed."))
                 .because(
-                    say!("残るメンバーでは、過半数になりません。", "Those that remain would be no majority."),
+                    say!("変更後のメンバーでは、クォーラムを満たせません。", "The remaining members would not form a quorum."),
                     &[],
                     &[at],
                 )
                 .ask(
                     "etcdctl member list".into(),
                     say!(
-                        "起動していないメンバー(unstarted)があるか。あれば、先に起動するか外します",
-                        "whether a member was never started (unstarted): start or remove that one first"
+                        "unstarted のメンバーがあるか。あれば、先に起動するか削除します",
+                        "whether a member is unstarted; if so, start or remove it first"
                     ),
                 ),
         ];
@@ -221,27 +222,27 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
             let (way, commands) = match ends {
                 Ends::Never => (
                     say!(
-                        "{name} を起動する。過半数がないと、一覧からは外せません。",
-                        "Start {name}. Without a majority it cannot be removed from the list."
+                        "{name} を起動する。クォーラムがない間は、メンバーを削除できません。",
+                        "Start member {name}. It cannot be removed without quorum."
                     ),
                     vec![],
                 ),
                 _ => (
-                    say!("{name} を起動するか、一覧から外す。", "Start {name}, or remove it from the list."),
+                    say!("{name} を起動するか、クラスターから削除する。", "Start member {name}, or remove it from the cluster."),
                     vec![format!("etcdctl member remove {name}")],
                 ),
             };
             let needed = quorum(members);
             let sentence = say!(
-                "etcd のメンバー {name} は一度も起動していません。{members} メンバーになったので、{needed} が必要です。",
-                "The member {name} of etcd was never started. With {members} members, {needed} are needed."
+                "etcd のメンバー {name} は一度も起動していません。メンバー数が {members} になったため、クォーラムは {needed} です。",
+                "etcd member {name} was added but never started. With {members} members, quorum is {needed}."
             );
             return vec![
                 Answer::new(of(), ends, cause, sentence)
                     .because(
                         say!(
-                            "起動していないメンバーも数に入ります。",
-                            "A member that never started counts as well."
+                            "起動していないメンバーも、クォーラムの計算に含まれます。",
+                            "An unstarted member still counts toward the quorum size."
                         ),
                         &[],
                         &[line],
@@ -249,41 +250,41 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
                     .advice(way, &commands, None)
                     .ask(
                         "etcdctl endpoint health --cluster".into(),
-                        say!("ほかのメンバーが応答しているか", "whether the others answer"),
+                        say!("ほかのメンバーが応答しているか", "whether the other members are reachable"),
                     ),
             ];
         }
     }
     if let Some(at) = found(Symptom::Unavailable) {
-        let sentence = say!("etcd が時間内に答えません。", "etcd does not answer in time.");
+        let sentence = say!("etcd へのリクエストがタイムアウトしています。", "Requests to etcd are timing out.");
         return vec![
             Answer::new(of(), Ends::Unknown, Cause::QuorumLost, sentence)
                 .because(
                     say!(
-                        "過半数が応答しないか、遅すぎます。",
-                        "Either no majority answers, or it is too slow."
+                        "クォーラムを失っているか、応答が遅すぎます。",
+                        "Either quorum is lost, or the members are too slow."
                     ),
                     &[],
                     &[at],
                 )
                 .ask(
                     "etcdctl endpoint health --cluster".into(),
-                    say!("いくつのメンバーが応答しているか", "how many members answer"),
+                    say!("いくつのメンバーが応答しているか", "how many members are reachable"),
                 ),
         ];
     }
     if members == 0 && !down.is_empty() {
-        let sentence = say!("etcd の {silent} が応答しません。", "{silent} of etcd does not answer.");
+        let sentence = say!("etcd のエンドポイント {silent} に到達できません。", "etcd is unreachable at {silent}.");
         return vec![
             Answer::new(of(), Ends::Unknown, Cause::QuorumLost, sentence)
                 .because(
-                    say!("ほかのメンバーは、ここには出ていません。", "The other members are not in this."),
+                    say!("ほかのメンバーは入力に含まれていません。", "The input does not show the other members."),
                     &[],
                     &at,
                 )
                 .ask(
                     "etcdctl endpoint health --cluster".into(),
-                    say!("いくつのメンバーが応答しているか", "how many members answer"),
+                    say!("いくつのメンバーが応答しているか", "how many members are reachable"),
                 ),
         ];
     }
@@ -291,23 +292,24 @@ pub(super) fn answers(evidence: &Evidence<'_>) -> Vec<Answer> {
         return Vec::new();
     }
     let sentence = say!(
-        "etcd には {all} メンバーがあり、{needed} が必要です。",
-        "etcd has {all} members, of which {needed} are needed."
+        "etcd のメンバー数は {all} で、クォーラムは {needed} です。",
+        "etcd has {all} members, and quorum is {needed}."
     );
     vec![
         Answer::new(of(), Ends::Unknown, Cause::Unknown, sentence)
             .outlook(say!(
-                "今応答しているかは、ここからは分かりません。",
-                "Whether they answer now cannot be told from this."
+                "現在応答しているかどうかは、入力からは分かりません。",
+                "The input does not show whether they are reachable."
             ))
             .ask(
                 "etcdctl endpoint health --cluster".into(),
-                say!("いくつのメンバーが応答しているか", "how many members answer"),
+                say!("いくつのメンバーが応答しているか", "how many members are reachable"),
             ),
     ]
 }
 
-/// A member whose machine is gone: the others are named as nodes are.
+/// Diagnoses a member whose node no longer exists, given that the other members are named after
+/// nodes.
 fn stranger(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Answer> {
     let known = |name: &str| evidence.seen.nodes.get("", name).is_some();
     let (there, gone): (Vec<_>, Vec<_>) = etcd.members.iter().partition(|member| known(&member.name));
@@ -318,23 +320,23 @@ fn stranger(evidence: &Evidence<'_>, etcd: &Etcd) -> Option<Answer> {
     let (name, count) = (&gone.name, etcd.members.len());
     let needed = quorum(count);
     let sentence = say!(
-        "etcd の一覧には {name} がありますが、そのノードはもうありません。",
-        "The list of etcd still has {name}, whose node is gone."
+        "etcd のメンバーリストに {name} が残っていますが、そのノードはすでに存在しません。",
+        "The etcd member list still has {name}, whose node no longer exists."
     );
     Some(
         Answer::new("etcd".into(), Ends::Never, Cause::MemberMismatch, sentence)
             .because(
                 say!(
-                    "いないメンバーも数に入るので、{count} のうち {needed} が必要です。",
-                    "A member that is gone still counts: {needed} of {count} are needed."
+                    "残っているメンバーも計算に含まれるため、クォーラムは {count} のうち {needed} です。",
+                    "A stale member still counts, so quorum is {needed} of {count}."
                 ),
                 &[],
                 &[(gone.line, gone.line)],
             )
             .advice(
                 say!(
-                    "{name} を一覧から外す(ID は member list の最初の列)。",
-                    "Remove {name} from the list; its id is the first column of member list."
+                    "member remove で {name} を削除する(ID は member list の最初の列)。",
+                    "Remove {name} with member remove. Its ID is the first column of member list."
                 ),
                 &["etcdctl member list".into()],
                 None,

@@ -1,4 +1,4 @@
-//! What was seen to be well. There is no wait for the model to continue.
+//! Reports objects that the input shows to be healthy. There is nothing for the model to simulate.
 
 use super::{MOST, of};
 use crate::answer::{Answer, Ask, Cause};
@@ -9,14 +9,14 @@ use crate::text::{Text, say};
 use tsunagu_kubectl::message::What;
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Pod, VolumeStatus, lines};
 
-/// How long after a move its old node is still asked about, in seconds.
+/// How long after a volume moves its old node is still worth checking, in seconds.
 const MAKING_SURE: u64 = 120;
 
-/// Nothing waits, and something was seen that works. Of a claim that was only mentioned nobody
-/// knows how it stands.
+/// Reports what is working when nothing is blocked. The state of a PVC that is only mentioned is
+/// unknown.
 pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
     let mut answers = Vec::new();
-    // A volume is Bound also while its claim is being deleted.
+    // A PV stays Bound while its PVC is being deleted.
     let inferred = |claim: &Claim| {
         evidence.index.volume_of(claim).is_some_and(|volume| {
             claim.meta.line > 0
@@ -26,7 +26,7 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
                 && lines(&volume.status) == lines(&claim.status)
         })
     };
-    // One pod stands for all, unless another is in doubt after a move.
+    // One pod represents all, unless another is uncertain because its volume has just moved.
     let pods = evidence.seen.pods.iter().filter(|pod| evidence.life(pod) == Life::Running);
     answers.extend(
         pods.map(|pod| of(&pod.meta, running(evidence, pod)))
@@ -61,8 +61,8 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
         unseen.push(name);
         let space = in_namespace(namespace);
         let sentence = say!(
-            "PVC {name} の今の状態は、ここにはありません。",
-            "The state of the claim {name} is not shown here."
+            "PVC {name} の現在のステータスは入力に含まれていません。",
+            "The current status of PVC {name} is not in the input."
         );
         answers.push(
             Answer {
@@ -70,14 +70,15 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
                 ..Answer::new(Kind::Pvc.object(name), Ends::Unknown, Cause::Unknown, sentence)
             }
             .outlook(Text::default())
-            .because(say!("名前だけが出てきます。", "Only its name appears."), &[], &[(line, line)])
+            .because(say!("入力には名前しかありません。", "Only its name appears."), &[], &[(line, line)])
             .ask(
                 format!("kubectl get pvc {name}{space}"),
-                say!("PVC {name} の状態", "how the claim {name} stands"),
+                say!("PVC {name} のステータス", "the status of PVC {name}"),
             ),
         );
     }
-    // A pod runs and a claim is Bound for a while on a dead node, or with a volume that is being deleted.
+    // A pod stays Running and a PVC stays Bound for a while after their node fails or their PV is
+    // deleted.
     let seen = evidence.seen;
     let whole =
         [Kind::Pod, Kind::Node, Kind::Pv, Kind::VolumeAttachment].into_iter().all(|kind| seen.lists(kind))
@@ -92,13 +93,14 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
     {
         only.ask.extend(Ask::new(
             "kubectl get node,pv,volumeattachment",
-            say!("ノードとボリュームにも問題がないか", "whether nodes and volumes are well, too"),
+            say!("ノードと PV にも問題がないか", "whether the nodes and PVs are healthy too"),
         ));
     }
     answers
 }
 
-/// A pod that runs. Right after a move its old node may still have trouble letting go.
+/// Reports a running pod. Right after its volume has moved, the detach from the old node may still
+/// be failing.
 pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     let name = pod.name();
     if pod.finished() {
@@ -108,13 +110,13 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     let of = Kind::Pod.object(&pod.meta.name);
     if evidence.life(pod) != Life::Running {
         let sentence = say!(
-            "{name} の状態は、ここからは読み取れません。",
-            "How {name} stands cannot be read from this."
+            "{name} の状態は、入力からは判断できません。",
+            "The state of {name} cannot be determined from the input."
         );
         let command = format!("kubectl describe pod {name}{}", in_namespace(&pod.meta.namespace));
         return Answer::new(of, Ends::Unknown, Cause::Unknown, sentence)
             .outlook(Text::default())
-            .ask(command, say!("最後のイベント", "its latest events"));
+            .ask(command, say!("最新のイベント", "its latest events"));
     }
     let old = evidence.newest(pod, |event| {
         use What::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
@@ -128,16 +130,16 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     });
     let shown = |volume: &str| !evidence.index.attachments(volume).is_empty();
     if let Some(event) = moved.filter(|event| !event.message.get("volume").is_some_and(shown)) {
-        let sentence = say!("{name} は動いています。", "{name} runs.");
+        let sentence = say!("{name} は実行中です。", "{name} is running.");
         return Answer::new(of, Ends::Unknown, Cause::SlowButNormal, sentence)
             .outlook(say!(
-                "前のノードがディスクを手放したかは、まだ見えません。",
-                "Whether its old node has let go of the disk cannot be seen yet."
+                "ボリュームが以前のノードからデタッチされたかどうかは、まだ分かりません。",
+                "The input does not show whether the volume has been detached from the old node."
             ))
             .because(
                 say!(
-                    "ディスクは少し前まで、別のノードにつながっていました。",
-                    "A moment ago the disk was still attached to another node."
+                    "ボリュームは少し前まで、別のノードにアタッチされていました。",
+                    "The volume was recently still attached to another node."
                 ),
                 &[],
                 &[event.lines],
@@ -145,8 +147,8 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
             .ask(
                 "kubectl get volumeattachments".into(),
                 say!(
-                    "ディスクがまだ前のノードにもつながっているか",
-                    "whether the disk is still attached to the old node as well"
+                    "ボリュームが以前のノードにもアタッチされたままか",
+                    "whether the volume is also still attached to the old node"
                 ),
             );
     }
@@ -176,17 +178,17 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     let started = pod.status.is_some() && evidence.last(pod, &[What::Started]).is_some();
     let sure = pod.ready.is_some() || started || evidence.seen.all_events_of(Kind::Pod, &pod.meta.name);
     if !sure {
-        let sentence = say!("{name} は動いているようです。", "{name} seems to run.");
+        let sentence = say!("{name} は実行中のようです。", "{name} appears to be running.");
         return Answer::new(of, Ends::Unknown, Cause::Unknown, sentence)
-            .outlook(say!("見えているのは途中までです。", "This shows only a part of it."))
-            .because(say!("{name} は一度起動しました。", "{name} has started."), &[], &[(line, line)])
+            .outlook(say!("入力には一部の情報しかありません。", "The input is incomplete."))
+            .because(say!("{name} は起動済みです。", "{name} has started."), &[], &[(line, line)])
             .ask(
                 format!("kubectl get pod {name}{} -o wide", in_namespace(&pod.meta.namespace)),
-                say!("{name} が今も動いているか", "whether {name} still runs"),
+                say!("{name} が現在も実行中か", "whether {name} is still running"),
             );
     }
     let sentence = say!(
-        "{name} は動いていて、ボリュームを待っていません。",
+        "{name} は実行中で、ボリュームを待っていません。",
         "{name} is running and is not waiting for a volume."
     );
     let answer = Answer::new(of, Ends::Healthy, Cause::Healthy, sentence).because(
@@ -198,7 +200,7 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
         Some(event) => answer.because(
             say!(
                 "イベントに残っているボリュームの警告は、もう解消しています。",
-                "Its events still have a warning about a volume, which is over."
+                "Its events still include a volume warning, which has been resolved."
             ),
             &[],
             &[event.lines],
@@ -207,15 +209,15 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
     }
 }
 
-/// A pod that has ended, or a volume with which nothing is the matter.
+/// Reports a terminated pod or a healthy PV.
 pub(super) fn at_rest(kind: Kind, name: &str, status: Option<String>) -> Answer {
     let status = status.unwrap_or_default();
     let sentence =
-        say!("{name} は {status} で、何も待っていません。", "{name} is {status} and waits for nothing.");
+        say!("{name} は {status} で、ブロックされていません。", "{name} is {status} and is not blocked.");
     Answer::new(kind.object(name), Ends::Healthy, Cause::Healthy, sentence)
 }
 
-/// A claim that is as it should be.
+/// Reports a healthy, bound PVC.
 pub(super) fn has_volume(claim: &Claim) -> Answer {
     let name = claim.name();
     let sentence = say!("PVC {name} は PV にバインドされています。", "PVC {name} is bound to a PV.");

@@ -16,7 +16,7 @@ use tsunagu_kubectl::observed::{
 };
 use tsunagu_model::volume::Reclaim;
 
-/// Answers for the suspect objects that `answers` do not mention yet.
+/// Diagnoses the suspect objects that `diagnostics` do not mention yet.
 pub(super) fn unexplained(evidence: &Evidence<'_>, answers: &[Answer]) -> Vec<Answer> {
     let seen = evidence.seen;
     let mentioned: HashSet<(&str, &str)> = answers
@@ -57,7 +57,7 @@ fn is_leftover(evidence: &Evidence<'_>, pod: &Pod) -> bool {
     pod.finished() && !ambiguous && !matches!(owner(), Some((Kind::StatefulSet, _)))
 }
 
-/// Answers for the workloads that lack ready replicas, unless one of their pods explains that.
+/// Diagnoses the workloads that lack ready replicas, unless one of their pods explains that.
 fn workloads<'a>(evidence: &Evidence<'a>, answers: impl Iterator<Item = &'a Answer>) -> Vec<Answer> {
     let seen = evidence.seen;
     let waiting = seen
@@ -79,7 +79,7 @@ fn workloads<'a>(evidence: &Evidence<'a>, answers: impl Iterator<Item = &'a Answ
     workloads.filter_map(|((kind, ..), one)| workload(*kind, one)).take(MOST).collect()
 }
 
-/// An attach that has failed or is overdue, although no waiting pod is in the input.
+/// Diagnoses an attach that has failed or is overdue, although no blocked pod is in the input.
 fn attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Answer> {
     let (volume, node) = (text(&attachment.volume)?, text(&attachment.node)?);
     let in_scope = evidence.seen.scope.is_none() || evidence.seen.volumes.get("", volume).is_some();
@@ -101,11 +101,12 @@ fn attachment(evidence: &Evidence<'_>, attachment: &Attachment) -> Option<Answer
     })
 }
 
-/// Why a running or terminated pod cannot be called healthy, if there is a reason.
+/// Diagnoses a running or terminated pod that cannot be called healthy. Returns `None` if there is
+/// no reason for doubt.
 pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Answer> {
     let (name, status) = (pod.name(), pod.status.display().unwrap_or_default());
     let answer = |sentence, because, at| Some(undecided(Kind::Pod, &pod.meta, sentence, because, at));
-    let has_status = || say!("状態は {status} です。", "Its status is {status}.");
+    let has_status = || say!("ステータスは {status} です。", "Its status is {status}.");
     match evidence.life(pod) {
         Life::Over if !matches!(pod.status.value(), Some(PodStatus::Completed | PodStatus::Succeeded)) => {
             answer(say!("{name} は異常終了しました。", "{name} has failed."), has_status(), pod.lines())
@@ -116,7 +117,7 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Answer> {
             let mut found = answer(
                 say!(
                     "{name} は Completed ですが、削除が止まっている可能性があります。",
-                    "{name} is Completed, but may be stuck terminating."
+                    "{name} is Completed, but may be stuck Terminating."
                 ),
                 say!(
                     "{owner} の Pod が終了するのは、削除または退避されたときだけです。ファイナライザーやアンマウントの失敗があると、そのまま残ります。",
@@ -134,7 +135,7 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Answer> {
             let error = found.value;
             answer(
                 say!(
-                    "{name} は動いていますが、ボリュームに障害がある可能性があります。",
+                    "{name} は実行中ですが、ボリュームに障害がある可能性があります。",
                     "{name} is running, but a volume may be failing."
                 ),
                 say!("ログに I/O エラーがあります: {error}", "The logs show an I/O error: {error}"),
@@ -144,7 +145,7 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Answer> {
         Life::Running => abnormal(evidence, pod).or_else(|| {
             pod.ready.as_ref().filter(|ready| !ready.value)?;
             answer(
-                say!("{name} は動いていますが、Ready ではありません。", "{name} is running but not Ready."),
+                say!("{name} は実行中ですが、Ready ではありません。", "{name} is running but not Ready."),
                 say!("Ready でないコンテナがあります。", "At least one container is not ready."),
                 lines(&pod.ready),
             )
@@ -153,12 +154,12 @@ pub(super) fn pod(evidence: &Evidence<'_>, pod: &Pod) -> Option<Answer> {
     }
 }
 
-/// The same for a PVC that is not pending.
+/// Diagnoses a PVC that is not Pending but cannot be called healthy.
 pub(super) fn claim(evidence: &Evidence<'_>, claim: &Claim) -> Option<Answer> {
     abnormal(evidence, claim).or_else(|| claim.status.is_none().then(|| no_status(Kind::Pvc, &claim.meta)))
 }
 
-/// The same for a PV that is not terminating.
+/// Diagnoses a PV that is not Terminating but cannot be called healthy.
 pub(super) fn volume(volume: &Volume) -> Option<Answer> {
     let name = &volume.meta.name;
     match volume.status.value() {
@@ -168,7 +169,7 @@ pub(super) fn volume(volume: &Volume) -> Option<Answer> {
             Kind::Pv,
             &volume.meta,
             say!("PV {name} は使用できない状態です。", "PV {name} is neither Bound nor Available."),
-            say!("状態は {status} です。", "Its status is {status}."),
+            say!("ステータスは {status} です。", "Its status is {status}."),
             lines(&volume.status),
         )),
         None => Some(no_status(Kind::Pv, &volume.meta)),
@@ -192,7 +193,7 @@ fn workload(kind: Kind, workload: &Workload) -> Option<Answer> {
     })
 }
 
-/// A recent volume warning that no later event resolves.
+/// Diagnoses a recent volume warning that no later event resolves.
 fn abnormal<T: Object>(evidence: &Evidence<'_>, object: &T) -> Option<Answer> {
     let started = evidence.last(object, &[What::Started]);
     let remount_failed = |event: &Event| {
@@ -221,8 +222,8 @@ fn no_status(kind: Kind, meta: &Meta) -> Answer {
     undecided(
         kind,
         meta,
-        say!("{object} の状態は入力にありません。", "The input does not show the status of {object}."),
-        say!("名前だけが出てきます。", "Only its name appears."),
+        say!("{object} のステータスは入力に含まれていません。", "The input does not show the status of {object}."),
+        say!("入力には名前しかありません。", "Only its name appears."),
         (meta.line, meta.line),
     )
 }

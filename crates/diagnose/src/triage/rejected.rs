@@ -1,4 +1,5 @@
-//! What the API server has refused. No object came of it, so there is none for the model to continue.
+//! Diagnoses requests that the API server rejected. They created no object, so there is nothing for
+//! the model to simulate.
 
 use crate::answer::{Answer, Cause, ManualStep, Remedy};
 use crate::evidence::{Evidence, newest, workload_of};
@@ -12,21 +13,21 @@ use tsunagu_kubectl::observed::{Claim, Event, Kind, filled};
 /// `DefaultTypedControllerRateLimiter`).
 const MAX_BACKOFF: u64 = 1000;
 
-/// A claim that was to get another size.
+/// Diagnoses a PVC whose resize request was rejected.
 pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Answer> {
     let (event, name) = (evidence.last(claim, &[What::ResizeRefused])?, claim.name());
     let sentence = say!(
-        "PVC {name} の大きさの変更は断られました。何も変わっておらず、何も待っていません。",
-        "The change of size of the claim {name} was refused. Nothing was changed, and nothing waits."
+        "PVC {name} のサイズ変更は拒否されました。何も変更されておらず、ブロックされているものもありません。",
+        "The resize of PVC {name} was rejected. Nothing was changed, and nothing is blocked."
     );
     let class = Vec::from_iter(filled(&claim.class).map(|class| Kind::StorageClass.object(class)));
     let rule = say!(
-        "大きくできるのは、Bound で、クラスが拡張を許す PVC だけです。小さくはできません。",
-        "Only a bound claim whose class allows expansion can grow. None can shrink."
+        "拡張できるのは、Bound で、StorageClass が拡張を許可している PVC だけです。縮小はできません。",
+        "Only a Bound PVC whose StorageClass allows volume expansion can be expanded. A PVC cannot be shrunk."
     );
     let way = say!(
-        "大きくするなら、クラスに allowVolumeExpansion: true を付ける。小さくするなら、新しい PVC にコピーする。",
-        "To grow it, set allowVolumeExpansion: true on the class. To shrink it, copy it to a new claim."
+        "拡張するには、StorageClass に allowVolumeExpansion: true を設定する。縮小するには、新しい PVC にデータをコピーする。",
+        "To expand it, set allowVolumeExpansion: true on the StorageClass. To shrink it, copy the data to a new PVC."
     );
     Some(
         Answer::new(Kind::Pvc.object(name), Ends::Healthy, Cause::Resize, sentence)
@@ -35,7 +36,7 @@ pub(super) fn resize(evidence: &Evidence<'_>, claim: &Claim) -> Option<Answer> {
     )
 }
 
-/// What controllers could not create.
+/// Diagnoses the objects that controllers failed to create.
 pub(super) fn creations(evidence: &Evidence<'_>) -> impl Iterator<Item = Answer> {
     let controllers = [Kind::StatefulSet, Kind::ReplicaSet, Kind::Job, Kind::DaemonSet, Kind::Pod];
     let creates = |event: &&Event| matches!(event.message.what, What::CreateFailed | What::PodCreated);
@@ -91,11 +92,11 @@ fn not_created(last: &Event, repeated: bool) -> Answer {
     };
     let sentence = if what == name {
         say!(
-            "{what} の Pod を作ることを、API サーバーが断っています。",
-            "The API server refuses to create a pod of {what}."
+            "API サーバーが、{what} の Pod の作成を拒否しています。",
+            "The API server is rejecting new pods for {what}."
         )
     } else {
-        say!("{what} を作ることを、API サーバーが断っています。", "The API server refuses to create {what}.")
+        say!("API サーバーが、{what} の作成を拒否しています。", "The API server is rejecting the creation of {what}.")
     };
     let cause = if error.starts_with("pvc ") && error.contains("is being deleted") {
         Cause::InUseProtection
@@ -112,7 +113,7 @@ fn not_created(last: &Event, repeated: bool) -> Answer {
         namespace: last.namespace.clone(),
         ..Answer::new(of, if ongoing { Ends::Never } else { Ends::Unknown }, cause, sentence)
     }
-    .because(say!("API サーバーの返事: {error}", "The API server says: {error}"), &[], &[last.lines]);
+    .because(say!("API サーバーのエラー: {error}", "API server error: {error}"), &[], &[last.lines]);
     if !ongoing {
         return answer
             .outlook(say!(

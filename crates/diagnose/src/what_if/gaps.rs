@@ -15,7 +15,7 @@ const CONTROL_PLANE_LABELS: [&str; 3] = [
     "node-role.kubernetes.io/etcd",
 ];
 
-/// The gaps in the input that rule out any simulation.
+/// Returns the gaps in the input that rule out any simulation.
 pub(super) fn prerequisites(seen: &Situation, action: &Action) -> Vec<Gap> {
     let mut kinds = vec![Kind::Pod, Kind::Node];
     if let Action::Scale { namespace, kind, name, replicas } = action {
@@ -37,7 +37,7 @@ pub(super) fn prerequisites(seen: &Situation, action: &Action) -> Vec<Gap> {
     gaps
 }
 
-/// The policy kinds that could stop the action, and of which the input has no list.
+/// Returns the policy kinds that could stop the action and that the input does not list.
 pub(super) fn unlisted_policies(seen: &Situation, action: &Action) -> Vec<Kind> {
     let budgets = action.uses_eviction().then_some(Kind::DisruptionBudget);
     budgets
@@ -47,7 +47,7 @@ pub(super) fn unlisted_policies(seen: &Situation, action: &Action) -> Vec<Kind> 
         .collect()
 }
 
-/// The gaps that concern the action as a whole.
+/// Returns the gaps that concern the action as a whole.
 pub(super) fn of_action<'s>(
     index: &Index<'s>,
     action: &Action,
@@ -109,7 +109,7 @@ pub(super) fn of_action<'s>(
     coverage.gaps
 }
 
-/// The gaps that concern one pod that stops or is added.
+/// Returns the gaps that concern one pod that is stopped or added.
 pub(super) fn of_pod<'s>(
     index: &Index<'s>,
     target: &Target<'s>,
@@ -148,8 +148,9 @@ pub(super) fn of_pod<'s>(
     coverage.gaps
 }
 
-/// The workloads outside the simulation whose pods a ResourceQuota rejects now. They keep retrying, and can take
-/// the quota that a stopped pod frees before its replacement does.
+/// Returns a gap for each workload outside the simulation whose pods a ResourceQuota currently
+/// rejects. Such a workload keeps retrying, and can take the quota that a stopped pod frees before
+/// its replacement does.
 fn quota_contenders(index: &Index<'_>, target: &Target<'_>, simulation: &Simulation<'_>) -> Vec<Gap> {
     let seen = index.seen;
     let is_contender = |workload: &&Workload| {
@@ -177,7 +178,7 @@ fn quota_contenders(index: &Index<'_>, target: &Target<'_>, simulation: &Simulat
     contenders.collect()
 }
 
-/// Whether the scheduler has yet to look at a pod, or is making room for it.
+/// Returns whether the scheduler has yet to process a pod, or is preempting other pods for it.
 fn is_being_scheduled(pod: &Pod) -> bool {
     pod.on().is_none()
         && (pod.nominated.is_some() || pod.considered == Some(false) && pod.other_scheduler().is_none())
@@ -190,8 +191,9 @@ fn is_overdue(seen: &Situation, pod: &Pod) -> bool {
         && age.is_none_or(|age| age > pod.constraints.grace.into())
 }
 
-/// The namespaces to which the input is known to be limited, by its command lines or its PVs. Those are
-/// cluster-scoped, so one that is bound to a PVC outside the input gives a partial dump away.
+/// Returns the namespaces to which the input is known to be limited, judging by its command lines
+/// or its PVs. PVs are cluster-scoped, so one that is bound to a PVC outside the input reveals a
+/// partial dump.
 fn limited_scope(seen: &Situation) -> Option<String> {
     if seen.scope.is_some() {
         return seen.scope.clone();

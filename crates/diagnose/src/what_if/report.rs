@@ -76,7 +76,7 @@ impl Report<'_, '_> {
         text.get(self.lang).into()
     }
 
-    /// The affected pods that matter for this action.
+    /// Returns the affected pods that matter for this action.
     fn reported<'i>(&self, impact: &'i Impact) -> impl Iterator<Item = &'i PodImpact> {
         let expected = |pod: &Pod| match self.action {
             Action::Cordon(_) => pod.controller().is_none(),
@@ -91,7 +91,8 @@ impl Report<'_, '_> {
             || self.reported(impact).any(|pod| !matches!(pod.ready, When::Within(..)))
     }
 
-    /// The data lost under any placement. Generic ephemeral volumes are meant to be deleted.
+    /// Returns the data lost under any placement, except generic ephemeral volumes, which are meant
+    /// to be deleted.
     fn losses(&self) -> Vec<Loss> {
         let Simulation { likely, arbitrary, forecast, .. } = self.simulation;
         let all = likely.data_loss.union(&arbitrary.data_loss);
@@ -100,7 +101,7 @@ impl Report<'_, '_> {
             .collect()
     }
 
-    /// How to get the data back, if a PV loses its PVC.
+    /// Explains how to get the data back, if a PV loses its PVC.
     fn rebinding(&self, losses: &[Loss]) -> Option<Text> {
         let Simulation { likely, arbitrary, forecast, .. } = self.simulation;
         let released = likely.released.union(&arbitrary.released);
@@ -189,7 +190,7 @@ impl Report<'_, '_> {
         reasons
     }
 
-    /// One sentence for each link, the location of the volume first.
+    /// Returns one sentence per blocker, starting with volume node affinity.
     fn explain(&self, world: &World, why: &[Link]) -> Vec<Text> {
         let mut links = Vec::from_iter(why);
         links.sort_by_key(|link| link.rule != Rule::VolumeAffinity);
@@ -199,7 +200,7 @@ impl Report<'_, '_> {
             .collect()
     }
 
-    /// A sentence that is more specific than the model's, if there is one.
+    /// Returns a sentence that is more specific than the model's, if there is one.
     fn describe(&self, world: &World, link: &Link) -> Option<Text> {
         let id = link.about.pod?;
         let pod = world.pod(id)?;
@@ -242,7 +243,8 @@ impl Report<'_, '_> {
         })
     }
 
-    /// The checks that `kubectl drain` makes before it evicts anything. Source: `kubectl/pkg/drain/filters.go`.
+    /// Returns the failures of the checks that `kubectl drain` makes before it evicts anything.
+    /// Source: `kubectl/pkg/drain/filters.go`.
     fn drain_refusals(&self) -> Vec<Text> {
         let Action::Drain(_, options) = self.action else { return Vec::new() };
         let unmanaged = self.target_pods(|pod| pod.controller().is_none()).filter(|_| !options.force).map(|pods| say!(
@@ -256,7 +258,7 @@ impl Report<'_, '_> {
         unmanaged.into_iter().chain(local).collect()
     }
 
-    /// A short list of the target's live pods that match; `None` if there are none.
+    /// Returns a short list of the target's live pods that match, or `None` if there are none.
     fn target_pods(&self, matches: impl Fn(&Pod) -> bool) -> Option<String> {
         let names = Vec::from_iter(
             self.target.pods.iter().filter(|pod| !pod.finished() && matches(pod)).map(|pod| qualified(pod)),
@@ -288,7 +290,8 @@ impl Report<'_, '_> {
         sentences.collect()
     }
 
-    /// Why a workload does not reach its replica count, unless a stuck pod already explains it.
+    /// Explains why a workload does not reach its replica count, unless a stuck pod already
+    /// explains it.
     fn scale_blockers(&self, pods: &[PodOutcome]) -> Vec<Text> {
         let incomplete = self
             .simulation
@@ -305,7 +308,7 @@ impl Report<'_, '_> {
         vec![self.explain(world, why).iter().fold(first, Text::and)]
     }
 
-    /// The worst consequence; `None` if there is none.
+    /// Describes the worst consequence, or returns `None` if there is none.
     fn unsafe_headline(&self, losses: &[Loss], blockers: &[Text], pods: &[PodOutcome]) -> Option<Text> {
         if !losses.is_empty() {
             return Some(say!("データが失われます。", "data would be lost."));
@@ -320,11 +323,11 @@ impl Report<'_, '_> {
         let PodOutcome { pod: name, runs, .. } = pods.first()?;
         match (runs, pods.iter().filter(|pod| pod.runs == *runs).count()) {
             (Runs::Never, 1) => Some(say!(
-                "{name} は、対処しないかぎり起動しません。",
+                "{name} は、対処しない限り起動しません。",
                 "{name} would not run without manual action."
             )),
             (Runs::Never, count) => Some(say!(
-                "{count} 個の Pod が、対処しないかぎり起動しません。",
+                "{count} 個の Pod が、対処しない限り起動しません。",
                 "{count} pods would not run without manual action."
             )),
             (Runs::Perhaps, 1) => Some(say!(
@@ -394,7 +397,7 @@ impl Report<'_, '_> {
         }
         if self.action.is_outage() {
             all.push(say!(
-                "コントロールプレーンと CSI コントローラーは動作し続け、Node の削除や out-of-service テイントの付与は行われないものとします。",
+                "コントロールプレーンと CSI コントローラーは動作し続け、Node の削除や out-of-service taint の付与は行われないものとします。",
                 "The control plane and CSI controllers stay up, and nothing deletes the Node or taints it out-of-service."
             ));
         }
@@ -413,7 +416,7 @@ fn qualified(pod: &Pod) -> String {
     format!("{}/{}", pod.meta.namespace_or_default(), pod.name())
 }
 
-/// The model's sentence for a link, without its timing.
+/// Returns the model's sentence for a blocker, without its timing.
 fn generic_sentence(world: &World, link: &Link) -> Text {
     let untimed = Link { ends: Ends::WithNext, ..link.clone() };
     let [ja, en] = [Lang::Ja, Lang::En].map(|lang| tsunagu_words::cluster::link(world, &untimed, lang));

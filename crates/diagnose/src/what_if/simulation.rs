@@ -11,7 +11,7 @@ use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase, PodSelector,
 };
 
-/// The most pods that are added to a simulation as possible preemption victims.
+/// The maximum number of pods that are added to a simulation as possible preemption victims.
 const MAX_VICTIMS: usize = 200;
 /// Runs with arbitrary placement are limited to this many, and to about `PLACEMENT_BUDGET` pods in total.
 const MAX_PLACEMENTS: usize = 48;
@@ -84,7 +84,7 @@ impl<'s> Simulation<'s> {
         Ok(Simulation { slice, forecast, likely, arbitrary, unhealthy, new_ephemeral_volumes })
     }
 
-    /// The input's pod with this id; `None` for one that the simulation created.
+    /// Returns the input's pod with this ID, or `None` for one that the simulation created.
     pub(super) fn pod(&self, id: PodId) -> Option<&'s Pod> {
         self.slice.pods.get(id.index()).copied()
     }
@@ -189,7 +189,7 @@ fn covers(budget: &observed::DisruptionBudget, pod: &Pod) -> bool {
         && budget.selector.as_ref().is_some_and(|all| all.iter().all(|one| one.holds(labels)))
 }
 
-/// The PodDisruptionBudgets that cover any of the target's pods.
+/// Returns the PodDisruptionBudgets that cover any of the target's pods.
 pub(super) fn covering_budgets<'s>(
     index: &Index<'s>,
     target: &Target<'_>,
@@ -219,7 +219,7 @@ fn convert_budget(
 }
 
 impl Action {
-    /// What the action applies to, as `kind/name`.
+    /// Returns the object that the action applies to, as `kind/name`.
     pub(super) fn object(&self) -> String {
         match self {
             Action::Drain(name, _) | Action::Cordon(name) | Action::LoseNode(name) => Kind::Node.object(name),

@@ -14,7 +14,7 @@ pub(super) struct Target<'s> {
     pub(super) scaled: Option<&'s Workload>,
 }
 
-/// Whether a pod exists only for the sake of its node: a DaemonSet pod or a static pod.
+/// Returns whether a pod is tied to its node: a DaemonSet pod or a static pod.
 pub(super) fn belongs_to_node(pod: &Pod) -> bool {
     matches!(pod.controller(), Some((Kind::DaemonSet | Kind::Node, _)))
 }
@@ -66,7 +66,7 @@ fn find<'s, T: Object>(
         (Some(one), None) => Ok(one),
         (Some(_), Some(_)) => Err(say!(
             "{kind}/{name} は複数の Namespace にあります。-n で選んでください。",
-            "several namespaces have {kind}/{name}: choose one with -n"
+            "{kind}/{name} exists in several namespaces: select one with -n"
         )),
         _ if namespace.is_empty() => Err(say!("{kind}/{name} が見つかりません。", "{kind}/{name} not found")),
         _ => Err(say!(

@@ -1,11 +1,11 @@
-//! What holds for every answer, whatever its cause.
+//! Properties of every diagnostic, whatever its cause.
 
 use crate::support::{Verdict, all_cases, cases};
 use tsunagu_diagnose::{Answers, Ends, answer};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
-/// Each form of each case about Kubernetes: its name, its text and its answers.
+/// Returns the name, text and diagnostics of every Kubernetes case in every format.
 fn all(lang: Lang) -> Vec<(String, String, Answers)> {
     let cases = all_cases().into_iter().filter(|case| case.want["object"] != "etcd");
     let forms = cases.flat_map(|case| {
@@ -23,7 +23,7 @@ fn all(lang: Lang) -> Vec<(String, String, Answers)> {
 fn no_name_that_was_made_up_for_the_model_gets_out() {
     for (name, text, answers) in Lang::ALL.into_iter().flat_map(all) {
         assert!(!serde_json::to_string(&answers).expect("JSON").contains("\\u000"), "{name}: {answers:?}");
-        // A name may be wrapped.
+        // A name may be wrapped across lines.
         let text = text.replace([' ', '\n', '│'], "");
         let objects =
             answers.answers.iter().flat_map(|answer| &answer.because).flat_map(|link| &link.objects);
@@ -37,7 +37,7 @@ fn no_name_that_was_made_up_for_the_model_gets_out() {
 fn a_wait_without_end_rests_on_lines_and_has_a_complete_or_manual_fix() {
     let mut lacking = Vec::new();
     for (name, _, answers) in all(Lang::En) {
-        // What the API server refused to create is not there to be played.
+        // An object that the API server rejected does not exist, so it cannot be simulated.
         for answer in answers
             .answers
             .iter()
@@ -47,7 +47,7 @@ fn a_wait_without_end_rests_on_lines_and_has_a_complete_or_manual_fix() {
             let rests = answer
                 .because
                 .iter()
-                .all(|link| !link.lines.is_empty() || link.sentence.starts_with("Before you act"));
+                .all(|link| !link.lines.is_empty() || link.sentence.starts_with("Before applying a fix"));
             if !complete || !rests {
                 lacking.push(format!("{name}, complete {complete}, lines {rests}: {}", answer.sentence));
             }
@@ -56,7 +56,8 @@ fn a_wait_without_end_rests_on_lines_and_has_a_complete_or_manual_fix() {
     assert!(lacking.is_empty(), "{lacking:#?}");
 }
 
-/// The recorded `get` has all kinds in one, so it stands for any table; the YAML for what else was not recorded.
+/// The recorded `get` output has all kinds, so it stands in for any table. The YAML stands in for
+/// anything else that was not recorded.
 #[test]
 fn doing_what_an_open_answer_asks_settles_it() {
     let (mut rounds, mut unsettled) = ([0; 3], Vec::new());
@@ -88,7 +89,7 @@ fn doing_what_an_open_answer_asks_settles_it() {
             }
         }
     }
-    println!("right at once, after asking once, twice: {rounds:?}; not: {unsettled:?}");
+    println!("correct after 0, 1 and 2 next steps: {rounds:?}; unresolved: {unsettled:?}");
     assert!(unsettled.is_empty());
     assert!(rounds[1] > 10 * rounds[2]);
 }

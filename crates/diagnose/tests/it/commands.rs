@@ -1,4 +1,4 @@
-//! The commands of an answer are copied into a terminal that can reach a cluster.
+//! Tests that suggested commands are safe to paste into a terminal that has access to a cluster.
 
 use tsunagu_diagnose::answer;
 use tsunagu_kubectl::read;
@@ -17,7 +17,7 @@ Warning  FailedAttachVolume  16m  attachdetach-controller  Multi-Attach error fo
 
 ";
 
-/// Those of the first answer's ways out, and those that are asked for.
+/// Returns the commands of the first diagnostic's fixes, followed by the next steps.
 fn commands(text: &str) -> String {
     let all = answer(&read(text), Lang::En);
     let ways = all.answers[0].ways.iter().flat_map(|way| way.commands.clone());

@@ -1,4 +1,4 @@
-//! Pastes that were cut, joined, shuffled or are no text at all.
+//! Tests with inputs that are truncated, concatenated, shuffled or not text at all.
 
 use crate::support::{Verdict, all_cases, cases, is_full_run, judge};
 use std::collections::BTreeMap;
@@ -6,7 +6,7 @@ use tsunagu_diagnose::{Ends, answer, pictures};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
-/// Numbers that look random and are the same each time (SplitMix64).
+/// A deterministic pseudorandom number generator (SplitMix64).
 struct Dice(u64);
 
 impl Dice {
@@ -35,7 +35,7 @@ const SHOWN_ELSEWHERE: [&str; 4] =
 /// The number of random cuts per input. `TSUNAGU_CUTS` overrides it.
 fn rounds() -> usize {
     let default = if is_full_run() { 100 } else { 4 };
-    std::env::var("TSUNAGU_CUTS").map_or(default, |count| count.parse().expect("a number"))
+    std::env::var("TSUNAGU_CUTS").map_or(default, |count| count.parse().expect("TSUNAGU_CUTS should be a number"))
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn no_cut_makes_an_answer_wrong() {
         let may_look_well = SHOWN_ELSEWHERE.contains(&case.name.as_str());
         for (form, text, whole) in case.forms() {
             for round in 0..rounds() {
-                // People cut at the end of a line, buffers anywhere.
+                // Users truncate at the end of a line, and buffers truncate anywhere.
                 let mut cut = || {
                     let at = char_at(&text, dice.below(text.len()));
                     if round % 2 == 0 { at } else { text[..at].rfind('\n').map_or(0, |end| end + 1) }
@@ -54,7 +54,7 @@ fn no_cut_makes_an_answer_wrong() {
                 let (a, b) = (cut(), cut());
                 for range in [0..a, b..text.len(), a.min(b)..a.max(b)] {
                     let answers = answer(&read(&text[range.clone()]), Lang::En);
-                    // Of a part that does not show the object that waits, nothing can be asked.
+                    // Nothing is expected of an excerpt that does not show the blocked object.
                     let Some(about) = case.about(&answers) else { continue };
                     let excused = may_look_well && about.ends == Ends::Healthy && !answers.ask.is_empty();
                     if judge(&case.want, &answers, whole) == Verdict::Wrong && !excused {
@@ -110,8 +110,8 @@ fn anything_can_be_read() {
     }
 }
 
-/// Broken text is mostly not understood. These stay readable, and so bring clusters that contradict
-/// themselves to the model, the ways out and the pictures.
+/// Corrupted text mostly fails to parse. These inputs stay parseable, so they feed inconsistent
+/// clusters to the model, the fixes and the pictures.
 #[test]
 fn any_state_can_be_answered() {
     const ALIKE: [&[&str]; 8] = [
@@ -141,7 +141,7 @@ fn any_state_can_be_answered() {
         let seen = read(&text);
         for answer in answer(&seen, Lang::En).answers {
             let all = format!("{answer:?} {:?}", pictures(&seen, &answer));
-            assert!(!all.contains("\\u{"), "a stand-in for a name: {all}");
+            assert!(!all.contains("\\u{"), "a placeholder name leaked: {all}");
         }
     }
 }

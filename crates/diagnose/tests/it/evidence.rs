@@ -1,4 +1,5 @@
-//! "Healthy", "not a storage problem", "resolves by itself" and "never" each need evidence.
+//! Tests that "healthy", "not a storage problem", "resolves on its own" and "will not recover" each
+//! need evidence.
 
 use tsunagu_diagnose::{Cause, Ends, LocalizedAnswer, answer, answer_about};
 use tsunagu_kubectl::read;
@@ -7,7 +8,7 @@ use tsunagu_words::Lang;
 const PODS: &str = "NAME  READY  STATUS  RESTARTS  AGE\n";
 const RUNNING: &str = "NAME  READY  STATUS  RESTARTS  AGE\nweb-0  1/1  Running  0  2h\n\n";
 
-/// The only answer to an input.
+/// Returns the only diagnostic for an input.
 #[track_caller]
 fn diagnose(input: &str) -> LocalizedAnswer {
     let mut answers = answer(&read(input), Lang::En).answers;
@@ -20,7 +21,7 @@ fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
     let dump = include_str!("../fixtures/dumps/unmount-stuck.yaml");
     let early = diagnose(dump);
     assert_eq!((early.object.as_str(), early.ends), ("pod/db-0", Ends::Unknown));
-    assert_eq!(answer_about(&read(dump), &["pod/db-0"], Lang::En).expect("the pod").answers, [early]);
+    assert_eq!(answer_about(&read(dump), &["pod/db-0"], Lang::En).expect("the pod should be in the input").answers, [early]);
     let later = diagnose(
         &dump.replace("lastHeartbeatTime: '2026-12-25T11:40", "lastHeartbeatTime: '2026-12-25T11:44"),
     );

@@ -269,7 +269,7 @@ fn hostile_names_suppress_the_whole_sequence() {
     }
 }
 
-/// The first rule that a fix breaks.
+/// Returns the first rule that a fix violates.
 fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
     let lines = lines(fix);
     let has = |words: &str| lines.iter().any(|line| line.contains(words));
@@ -278,7 +278,7 @@ fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
         [" pod ", " pvc ", " deployment", " statefulset ", " -f "].iter().any(|kind| line.contains(kind))
     };
     let rules = [
-        ("a duration for human work", !fix.manual || fix.after.is_none()),
+        ("a duration for manual steps", !fix.manual || fix.after.is_none()),
         (
             "half of a sequence",
             fix.manual_steps

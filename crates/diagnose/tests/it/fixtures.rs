@@ -1,4 +1,4 @@
-//! Every case in every form that people paste.
+//! Checks every case in every input format.
 
 use crate::support::{Verdict, case, cases, cases_in};
 
@@ -43,7 +43,8 @@ fn pastes_written_without_a_look_at_the_program_are_answered() {
     let cases = cases_in("synthetic");
     let verdicts = cases.iter().map(|case| (case.name.as_str(), case.judge(&case.forms()[0].1, true)));
     let others: Vec<_> = verdicts.filter(|(_, verdict)| *verdict != Verdict::Right).collect();
-    // An expert would dare to say more of these; each could be a part of something else, or end either way.
+    // An expert might say more about these, but each could be part of a different problem or go
+    // either way.
     assert_eq!(
         others,
         [

@@ -1,4 +1,4 @@
-//! What the reader sees happen: where the disk is now, and after each way out.
+//! Tests the pictures of where the volume is now and after each fix, and the share links.
 
 use crate::support::{case, cases};
 use tsunagu_diagnose::{
@@ -12,7 +12,7 @@ fn drawn(text: &str) -> Vec<Pictures> {
     answer(&seen, Lang::En).answers.iter().filter_map(|answer| pictures(&seen, answer)).collect()
 }
 
-/// One line for each node: its name, its disk in brackets, its pods.
+/// Renders one line per node: its name, its volume in brackets, and its pods.
 fn told(picture: &Picture) -> Vec<String> {
     let node = |node: &NodePicture| {
         let pods = node.pods.iter().map(|pod| match pod.state {
@@ -49,10 +49,11 @@ fn a_dead_node_keeps_the_disk_until_somebody_acts() {
         ["node-d [disk-1] web-bcd557559-l9pxq?", "node-a [] web-bcd557559-9fbjc waits"]
     );
     let after: Vec<_> = all[0].ways.iter().map(|way| told(&way.last().unwrap().picture)).collect();
-    // Started again it ends the old pod; without it nobody knows whether that still runs.
+    // A restarted node terminates the old pod. Otherwise, whether that pod is still running is
+    // unknown.
     assert_eq!(after[0], ["node-d []", "node-a [disk-1] web-bcd557559-9fbjc"]);
     assert_eq!(after[1], ["node-d [] web-bcd557559-l9pxq?", "node-a [disk-1] web-bcd557559-9fbjc"]);
-    // Deleted by force, the pod leaves its disk where it is for six minutes.
+    // After a force deletion, the volume stays attached for six minutes.
     let leaves = all[0].ways[2].iter().find(|frame| frame.picture.nodes[0].disk.is_none()).unwrap();
     assert!((360..420).contains(&leaves.at), "{}", leaves.at);
 }
@@ -80,7 +81,7 @@ fn nothing_is_drawn_that_the_paste_does_not_name() {
                     let names = pods.chain(node.disk.as_deref()).chain([node.name.as_str()]);
                     names.for_each(|name| assert!(text.contains(name), "{name} in {at}"));
                 }
-                // Nobody is told to do something after which the disk is used by nobody.
+                // After every suggested fix, some pod uses the volume.
                 for after in ends() {
                     let uses = |node: &NodePicture| {
                         node.disk.is_some() && node.pods.iter().any(|pod| pod.state == PodState::Uses)
@@ -93,7 +94,7 @@ fn nothing_is_drawn_that_the_paste_does_not_name() {
         }
     }
     // A sketch needs a duration, which manual and unverified fixes do not have.
-    assert!(seen > 150 && moved > 40, "{seen} situations are drawn, {moved} ways out");
+    assert!(seen > 150 && moved > 40, "only {seen} diagnostics and {moved} fixes were drawn");
 }
 
 #[test]
@@ -129,7 +130,8 @@ fn nearly_every_answer_fits_into_a_link_that_has_none_of_its_names() {
     let (mut missed, mut all) = (Vec::new(), 0);
     for case in cases() {
         for (form, text, _) in case.forms() {
-            // Pods, claims, nodes, classes and zones of the recorded cluster, marked.
+            // Mark the names of the pods, PVCs, nodes, StorageClasses and zones of the recorded
+            // cluster.
             let own = ["web", "db", "node-a", "node-b", "node-d", "dsik", "zone-1", "data-"];
             let text = own.iter().fold(text, |text, name| text.replace(name, &format!("qy{}", &name[2..])));
             let seen = read(&text);
@@ -152,6 +154,6 @@ fn a_shared_link_keeps_the_event_reason_of_a_bare_driver_error() {
     let seen = read(&format!("9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"));
     let first = &answer(&seen, Lang::En).answers[0];
     assert_eq!(first.cause, Cause::ProvisioningFailed);
-    let link = reduced(&seen, first, Names::Kept).expect("a text for a link");
+    let link = reduced(&seen, first, Names::Kept).expect("the input should be reducible");
     assert_eq!(answer(&read(&link), Lang::En).answers[0].cause, first.cause);
 }

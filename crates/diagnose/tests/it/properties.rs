@@ -1,4 +1,4 @@
-//! How a diagnosis may change when the input grows.
+//! Tests how a diagnosis may change when the input grows.
 
 use crate::support::{Case, all_cases, cases, fixture_files, is_full_run};
 use serde_json::json;
@@ -15,7 +15,7 @@ fn sample<T>(inputs: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
     inputs.into_iter().step_by(if is_full_run() { 1 } else { 5 })
 }
 
-/// Every form of every Kubernetes case, with a label.
+/// Returns every Kubernetes case in every format, with a label.
 fn inputs() -> Vec<(String, String)> {
     let all = all_cases().into_iter();
     all.filter(|case| case.want["object"] != "etcd")
@@ -25,7 +25,7 @@ fn inputs() -> Vec<(String, String)> {
         .collect()
 }
 
-/// Outputs as in a terminal, each followed by a prompt.
+/// Joins outputs as in a terminal, each followed by a prompt.
 fn session(outputs: &[&str]) -> String {
     outputs.iter().flat_map(|output| [output, "\n\n$\n\n"]).collect()
 }
@@ -33,7 +33,7 @@ fn session(outputs: &[&str]) -> String {
 fn diagnoses(outputs: &[&str]) -> Vec<LocalizedAnswer> {
     let mut answers = answer(&read(&session(outputs)), Lang::En).answers;
     // The note that a PVC is missing from the input is not a diagnosis.
-    answers.retain(|one| !one.sentence.ends_with("is not shown here."));
+    answers.retain(|one| !one.sentence.ends_with("is not in the input."));
     answers
 }
 
@@ -94,7 +94,7 @@ fn unrelated_objects_do_not_change_a_diagnosis() {
     assert_none(&violations);
 }
 
-/// A healthy application in the same namespace and on the same node, with its own volume.
+/// Returns a healthy application with its own volume, in the given namespace and on the given node.
 fn neighbour(namespace: &str, node: &str) -> String {
     let metadata = json!({"namespace": namespace, "name": "zz"});
     let spec = json!({"containers": [{"name": "zz"}], "volumes": [{"name": "zz", "persistentVolumeClaim": {"claimName": "zz"}}]});
@@ -117,7 +117,7 @@ fn neighbour(namespace: &str, node: &str) -> String {
 fn a_healthy_neighbour_changes_neither_a_diagnosis_nor_a_verdict() {
     let (mut violations, mut compared) = (Vec::new(), 0);
     for path in fixture_files("dumps") {
-        let text = std::fs::read_to_string(&path).expect("a dump");
+        let text = std::fs::read_to_string(&path).expect("the directory should be readable");
         let drain = |outputs: &[&str]| {
             let action = Action::Drain("node-a".into(), DrainOptions::default());
             what_if(&read(&session(outputs)), &action, Lang::En).ok()
@@ -140,7 +140,7 @@ fn a_healthy_neighbour_changes_neither_a_diagnosis_nor_a_verdict() {
 }
 
 /// The recorded objects are minutes old, so these events are of a predecessor with the same name.
-/// Pastes are left out: their objects can be older than the events.
+/// The `paste` sections are skipped, because their objects can be older than the events.
 #[test]
 fn stale_events_do_not_change_a_diagnosis() {
     const STALE: [(&str, &str, &str); 10] = [
@@ -173,7 +173,7 @@ fn stale_events_do_not_change_a_diagnosis() {
     assert_none(&violations);
 }
 
-/// Every subset of the outputs that were recorded for a case, as section names.
+/// Returns every subset of the outputs that were recorded for a case, as section names.
 fn subsets(case: &Case) -> Vec<Vec<&'static str>> {
     let recorded = SECTIONS.into_iter().filter(|name| case.section(name).is_some());
     recorded.fold(vec![Vec::new()], |subsets, name| {

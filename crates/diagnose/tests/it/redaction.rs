@@ -1,4 +1,4 @@
-//! Credentials in the input reach neither an answer nor a share link.
+//! Tests that credentials in the input reach neither a diagnostic nor a share link.
 
 use tsunagu_diagnose::{Names, answer, reduced};
 use tsunagu_kubectl::read;

@@ -16,15 +16,15 @@ pub(crate) struct Case {
     sections: Vec<(String, String)>,
 }
 
-/// How good an answer is.
+/// The grade of a diagnostic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Verdict {
     Right,
-    /// It does not say, and names a command that settles it.
+    /// It is inconclusive, but suggests a command that would decide it.
     Unknown,
-    /// It does not say, and names none; or only the ending is right.
+    /// It is inconclusive and suggests no command, or only its resolution is correct.
     Vague,
-    /// It claims what is not so.
+    /// It states something false.
     Wrong,
 }
 
@@ -87,7 +87,8 @@ impl Case {
         Some(&self.sections.iter().find(|(known, _)| known == name)?.1)
     }
 
-    /// What a person may have at hand: its name, the text, and whether it holds all that is needed.
+    /// Returns each format in which a user may have the case: its name, its text, and whether it
+    /// has everything that is needed.
     pub(crate) fn forms(&self) -> Vec<(&'static str, String, bool)> {
         let all = ["get", "describe-pod", "describe-pvc", "events"];
         let forms: [(&str, &[&str], bool); 5] = [
@@ -112,7 +113,7 @@ impl Case {
         judge(&self.want, &answer(&read(text), Lang::En), whole)
     }
 
-    /// The answer about the object that waits.
+    /// Returns the diagnostic for the blocked object of the case.
     pub(crate) fn about<'a>(&self, answers: &'a Answers) -> Option<&'a LocalizedAnswer> {
         answers
             .answers

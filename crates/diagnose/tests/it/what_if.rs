@@ -1,4 +1,5 @@
-//! Verdicts of `what-if`, on dumps from a real control plane and on variations of a two-node cluster.
+//! Tests the verdicts of `what-if` on dumps from a real control plane and on variations of a
+//! two-node cluster.
 
 use crate::support::recorded_dump;
 use serde_json::{Value, json};
@@ -12,7 +13,7 @@ fn node(name: &str) -> Value {
     json!({"kind": "Node", "metadata": {"name": name, "labels": {"rack": name}}, "status": status})
 }
 
-/// `db-0` runs, with claim, volume and attachment.
+/// Returns a running pod `db-0` with its PVC, PV and VolumeAttachment.
 fn db(namespace: &str, node: &str) -> [Value; 4] {
     let pod = json!({
         "kind": "Pod",
@@ -51,7 +52,7 @@ const VOLUME: usize = 8;
 
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
-/// The controller of a pod, with a template that matches the pod.
+/// Returns the controller of a pod, with a template that matches the pod.
 fn controller(pod: &Value) -> Value {
     let (metadata, mut spec) = (&pod["metadata"], pod["spec"].clone());
     let owner = &metadata["ownerReferences"][0];
@@ -60,7 +61,8 @@ fn controller(pod: &Value) -> Value {
     json!({"kind": owner["kind"], "metadata": {"namespace": metadata["namespace"], "name": owner["name"]}, "spec": {"template": template}})
 }
 
-/// `shop/db-0` on `a` and `other/db-0` on `b`, after a change. Missing controllers and CSINodes are added.
+/// Returns `shop/db-0` on `a` and `other/db-0` on `b`, after applying `change`. Missing controllers
+/// and CSINodes are added.
 fn objects(change: impl FnOnce(&mut Vec<Value>)) -> Vec<Value> {
     let mut items = [&[node("a"), node("b")][..], &db("other", "b"), &db("shop", "a")].concat();
     change(&mut items);
@@ -120,7 +122,8 @@ fn assert_allowed(found: WhatIf, allowed: bool, reason: &str) {
     assert_verdict(found, verdict, reason);
 }
 
-/// A running pod in `shop` without volumes, labelled `app: db` and owned by a ReplicaSet of its own.
+/// Returns a running pod in `shop` without volumes, labelled `app: db` and owned by a ReplicaSet of
+/// its own.
 fn stateless(name: &str, node: &str) -> Value {
     let [mut pod, ..] = db("shop", node);
     pod["metadata"]["name"] = name.into();
@@ -207,13 +210,13 @@ fn a_pod_that_is_scaled_away_is_not_missed() {
 fn an_ambiguous_target_is_an_error() {
     let delete = Action::Delete { namespace: String::new(), pod: "db-0".into() };
     let error = what_if(&cluster(|_| ()), &delete, Lang::En).unwrap_err();
-    assert_eq!(error, "several namespaces have pod/db-0: choose one with -n");
+    assert_eq!(error, "pod/db-0 exists in several namespaces: select one with -n");
 }
 
 #[test]
 fn pods_of_one_name_are_told_apart_by_their_namespace() {
     let seen = cluster(|all| all[A]["status"]["conditions"][0]["status"] = "Unknown".into());
-    let [wait] = &waits(&seen, Lang::En)[..] else { panic!("one waits") };
+    let [wait] = &waits(&seen, Lang::En)[..] else { panic!("expected exactly one diagnostic") };
     assert_eq!((wait.namespace.as_str(), wait.ends), ("shop", Ends::Never));
     assert_eq!(tsunagu_diagnose::pictures(&seen, wait).unwrap().now.nodes[0].name, "a");
 }

@@ -1,4 +1,4 @@
-//! Makes the tables of `docs/messages.md`; what stands above them is written by hand.
+//! Generates the tables in `docs/messages.md`. The text above them is written by hand.
 
 use super::patterns::{EVENT_REASONS, FAULTS, Form, MESSAGES, REASONS};
 use expect_test::expect_file;
@@ -9,22 +9,22 @@ const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/messages.md"
 const MARK: &str = "<!-- The rest is made from patterns.rs. -->\n";
 const ENUMS: &str = include_str!("kind.rs");
 
-/// The documentation of a variant, with the number of its line.
+/// Returns the line offset and doc comment of an enum variant.
 fn meaning(of: &str, variant: &impl Debug) -> (usize, &'static str) {
-    let (_, variants) = ENUMS.split_once(&format!("enum {of} {{")).expect("the enum");
-    let (above, _) = variants.split_once(&format!("    {variant:?},")).expect("the variant");
-    (above.lines().count(), above.rsplit_once("/// ").expect("its documentation").1.trim())
+    let (_, variants) = ENUMS.split_once(&format!("enum {of} {{")).expect("the enum should be defined");
+    let (above, _) = variants.split_once(&format!("    {variant:?},")).expect("the variant should be defined");
+    (above.lines().count(), above.rsplit_once("/// ").expect("the variant should be documented").1.trim())
 }
 
 fn table<T: Debug>(title: &str, of: &str, forms: &[Form<T>]) -> String {
     let mut rows: Vec<_> = forms.iter().map(|form| (meaning(of, &form.what), form)).collect();
     rows.sort_by_key(|(meaning, _)| *meaning);
     let mut text = format!(
-        "\n## {title}\n\n| Form | Meaning | Component | Versions | Source |\n|---|---|---|---|---|\n"
+        "\n## {title}\n\n| Pattern | Meaning | Component | Versions | Source |\n|---|---|---|---|---|\n"
     );
     for ((_, meaning), Form { form, origin: [component, versions, source], .. }) in rows {
         let has_none = matches!(*versions, "not found" | "common words" | "gRPC status");
-        assert_eq!(source.is_empty(), has_none, "the source of: {form}");
+        assert_eq!(source.is_empty(), has_none, "wrong source for: {form}");
         let source = match source.split_once('#') {
             Some((repository, number)) => {
                 format!("[{source}](https://github.com/{repository}/issues/{number})")
@@ -40,14 +40,14 @@ fn table<T: Debug>(title: &str, of: &str, forms: &[Form<T>]) -> String {
 #[test]
 fn it_has_the_present_tables() {
     let known = fs::read_to_string(FILE).expect("docs/messages.md");
-    let (by_hand, _) = known.split_once(MARK).expect("the mark above the tables");
+    let (by_hand, _) = known.split_once(MARK).expect("the marker should precede the tables");
     let text = [
         by_hand,
         MARK,
         &table("Messages", "What", MESSAGES),
         &table("Event reasons, where the message is only `rpc error: …`", "What", EVENT_REASONS),
         &table("Errors inside a message", "Fault", FAULTS),
-        &table("Why the scheduler leaves a node out", "Reason", REASONS),
+        &table("Why the scheduler filters out a node", "Reason", REASONS),
     ]
     .concat();
     expect_file![FILE].assert_eq(&text);

@@ -1,213 +1,214 @@
 //! The classifications of a message: what happened, why a call failed, and why a node was filtered out.
 
-/// What a message says.
+/// The meaning of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum What {
-    /// Not known.
+    /// An unrecognized message.
     #[default]
     Other,
-    /// The volume is attached elsewhere, and these pods there want it.
+    /// The volume is attached to another node, where the named pods use it.
     UsedByPods,
-    /// The volume is attached elsewhere, and pods of other namespaces want it.
+    /// The volume is attached to another node, where pods of other namespaces use it.
     UsedByOthers,
-    /// The volume is attached elsewhere, and no pod there wants it any more.
+    /// The volume is attached to another node, where no pod uses it any more.
     AttachedElsewhere,
-    /// The volume is attached elsewhere; how the message ends was not seen.
+    /// The volume is attached to another node, and the rest of the message is truncated.
     HeldSomehow,
-    /// Attaching failed.
+    /// The attach failed.
     AttachFailed,
-    /// Attached.
+    /// The attach succeeded.
     Attached,
-    /// Detaching failed.
+    /// The detach failed.
     DetachFailed,
-    /// Unmounting failed.
+    /// The unmount failed.
     UnmountFailed,
-    /// Mounting failed.
+    /// The mount failed.
     MountFailed,
-    /// The kubelet gave up waiting for the volumes, and begins again.
+    /// The kubelet timed out waiting for the volumes, and retries.
     MountTimeout,
-    /// The scheduler found no node.
+    /// The scheduler found no feasible node.
     Unschedulable,
-    /// The scheduler chose a node, and the volumes did not come.
+    /// The scheduler selected a node, but volume binding failed.
     BindingFailed,
-    /// The scheduler found a node.
+    /// The pod was scheduled.
     Scheduled,
-    /// The claim waits for a pod.
+    /// The PVC is waiting for its first consumer.
     WaitsForConsumer,
-    /// The claim waits for this pod to get a node.
+    /// The PVC is waiting for the named pod to be scheduled.
     WaitsForPod,
-    /// No volume fits, and the claim has no class.
+    /// No PV matches, and the PVC has no StorageClass.
     NoClass,
-    /// There is no such class.
+    /// The StorageClass does not exist.
     ClassMissing,
-    /// A provisioner was asked for a volume.
+    /// The PVC is waiting for an external provisioner.
     ProvisionerAsked,
-    /// The provisioner has begun.
+    /// The provisioner has started.
     Provisioning,
-    /// The provisioner failed.
+    /// Provisioning failed.
     ProvisioningFailed,
-    /// The volume is made.
+    /// The volume was provisioned.
     Provisioned,
-    /// The volume that the claim names belongs to another claim.
+    /// The PV that the PVC names is bound to another PVC.
     VolumeTaken,
-    /// The volume that the claim names does not fit.
+    /// The PV that the PVC names does not match it.
     VolumeUnfit,
-    /// The claim's volume is gone.
+    /// The PVC has lost its PV.
     ClaimLost,
-    /// The claim does not exist.
+    /// The PVC does not exist.
     ClaimMissing,
-    /// The claim is being deleted.
+    /// The PVC is being deleted.
     ClaimDeleted,
-    /// The volume grows.
+    /// The volume is being expanded.
     Resizing,
-    /// The file system has to grow, on a node.
+    /// A file system resize on a node is required.
     ResizeOnNode,
-    /// The volume could not grow.
+    /// Volume expansion failed.
     ResizeFailed,
-    /// A change of the size was refused.
+    /// The resize request was rejected.
     ResizeRefused,
-    /// The volume has grown.
+    /// The volume was expanded.
     Resized,
     /// The volume could not be deleted.
     DeleteFailed,
-    /// The kubelet gives every file on the volume a new owner first.
+    /// The kubelet is recursively changing the ownership of the files on the volume.
     ChangingOwner,
-    /// The node does not answer.
+    /// The node is NotReady.
     NodeNotReady,
-    /// The pod is being deleted, since its node does not answer.
+    /// The pod is being evicted because its node is unreachable.
     Evicting,
-    /// That deletion was called off, or the pod is gone.
+    /// The eviction was canceled, or the pod no longer exists.
     EvictionCancelled,
-    /// The pod's sandbox, with its network, could not be made.
+    /// The pod sandbox, which includes its network, could not be created.
     SandboxFailed,
     /// An image could not be pulled.
     ImageFailed,
-    /// A container ends again and again.
+    /// A container is crashing repeatedly.
     CrashLoop,
-    /// A Secret, ConfigMap or the like is missing.
+    /// A Secret, ConfigMap or similar object is missing.
     ConfigMissing,
-    /// A container runs.
+    /// A container started.
     Started,
-    /// A container is ended.
+    /// A container is being stopped.
     Killing,
-    /// A controller made this pod.
+    /// A controller created this pod.
     PodCreated,
-    /// More machines were asked for.
+    /// The autoscaler requested more nodes.
     ScaleUp,
-    /// A pod or a claim could not be made at all.
+    /// A pod or PVC could not be created.
     CreateFailed,
-    /// What kubectl asked for does not exist.
+    /// The object that kubectl requested does not exist.
     NotFound,
-    /// kubectl has removed a pod without waiting for its node.
+    /// kubectl force-deleted a pod without waiting for its node.
     ForceDeleted,
-    /// What kubectl asked for is not allowed to be seen.
+    /// The user is not permitted to read what kubectl requested.
     Forbidden,
 }
 
 impl What {
-    /// Whether it is one of the four endings of the Multi-Attach error.
+    /// Returns whether this is one of the four variants of the Multi-Attach error.
     pub fn is_multi_attach(self) -> bool {
         matches!(self, What::UsedByPods | What::UsedByOthers | What::AttachedElsewhere | What::HeldSomehow)
     }
 }
 
-/// Why a call failed, where the text of the error tells.
+/// The reason why a call failed, as far as the error text shows it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Fault {
-    /// Only the driver's own words tell.
+    /// An unclassified error.
     #[default]
     Other,
-    /// The claim of a pod that has its node is not bound.
+    /// The PVC of a scheduled pod is not bound.
     ClaimUnbound,
-    /// That claim is being deleted.
+    /// The PVC of a scheduled pod is being deleted.
     ClaimDeleted,
-    /// That claim does not exist.
+    /// The PVC of a scheduled pod does not exist.
     ClaimMissing,
-    /// The volume that a claim names is too small.
+    /// The PV that a PVC names is too small.
     TooSmall,
-    /// It has another class.
+    /// The named PV has a different StorageClass.
     OtherClass,
-    /// It has another volumeMode.
+    /// The named PV has a different `volumeMode`.
     VolumeMode,
-    /// It lacks an access mode.
+    /// The named PV lacks a requested access mode.
     AccessMode,
-    /// It is being deleted.
+    /// The named PV is being deleted.
     VolumeDeleted,
     /// A Secret is missing.
     Secret,
     /// A ConfigMap is missing.
     ConfigMap,
-    /// The kubelet knows no such driver.
+    /// The driver is not registered with the kubelet.
     DriverMissing,
-    /// The node takes no more volumes.
+    /// The node has reached its volume limit.
     TooMany,
-    /// The driver did not answer.
+    /// The driver did not respond in time.
     Silent,
-    /// The attachment is being deleted.
+    /// The VolumeAttachment is being deleted.
     AttachmentDeleted,
-    /// The storage has it attached to another machine.
+    /// The storage backend has the volume attached to another machine.
     HeldElsewhere,
-    /// A folder or file of the node is missing.
+    /// A directory or file is missing on the node.
     PathMissing,
-    /// Another pod has the ReadWriteOncePod volume.
+    /// Another pod is using the ReadWriteOncePod volume.
     SinglePod,
-    /// An earlier call for the same volume has not ended.
+    /// An earlier operation on the same volume is still in progress.
     Busy,
-    /// The account, or the storage, has no more room.
+    /// The account's quota or the storage capacity is exhausted.
     Full,
-    /// The node is not the volume's.
+    /// The volume is not accessible from the node.
     WrongPlace,
-    /// It may work next time.
+    /// A retry may succeed.
     Passing,
-    /// The volume is gone.
+    /// The backing volume no longer exists.
     VolumeGone,
 }
 
-/// A reason for which nodes are left out.
+/// A reason why the scheduler filters out a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// The pod's volume is not to be had there.
+    /// The pod's PV is not accessible from the node.
     VolumePlace,
-    /// No volume is there for the claim, and none can be made there.
+    /// No PV can be bound or provisioned for the PVC on the node.
     NoVolume,
-    /// No more volumes fit on it.
+    /// The node has reached its volume limit.
     TooMany,
-    /// Another pod has the ReadWriteOncePod claim.
+    /// Another pod is using the ReadWriteOncePod PVC.
     SinglePod,
-    /// The storage has no room there.
+    /// The node does not have enough free storage.
     Full,
-    /// The claim's volume is gone.
+    /// The PVC is bound to a PV that does not exist.
     Lost,
-    /// A claim has to be bound first.
+    /// A PVC has to be bound first.
     Unbound,
-    /// The node has not the CSI driver.
+    /// The CSI driver is not installed on the node.
     DriverMissing,
-    /// A pod there has the same disk, written into its manifest without a claim.
+    /// A pod on the node uses the same disk as an inline volume.
     DiskConflict,
-    /// The claim with the name for an ephemeral volume is not this pod's.
+    /// The PVC with the name of a generic ephemeral volume is not owned by this pod.
     NotOwner,
-    /// The node does not answer.
+    /// The node is NotReady or unreachable.
     Dead,
-    /// The node is closed for new pods.
+    /// The node is cordoned.
     Cordoned,
-    /// A taint.
+    /// The node has an untolerated taint.
     Taint,
-    /// CPU, memory, selectors, other pods: nothing of storage.
+    /// A reason unrelated to storage, such as CPU, memory, selectors or other pods.
     Other,
 }
 
 impl Reason {
-    /// Whether it is about storage, and the model has no such filter.
+    /// Returns whether this is a storage filter that the model does not implement.
     pub fn unmodelled(self) -> bool {
         matches!(self, Reason::DriverMissing | Reason::DiskConflict | Reason::NotOwner)
     }
 
-    /// Whether this reason, given in these `words`, can end when another pod leaves the node.
+    /// Returns whether this reason, with this `wording`, can clear when another pod leaves the
+    /// node.
     pub fn caused_by_other_pods(self, words: &str) -> bool {
         self == Reason::TooMany || self == Reason::Other && !words.contains("selector")
     }
 
-    /// Whether it tells of storage, whatever else is in the list.
+    /// Returns whether this reason points to storage, regardless of the other reasons.
     pub fn decides(self) -> bool {
         !matches!(self, Reason::Other | Reason::Taint | Reason::Dead | Reason::Cordoned)
     }

@@ -1,21 +1,22 @@
-//! Every wording that is understood, one a row: meaning, form, component, versions, source.
+//! Every recognized message, one per row: meaning, pattern, component, versions, source.
 //!
-//! The first row that fits wins. `docs/messages.md` is made from these tables, and says how to read
-//! the last two columns and how to add a row.
+//! The first matching row wins. `docs/messages.md` is generated from these tables, and explains the
+//! last two columns and how to add a row.
 
 use super::kind::{Fault, Reason, What};
 
 /// A row of a table in `patterns.rs`.
 pub(super) struct Form<T> {
     pub(super) what: T,
-    /// Its words, in small letters.
+    /// The pattern, in lowercase.
     pub(super) form: &'static str,
-    /// Component, versions, source.
+    /// The component that emits it, the versions, and the source.
     #[cfg(test)]
     pub(super) origin: [&'static str; 3],
 }
 
-/// Only tests keep the last three columns, so that the page does not have to load them.
+/// Builds a pattern table. The last three columns are compiled only into tests, to keep them out of
+/// the web bundle.
 macro_rules! table {
     ($type:ident: $($what:ident, $form:literal, $component:literal, $versions:literal, $source:literal;)*) => {
         &[$(Form {
@@ -27,16 +28,16 @@ macro_rules! table {
     };
 }
 
-/// Whole messages.
+/// Patterns for whole messages.
 pub(super) const MESSAGES: &[Form<What>] = table! { What:
-    // What kubectl answers.
+    // Responses to kubectl.
     ResizeRefused, r#"persistentvolumeclaims "{claim}" is forbidden: only dynamically provisioned pvc can be resized{_}"#, "API server", "1.8–1.36", "plugin/pkg/admission/storage/persistentvolume/resize/admission.go";
     ResizeRefused, r#"persistentvolumeclaims "{claim}" is forbidden: only bound persistent volume claims can be expanded"#, "API server", "1.8–1.36", "plugin/pkg/admission/storage/persistentvolume/resize/admission.go";
     ResizeRefused, r#"persistentvolumeclaim "{claim}" is invalid: {_}field can not be less than {_}"#, "API server", "1.8–1.36", "pkg/apis/core/validation/validation.go";
     NotFound, r#"error from server (notfound): {kind} "{name}" not found"#, "kubectl", "1.16–1.36", "k8s.io/kubectl/pkg/cmd/util/helpers.go";
     ForceDeleted, r#"pod "{name}" force deleted"#, "kubectl", "1.13–1.36", "k8s.io/kubectl/pkg/cmd/delete/delete.go";
     Forbidden, "error from server (forbidden): {kind} is forbidden{_}", "kubectl", "1.16–1.36", "k8s.io/kubectl/pkg/cmd/util/helpers.go";
-    // The volume is attached elsewhere.
+    // Multi-Attach errors.
     UsedByPods, r#"multi-attach error for volume "{volume}"{_}volume is already used by pods {pods} on node {node}"#, "attach/detach controller", "1.10–1.23", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
     UsedByPods, r#"multi-attach error for volume "{volume}"{_}volume is already used by pod(s) {pods}"#, "attach/detach controller", "1.10–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
     UsedByPods, r#"waiting for detach for volume "{volume}"{_}volume is already used by pod(s) {pods}"#, "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
@@ -48,7 +49,8 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
     AttachedElsewhere, "already exclusively attached to one node, waiting on detach", "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
     HeldSomehow, r#"multi-attach error for volume "{volume}"{error}"#, "attach/detach controller", "1.7–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
     HeldSomehow, r#"waiting for detach for volume "{volume}"{error}"#, "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
-    // Attaching and detaching. "attach failed" is also the end of the kubelet's "WaitForAttach failed".
+    // Attach and detach. "attach failed" also matches the end of the kubelet's "WaitForAttach
+    // failed".
     Attached, r#"attachvolume.attach succeeded for volume "{volume}""#, "attach/detach controller", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
     AttachFailed, r#"attach failed for volume "{volume}"{error}"#, "attach/detach controller", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
     AttachFailed, r#"attachvolume.{_} failed for volume "{volume}"{error}"#, "attach/detach controller", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
@@ -58,7 +60,7 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
     AttachFailed, "timed out waiting for external-attacher of {error}", "attach/detach controller", "1.25–1.36", "pkg/volume/csi/csi_attacher.go";
     AttachFailed, "attachdetachment timeout for volume {volume}", "attach/detach controller", "1.17–1.31", "pkg/volume/csi/csi_attacher.go";
     AttachFailed, "node has reached its volume attachment limit{error}", "kubelet", "1.34–1.36", "pkg/kubelet/volumemanager/volume_manager.go";
-    // Mounting and unmounting.
+    // Mount and unmount.
     UnmountFailed, r#"unmountvolume.teardown failed for volume "{volume}"{error}"#, "kubelet", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
     UnmountFailed, r#"unmountdevice failed for volume "{volume}"{error}"#, "kubelet", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
     UnmountFailed, r#"unmountvolume.{_} failed for volume "{volume}"{error}"#, "kubelet", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
@@ -97,12 +99,13 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
     Started, "container started", "kubelet", "1.35–1.36", "pkg/kubelet/kuberuntime/kuberuntime_container.go";
     Killing, "stopping container {container}", "kubelet", "1.14–1.36", "pkg/kubelet/kuberuntime/kuberuntime_container.go";
     Killing, "killing container with id{_}", "kubelet", "1.6–1.13", "pkg/kubelet/kuberuntime/kuberuntime_container.go";
-    // Before the scheduler's: the claim that is "not found" in these is the source of a clone.
+    // These precede the scheduler's messages, because a PVC that is "not found" here is the source
+    // of a clone.
     ProvisioningFailed, r#"failed to provision volume with storageclass "{class}"{error}"#, "external-provisioner", "1.1–5.3", "sig-storage-lib-external-provisioner/controller/controller.go";
     ProvisioningFailed, "volume provisioning failed with infeasible error. retries will be delayed.{error}", "external-provisioner", "6.0–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
     ProvisioningFailed, "error getting handle for datasource type {error}", "external-provisioner", "1.3–6.3", "pkg/controller/controller.go";
     ProvisioningFailed, "error generating accessibility requirements: {error}", "external-provisioner", "1.0–6.3", "pkg/controller/controller.go";
-    // Finding a node.
+    // Scheduling.
     Scheduled, "successfully assigned {pod} to {node}", "scheduler", "1.6–1.36", "pkg/scheduler/schedule_one.go";
     ClaimMissing, r#"persistentvolumeclaim "{claim}" not found"#, "scheduler", "1.6–1.36", "k8s.io/apimachinery/pkg/api/errors/errors.go";
     ClaimMissing, r#"persistentvolumeclaims "{claim}" not found"#, "API server", "1.6–1.36", "k8s.io/apimachinery/pkg/api/errors/errors.go";
@@ -122,7 +125,7 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
     Unschedulable, "pod has unbound {reasons}", "scheduler", "1.9–1.36", "pkg/scheduler/framework/plugins/volumebinding/volume_binding.go";
     Unschedulable, "persistentvolumeclaim is not bound: {reasons}", "scheduler", "1.6–1.14", "pkg/scheduler/algorithm/predicates/predicates.go";
     Unschedulable, "no nodes are available that match all of the {reasons}", "scheduler", "1.6–1.8", "plugin/pkg/scheduler/core/generic_scheduler.go";
-    // A node that does not answer.
+    // Unreachable nodes.
     NodeNotReady, "node is not ready", "node controller", "1.19–1.36", "pkg/controller/util/node/controller_utils.go";
     NodeNotReady, "status is now: nodenotready", "node controller", "1.6–1.36", "pkg/controller/util/node/controller_utils.go";
     Evicting, "marking for deletion pod {pod}", "taint eviction controller", "1.6–1.36", "pkg/controller/tainteviction/taint_eviction.go";
@@ -146,7 +149,7 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
     VolumeUnfit, r#"cannot bind persistentvolume "{volume}" to requested persistentvolumeclaim due to {error}"#, "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     ClaimLost, "bound claim has lost {_}persistentvolume", "PV controller", "1.6–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     ClaimLost, "two claims are bound to the same volume", "PV controller", "1.6–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
-    // Growing and deleting.
+    // Expansion and deletion.
     Resizing, "external resizer is resizing volume {volume}", "external-resizer", "1.0–2.2", "pkg/controller/controller.go";
     Resizing, "waiting for an external controller to {_} this pvc", "expand controller", "1.13–1.36", "pkg/controller/volume/expand/expand_controller.go";
     Resizing, "waiting for external resizer to expand the pvc", "expand controller", "1.15–1.36", "pkg/controller/volume/expand/expand_controller.go";
@@ -172,14 +175,14 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
     CreateFailed, "create claim {claim} for pod {pod} in {_} failed{error}", "StatefulSet controller", "1.6–1.36", "pkg/controller/statefulset/stateful_pod_control.go";
 };
 
-/// Reasons of events whose message may be a driver's error and nothing else.
+/// The reasons of events whose message may be just a driver error.
 pub(super) const EVENT_REASONS: &[Form<What>] = table! { What:
     DeleteFailed, "volumefaileddelete", "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
     ResizeFailed, "volumeresizefailed", "external-resizer", "1.0–2.2", "pkg/util/events.go";
     ProvisioningFailed, "provisioningfailed", "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
 };
 
-/// Errors inside messages, the more certain first.
+/// Patterns for the errors inside messages, most specific first.
 pub(super) const FAULTS: &[Form<Fault>] = table! { Fault:
     TooSmall, "requested pv is too small", "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     OtherClass, "storageclassname does not match", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
@@ -200,7 +203,8 @@ pub(super) const FAULTS: &[Form<Fault>] = table! { Fault:
     DriverMissing, "csinode {node} does not contain driver {driver}", "external-attacher", "1.1–4.12", "pkg/controller/csi_handler.go";
     DriverMissing, "no volume plugin matched", "kubelet", "1.6–1.36", "pkg/volume/plugins.go";
     SinglePod, "readwriteoncepod access mode and is already in use", "kubelet", "1.23–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
-    // Before `HeldElsewhere` and `Full`: these say "already attached" and "ResourceExhausted" too.
+    // These precede `HeldElsewhere` and `Full`, because they also contain "already attached" and
+    // "ResourceExhausted".
     TooMany, "node has reached its volume attachment limit", "kubelet", "1.34–1.36", "pkg/kubelet/volumemanager/volume_manager.go";
     TooMany, "maximum number of data disks allowed to be attached", "Azure", "report", "kubernetes-sigs/azuredisk-csi-driver#879";
     TooMany, "attachmentlimitexceeded", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/cloud/cloud.go";
@@ -245,14 +249,14 @@ pub(super) const FAULTS: &[Form<Fault>] = table! { Fault:
     Full, "not enough", "any", "common words", "";
     Full, "no space left", "any", "common words", "";
     VolumeGone, "invalidvolume.notfound", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/cloud/cloud.go";
-    // It ends in "timed out", but no driver was asked.
+    // This ends in "timed out", but no driver was called.
     Passing, "failed to sync {_} cache", "kubelet", "1.16–1.36", "pkg/kubelet/util/manager/watch_based_manager.go";
     Silent, "csi driver to attach volume {volume}", "attach/detach controller", "1.25–1.36", "pkg/volume/csi/csi_attacher.go";
     Silent, "timeout for volume", "attach/detach controller", "1.9–1.31", "pkg/volume/csi/csi_attacher.go";
     Silent, "code = deadlineexceeded", "any driver", "gRPC status", "";
     Silent, "context deadline exceeded", "any", "common words", "";
     Silent, "timed out", "any", "common words", "";
-    // The kubelet has not read the object yet, or the pod is on its way out.
+    // The kubelet has not read the object yet, or the pod is terminating.
     Passing, "not registered", "kubelet", "1.6–1.36", "pkg/kubelet/util/manager/watch_based_manager.go";
     Passing, "has get error for volume attachment", "kubelet", "1.13–1.36", "pkg/volume/csi/csi_attacher.go";
     Passing, "snapshot {_} is not ready", "external-provisioner", "1.0–6.3", "pkg/controller/controller.go";
@@ -261,7 +265,7 @@ pub(super) const FAULTS: &[Form<Fault>] = table! { Fault:
     Passing, "connection refused", "any", "common words", "";
 };
 
-/// Why the scheduler leaves nodes out. Fixed words only.
+/// The reasons why the scheduler filters out nodes. These patterns have no placeholders.
 pub(super) const REASONS: &[Form<Reason>] = table! { Reason:
     VolumePlace, "match persistentvolume's node affinity", "scheduler", "1.33–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     VolumePlace, "had volume node affinity conflict", "scheduler", "1.10–1.32", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
@@ -283,7 +287,7 @@ pub(super) const REASONS: &[Form<Reason>] = table! { Reason:
     Unbound, "unbound persistentvolumeclaims", "scheduler", "1.9–1.10", "pkg/controller/volume/persistentvolume/scheduler_binder.go";
     Unbound, "persistentvolumeclaim is not bound", "scheduler", "1.6–1.14", "pkg/scheduler/algorithm/predicates/predicates.go";
     Unbound, "waiting for ephemeral volume controller", "scheduler", "1.23–1.36", "pkg/scheduler/framework/plugins/volumebinding/volume_binding.go";
-    // Later versions say only "had untolerated taint(s)", which may be a dead node as well.
+    // Later versions say only "had untolerated taint(s)", which may also mean an unreachable node.
     Dead, "node.kubernetes.io/unreachable", "scheduler", "1.18–1.33", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";
     Dead, "node.kubernetes.io/not-ready", "scheduler", "1.18–1.33", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";
     Dead, "were not ready", "scheduler", "1.10–1.17", "pkg/scheduler/algorithm/predicates/error.go";

@@ -1,4 +1,5 @@
-//! Why the scheduler found no node: `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) …`.
+//! Parses the scheduler's FailedScheduling message:
+//! `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) …`.
 
 use super::kind::Reason;
 use super::patterns::REASONS;
@@ -26,9 +27,9 @@ pub fn rules_out_storage(message: &str) -> bool {
     })
 }
 
-/// Each reason with the number of nodes and its words.
+/// Parses a message into its reasons, each with its node count and wording.
 pub fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
-    // What preemption could do, and what each plugin says at the end, are no reasons.
+    // Ignore the preemption result and the trailing plugin messages.
     let end =
         ["preemption:", "no new claims to deallocate"].iter().filter_map(|words| message.find(words)).min();
     let message = &message[..end.unwrap_or(message.len())];
@@ -46,7 +47,7 @@ pub fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
         let known = REASONS.iter().find(|known| small.contains(known.form));
         reasons.push((known.map_or(Reason::Other, |known| known.what), count, words.into()));
     }
-    // Each node has at least one reason; a list that lacks some was cut off.
+    // Every node has at least one reason, so a list that covers fewer nodes is truncated.
     let total = message
         .split_once("nodes are available")
         .and_then(|(before, _)| before.trim().rsplit('/').next()?.parse::<u32>().ok());
@@ -56,7 +57,7 @@ pub fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
     {
         reasons.clear();
     }
-    // The list ends with a full stop; without one its last reason may be cut off.
+    // The list ends with a period. Without one, its last reason may be truncated.
     if end.is_none()
         && !message.trim_end().ends_with('.')
         && reasons.last().is_some_and(|last| last.0 == Reason::Other)
@@ -71,7 +72,8 @@ pub fn reason_phrases() -> impl Iterator<Item = &'static str> {
     REASONS.iter().map(|reason| reason.form)
 }
 
-/// At commas in front of a number: those inside a reason stay.
+/// Splits the list at each comma or period that precedes a number, so that those inside a reason
+/// are kept.
 fn split(list: &str) -> Vec<&str> {
     let mut parts = Vec::new();
     let mut begin = 0;

@@ -1,7 +1,7 @@
 use super::patterns::{FAULTS, MESSAGES, REASONS};
 use super::{Message, What, reasons};
 
-/// The form with something filled in.
+/// Returns a pattern with its placeholders filled in.
 fn sample(form: &str) -> String {
     let parts = form.split('{').map(|part| part.split_once('}').map_or(part, |(_, words)| words));
     parts.collect::<Vec<_>>().join("x")
@@ -24,7 +24,7 @@ fn no_row_has_capitals_or_is_hidden_by_one_of_another_meaning() {
 fn examples_are_understood_also_when_restated() {
     for line in include_str!("examples.txt").lines().filter(|line| !line.starts_with('#')) {
         let [meaning, filled, text] = line.split('|').map(str::trim).collect::<Vec<_>>()[..] else {
-            panic!("not three columns: {line}");
+            panic!("expected three columns: {line}");
         };
         let message = Message::read(text);
         if let Some((name, value)) = filled.split_once('=') {

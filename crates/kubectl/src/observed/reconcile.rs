@@ -10,15 +10,16 @@ use crate::message::What;
 use std::collections::{HashMap, HashSet};
 
 impl Situation {
-    /// The present according to objects for which the input has both an age and a creation date.
+    /// Derives the current time from objects for which the input has both an age and a creation
+    /// timestamp.
     fn now_by_ages(&self) -> Option<i64> {
         let pods = self.pods.iter().map(|pod| pod.meta.made);
         let created = pods.chain(self.claims.iter().map(|claim| claim.meta.made));
         created.filter_map(|when| when.at?.checked_add(u32::try_from(when.ago?).ok()?.into())).min()
     }
 
-    /// Turns dates into ages and takes from events what only they tell, when all was read.
-    /// `blur`: how many seconds later than `now` it may be.
+    /// Converts timestamps to ages and adds the facts that only events show, once all input is
+    /// parsed. `uncertainty` is how many seconds later than `now` the input may have been captured.
     pub(crate) fn settle(&mut self, blur: u64) {
         self.saw_clock(self.now_by_ages());
         let (now, blur) = (self.now, self.has_clock.then_some(blur));
@@ -54,7 +55,7 @@ impl Situation {
         }
     }
 
-    /// A bound volume tells of its claim, where a pod mounts that and it was not seen itself.
+    /// Infers a PVC from its bound PV, if a pod mounts the PVC and it is not in the input.
     fn claims_of_volumes(&mut self) {
         let mounted: HashSet<&str> = self.pods.iter().flat_map(Pod::claim_names).collect();
         for volume in self.volumes.iter().filter(|volume| volume.status.is(VolumeStatus::Bound)) {
@@ -74,7 +75,8 @@ impl Situation {
         }
     }
 
-    /// An event that names no object is about the one that waits, when only one does.
+    /// Assigns each event that names no object to the pending object of its kind, if there is
+    /// exactly one.
     fn adopt(&mut self) {
         let only = |waiting: Vec<&Meta>| match waiting.as_slice() {
             [one] => Some((one.namespace.clone(), one.name.clone())),
@@ -118,7 +120,7 @@ impl Situation {
         }
     }
 
-    /// Takes the node or the owner of a pod from an event.
+    /// Infers the node or the owner of a pod from an event.
     fn learn(&mut self, at: usize) {
         let event = &self.events[at];
         let line = event.lines.0;
@@ -198,7 +200,7 @@ fn remove_stale_events(seen: &mut Situation) {
     seen.events.retain(|_| stale.next() == Some(false));
 }
 
-/// When an event shows its object to have been unscheduled or unbound.
+/// Returns the age at which an event shows its object to have been unscheduled or unbound.
 fn pending_at(event: &Event) -> Option<u64> {
     use What::*;
     match (event.kind, event.message.what) {
@@ -216,7 +218,8 @@ fn pending_at(event: &Event) -> Option<u64> {
     }
 }
 
-/// The age beyond which an event cannot apply to an object that was still pending `pending` seconds ago.
+/// Returns the age beyond which an event cannot apply to an object that was still pending `pending`
+/// seconds ago.
 fn superseded_before(event: &Event, pending: u64) -> Option<u64> {
     use What::*;
     match (event.kind, event.message.what) {

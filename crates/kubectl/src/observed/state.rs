@@ -10,22 +10,22 @@ use crate::syntax::lines::Lines;
 use std::collections::{HashMap, HashSet};
 use tsunagu_model::volume::Reclaim;
 
-/// Everything that was understood.
+/// Everything that was parsed from the input.
 #[derive(Clone, Debug, Default)]
 pub struct Situation {
     /// Pods.
     pub pods: Table<Pod>,
-    /// Claims.
+    /// PersistentVolumeClaims.
     pub claims: Table<Claim>,
-    /// Volumes.
+    /// PersistentVolumes.
     pub volumes: Table<Volume>,
     /// Nodes.
     pub nodes: Table<Node>,
-    /// Classes.
+    /// StorageClasses.
     pub classes: Table<Class>,
-    /// Attachments.
+    /// VolumeAttachments.
     pub attachments: Table<Attachment>,
-    /// Drivers.
+    /// CSIDrivers.
     pub drivers: Table<Driver>,
     /// Deployments.
     pub deployments: Table<Workload>,
@@ -56,41 +56,42 @@ pub struct Situation {
     pub forbidden: Vec<Kind>,
     /// Whether a YAML or JSON document is truncated, malformed or too large to be read completely.
     pub has_incomplete_document: bool,
-    /// When the last pod with a volume left a node, by both names. No object says that: only who
-    /// watched knows it.
+    /// When the last pod that used a PV left a node, keyed by PV and node name. No object records
+    /// this, so it is known only from a watch.
     pub released: HashMap<(String, String), When>,
-    /// Events, in the order in which they were seen.
+    /// The events, in input order.
     pub events: Vec<Event>,
-    /// The kinds of which a whole list was seen: what is not in it does not exist.
+    /// The kinds for which the input has a complete list. An object that is not in such a list does
+    /// not exist.
     pub listed: Vec<Kind>,
-    /// The `--context` that was asked: the commands of an answer must not go to another cluster.
+    /// The `--context` of the input. Suggested commands must not go to another cluster.
     pub context: Option<String>,
-    /// Likewise the `--kubeconfig`.
+    /// The `--kubeconfig` of the input, for the same reason.
     pub kubeconfig: Option<String>,
-    /// The one namespace that was looked at, where that is known.
+    /// The single namespace that the input covers, if that is known.
     pub scope: Option<String>,
-    /// The kind and the last name of a table with which the paste ends: it may have gone on.
+    /// The kind and last name of a table at the very end of the input, which may be truncated.
     pub last_row: Option<(Kind, String)>,
-    /// Objects whose events were seen to the last: something else follows them in the paste.
+    /// The objects whose events are known to be complete, because other output follows them.
     pub followed: HashSet<(Kind, String)>,
-    /// Whether the paste visibly ends in the middle of a line.
+    /// Whether the input visibly ends in the middle of a line.
     pub cut: bool,
-    /// Whether that is so for all objects.
+    /// Whether the events of all objects are known to be complete.
     pub all_followed: bool,
-    /// What `kubectl` did not find.
+    /// The objects that `kubectl` reported as not found.
     pub missing: Vec<(Kind, String)>,
-    /// What was said about etcd.
+    /// The observed state of etcd.
     pub etcd: Etcd,
-    /// Lines that were not understood.
+    /// The lines that could not be parsed.
     pub unread: Vec<Lines>,
-    /// The latest date in the paste, in seconds since 1970.
+    /// The latest timestamp in the input, in Unix seconds.
     pub now: Option<i64>,
     /// Whether `now` is close to the present. Heartbeats and events show that; a creation date does not.
     pub has_clock: bool,
 }
 
 impl Situation {
-    /// Whether nothing at all was understood.
+    /// Returns whether nothing was parsed.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.pods.is_empty()
@@ -102,14 +103,14 @@ impl Situation {
             && self.etcd.is_empty()
     }
 
-    /// Whether all events of an object were seen. A paste may have been cut off, and then an event
-    /// that is not there proves nothing.
+    /// Returns whether the input has all events of an object. If the input may be truncated, the
+    /// absence of an event proves nothing.
     pub fn all_events_of(&self, kind: Kind, name: &str) -> bool {
         self.all_followed || self.followed.contains(&(kind, name.to_owned()))
     }
 
-    /// The newest PV whose `claimRef` still names a PVC that is missing or Pending. It is Available if the UID has
-    /// been cleared, as after an interrupted rebinding.
+    /// Returns the newest PV whose `claimRef` still names a PVC that is missing or Pending. It is
+    /// Available if the UID has been cleared, as after an interrupted rebinding.
     pub fn former_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
         // A PVC without a status is only named by events, which outlive it.
         if self
@@ -132,7 +133,8 @@ impl Situation {
         self.classes.iter().find(|class| class.default == Some(true))
     }
 
-    /// The workloads of a kind in [`Kind::WORKLOADS`]; the Deployments for any other kind.
+    /// Returns the workloads of a kind in [`Kind::WORKLOADS`], or the Deployments for any other
+    /// kind.
     pub fn workloads(&self, kind: Kind) -> &Table<Workload> {
         match kind {
             Kind::StatefulSet => &self.stateful_sets,
@@ -154,18 +156,18 @@ impl Situation {
         }
     }
 
-    /// Whether a list of this kind was seen.
+    /// Returns whether the input has a complete list of this kind.
     pub fn lists(&self, kind: Kind) -> bool {
         self.listed.contains(&kind)
     }
 
-    /// Whether an object would have been seen if it existed. kubectl lists in the order of names.
+    /// Returns whether an object would be in the input if it existed. kubectl sorts lists by name.
     pub fn would_list(&self, kind: Kind, name: &str) -> bool {
         let beyond = self.last_row.as_ref().is_some_and(|(of, last)| *of == kind && name >= last.as_str());
         self.lists(kind) && !beyond || self.missing.iter().any(|(of, other)| *of == kind && other == name)
     }
 
-    /// Whether a claim was seen not to exist. A list shows those of one namespace.
+    /// Returns whether a PVC is known not to exist. A list covers only one namespace.
     pub fn lacks_claim(&self, namespace: &str, name: &str) -> bool {
         let looked = || {
             self.scope.as_deref() == Some(namespace)
@@ -177,7 +179,7 @@ impl Situation {
             && looked()
     }
 
-    /// Forgets objects that a later output shows to be gone.
+    /// Removes the objects that a later output shows to be gone.
     pub(crate) fn forget(&mut self, kind: Kind, gone: impl Fn(&Meta) -> bool) {
         let keep = |meta: &Meta| !gone(meta);
         match kind {
@@ -200,19 +202,19 @@ impl Situation {
         self.has_clock |= at.is_some();
     }
 
-    /// The manifest of a workload, if the input has it.
+    /// Returns the manifest of a workload, if the input has it.
     pub fn manifest(&self, kind: Kind, namespace: &str, name: &str) -> Option<&Workload> {
         let table = Kind::WORKLOADS.contains(&kind).then(|| self.workloads(kind))?;
         table.get(namespace, name).filter(|workload| workload.template.constraints.from_manifest)
     }
 
-    /// The manifest of a pod's direct controller, if the input has it.
+    /// Returns the manifest of a pod's direct controller, if the input has it.
     pub fn controller_of(&self, pod: &Pod) -> Option<&Workload> {
         let (kind, name) = pod.controller()?;
         self.manifest(kind, &pod.meta.namespace, name)
     }
 
-    /// The policy of a pod's Job, if deleting the pod would fail that Job.
+    /// Returns the policy of a pod's Job, if deleting the pod would fail that Job.
     pub fn last_attempt(&self, pod: &Pod) -> Option<JobPolicy> {
         self.controller_of(pod)?.job.filter(|job| job.retries_left == 0)
     }

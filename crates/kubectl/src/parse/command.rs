@@ -1,11 +1,11 @@
-//! The commands in a paste: they tell how to read what follows them.
+//! Parses the command lines in the input, which determine how their output is interpreted.
 
 use crate::observed::Kind;
 
-/// What a command asked for.
+/// The parsed arguments of a kubectl command.
 #[derive(Debug, Default, PartialEq)]
 pub struct Get<'t> {
-    /// Such as `get`, `describe` or `logs`.
+    /// The verb, such as `get`, `describe` or `logs`.
     pub verb: &'t str,
     /// The first object that it names, or empty.
     pub name: &'t str,
@@ -21,7 +21,7 @@ pub struct Get<'t> {
     pub context: &'t str,
     /// The requested kinds that are recognized.
     pub kinds: Vec<Kind>,
-    /// It shows only some of them: by name, by selector, or through a pipe.
+    /// Whether it selects only some objects: by name, by selector, or through a pipe.
     pub filtered: bool,
 }
 

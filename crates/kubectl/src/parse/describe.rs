@@ -1,20 +1,21 @@
-//! `kubectl describe`: keys and values in the order of its printers. Indentation may be lost, so
-//! a key is known by its name and by what stands before it.
+//! Parses the output of `kubectl describe`: keys and values in the order in which its printers
+//! write them. Indentation may have been lost, so a key is identified by its name and by what
+//! precedes it.
 
 use crate::observed::{Fact, Kind, NodeStatus, Owner, Places, PodStatus, Situation, When, fact, parsed};
 use crate::syntax::time::{parse_age, parse_rfc2822};
 
-/// A line of the description.
+/// A line of `kubectl describe` output.
 #[derive(Clone, Debug)]
 pub(crate) struct Entry<'t> {
     pub(crate) line: u32,
     pub(crate) indent: usize,
-    /// Empty when the line only goes on with the value above.
+    /// The key, or empty if the line continues the previous value.
     pub(crate) key: &'t str,
     pub(crate) value: &'t str,
 }
 
-/// The keys that a description can begin with when its head was cut off.
+/// The keys that the output can start with if its beginning was cut off.
 const KEYS: &[&str] = &[
     "Name",
     "Namespace",
@@ -60,7 +61,8 @@ const KEYS: &[&str] = &[
     "API Version",
 ];
 
-/// A line as a key with its value; none when it is none of `kubectl describe`.
+/// Splits a line into a key and a value. Returns `None` if it does not look like `kubectl describe`
+/// output.
 pub(crate) fn entry(text: &str, line: u32) -> Option<Entry<'_>> {
     let bare = text.trim_start();
     let (key, value) = bare.split_once(':')?;
@@ -69,13 +71,13 @@ pub(crate) fn entry(text: &str, line: u32) -> Option<Entry<'_>> {
     (spaced && words).then(|| Entry { line, indent: text.len() - bare.len(), key, value: value.trim() })
 }
 
-/// Whether a description begins, or goes on, at this line.
+/// Returns whether `kubectl describe` output starts or resumes at this line.
 pub(crate) fn begins(text: &str, line: u32) -> bool {
     entry(text, line).is_some_and(|entry| entry.indent == 0 && KEYS.contains(&entry.key))
 }
 
-/// Takes a description over and says what it was about: kind, namespace and name. `within` are
-/// namespace and name as its events have them, for one whose head was cut off.
+/// Records the described object and returns its kind, namespace and name. `context` is the
+/// namespace and name from its events, used if the beginning of the output was cut off.
 pub(crate) fn take(
     entries: &[Entry<'_>],
     namespace: &str,
@@ -85,7 +87,7 @@ pub(crate) fn take(
     let top = |key: &str| entries.iter().find(|entry| entry.key == key);
     let has = |key: &str| top(key).is_some();
     let kind = if has("Pod Template") {
-        // A workload has the keys of a pod and of a claim, and is neither.
+        // A workload has the keys of both a pod and a PVC, but is neither.
         return None;
     } else if has("Containers") || has("QoS Class") {
         Kind::Pod
@@ -122,7 +124,7 @@ pub(crate) fn take(
     let deleted = lasts.map(|entry| {
         let since =
             entry.value.split_once("lasts ").and_then(|(_, time)| parse_age(time.trim_end_matches(')')));
-        // kubectl counts from the end of the grace period, and has no word for a time before that.
+        // kubectl counts from the end of the grace period, and prints `<invalid>` before that.
         Fact { value: When::ago(since.or(entry.value.contains("<invalid>").then_some(0))), line: entry.line }
     });
     let modes = parsed(said("Access Modes"));
@@ -260,7 +262,7 @@ fn pod(
     {
         pod.owner = Some(Fact::new(Some(owner), entry.line));
     } else if let (Some(head), Some(_)) = (top("Name"), top("Volumes")) {
-        // Between these two an owner would stand, so nobody makes another pod.
+        // An owner would be listed between these two keys, so no controller recreates this pod.
         pod.owner = Some(Fact::new(None, head.line));
     }
     let claims = entries.iter().filter(|entry| entry.key == "ClaimName");
@@ -271,7 +273,7 @@ fn pod(
                 .collect(),
         );
     }
-    // A generic ephemeral volume has a claim named after pod and volume.
+    // The PVC of a generic ephemeral volume is named after the pod and the volume.
     let ephemeral = entries.windows(2).filter(|pair| pair[1].value.starts_with("EphemeralVolume"));
     if let Some(claims) = &mut pod.claims {
         let ephemeral = Vec::from_iter(
@@ -316,7 +318,7 @@ fn pod(
     let Some(status) = top("Status") else { return };
     let phase = PodStatus::from(status.value.split(" (").next().unwrap_or_default());
     let terminal = matches!(phase, PodStatus::Succeeded | PodStatus::Failed);
-    // A container that does not run says more than the phase.
+    // The reason why a container is not running is more specific than the phase.
     let reason = entries.iter().enumerate().find_map(|(at, entry)| {
         let state = entry.key == "State" && matches!(entry.value, "Waiting" | "Terminated");
         let reason = entries.get(at + 1).filter(|next| state && next.key == "Reason")?;
@@ -326,7 +328,7 @@ fn pod(
         !terminal && phase != PodStatus::Terminating && reason.value != PodStatus::Completed
     });
     let plain = if phase == PodStatus::Succeeded { PodStatus::Completed } else { phase };
-    // `kubectl get` has a more telling word for some pods that are Pending here.
+    // `kubectl get` shows a more specific status for some pods that are Pending here.
     let gated =
         |known: &Fact<PodStatus>| plain == PodStatus::Pending && known.value == PodStatus::SchedulingGated;
     // Only its manifest shows that a terminated pod is being deleted.
@@ -341,7 +343,7 @@ fn annotation<'t>(entry: &Entry<'t>, key: &str) -> Option<&'t str> {
     Some(value.trim_start_matches([':', '=', ' '])).filter(|value| !value.is_empty())
 }
 
-/// A value with the lines that go on with it.
+/// Returns the value of `key` and its continuation lines.
 fn below<'e>(entries: &'e [Entry<'_>], key: &'e str) -> impl Iterator<Item = Fact<String>> + 'e {
     let at = entries.iter().position(|entry| entry.key == key).unwrap_or(entries.len());
     let more =
@@ -367,7 +369,7 @@ fn used_by(entries: &[Entry<'_>]) -> Option<Fact<Vec<String>>> {
     Some(Fact { value: names.map(Into::into).collect(), line: entries[at].line })
 }
 
-/// `topology.kubernetes.io/zone in [zone-1]`
+/// Parses node affinity terms such as `topology.kubernetes.io/zone in [zone-1]`.
 fn places(entries: &[Entry<'_>]) -> Option<Places> {
     let terms = entries.iter().filter_map(|entry| {
         let (key, values) = entry.value.split_once(" in [")?;

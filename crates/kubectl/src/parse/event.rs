@@ -1,17 +1,17 @@
-//! Events in a line: from `kubectl get events`, `kubectl describe`, and the logs of components.
+//! Parses single-line events from `kubectl get events`, `kubectl describe` and component logs.
 
 use crate::message::{Message, What};
 use crate::observed::{Event, Kind, When};
 use crate::syntax::lines::Lines;
 use crate::syntax::time::parse_age;
 
-/// An event about an object, still without its message.
+/// Creates an event for an object, with an empty message.
 pub(crate) fn about(kind: Kind, namespace: &str, name: &str, lines: Lines) -> Event {
     Event { kind, namespace: namespace.into(), name: name.into(), lines, ..Event::default() }
 }
 
-/// An event in the columns of any version of kubectl, old or new, with a header or without one;
-/// its message is all that stands behind the reason.
+/// Parses an event row in the column layout of any kubectl version, with or without a header.
+/// Returns the event and its unparsed message, which is the text after the reason.
 pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
     let words: Vec<&str> = line.split_ascii_whitespace().take(14).collect();
     let at = words.iter().position(|word| matches!(*word, "Normal" | "Warning"))?;
@@ -54,7 +54,7 @@ pub(crate) fn row(line: &str, number: u32) -> Option<(Event, &str)> {
             event.count = seen.split(' ').next().and_then(|count| count.parse().ok());
             rest = behind;
         }
-        // Who says it stands in a column of its own.
+        // Skip the From column.
         rest = rest.trim_start();
         rest = rest.split_once("  ").map_or(rest, |(_, message)| message);
     }
@@ -67,7 +67,7 @@ fn after<'t>(line: &'t str, word: &str) -> Option<&'t str> {
     line.split_once(word).map(|(_, rest)| rest)
 }
 
-/// An event or an error in a component's log, with the object that the line names.
+/// Parses an event or error in a component's log, and the object that the line names.
 pub(crate) fn logged(line: &str, number: u32) -> Option<Event> {
     if !["=\"", "Name:\"", "(UID:"].iter().any(|sign| line.contains(sign)) {
         return None;
@@ -80,7 +80,7 @@ pub(crate) fn logged(line: &str, number: u32) -> Option<Event> {
     };
     let named = [("object=\"", Kind::Other), ("pod=\"", Kind::Pod), ("PVC=\"", Kind::Pvc)];
     let object = named.iter().find_map(|(key, kind)| Some((*kind, quoted(key)?)));
-    // `pod "web-0" (UID: "…")` in the kubelet's older logs.
+    // Older kubelet logs have `pod "web-0" (UID: "…")`.
     let quoted_pod = line.split_once("(UID:").and_then(|(before, _)| {
         before.trim_end().strip_suffix('"')?.rsplit_once("pod \"").map(|(_, name)| name)
     });
@@ -108,10 +108,10 @@ pub(crate) fn logged(line: &str, number: u32) -> Option<Event> {
     (event.message.what != What::Other).then_some(event)
 }
 
-/// What a message without an object can only be about.
+/// Returns the only kind of object that a message can refer to, for messages that do not name one.
 pub(crate) fn subject(message: &Message) -> Kind {
     match message.what {
-        // The scheduler names the volume, the binder does not.
+        // The scheduler's message names the PV. The PV controller's does not.
         What::ClaimLost if message.get("volume").is_some() => Kind::Pod,
         What::WaitsForConsumer
         | What::WaitsForPod
@@ -153,9 +153,9 @@ mod tests {
             let (event, message) = row(line, 1).expect(line);
             assert!(event.reason == "FailedMount" && message.ends_with("it says"), "{line}: {message}");
         }
-        let (event, message) = row(lines[0], 1).expect("a row");
+        let (event, message) = row(lines[0], 1).expect("the row should parse");
         assert_eq!((event.last.ago, event.first.ago, message), (Some(5), Some(120), "it says"));
-        let (event, _) = row(lines[2], 1).expect("a row");
+        let (event, _) = row(lines[2], 1).expect("the row should parse");
         assert_eq!((event.namespace.as_str(), event.name.as_str(), event.kind), ("shop", "web-0", Kind::Pod));
         assert!(row("Normal people say things", 1).is_none());
     }

@@ -1,4 +1,4 @@
-//! Objects in YAML and JSON.
+//! Parses Kubernetes objects from YAML and JSON.
 
 mod allowlist;
 mod constraints;
@@ -72,7 +72,8 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
             let terms = node.list_at(&["allowedTopologies"]).iter();
             let places: Vec<_> =
                 terms.clone().flat_map(|term| places(term.list_at(&["matchLabelExpressions"]))).collect();
-            // `places` are alternatives, so they cannot express a term that needs several labels at once.
+            // The topology entries are alternatives, so they cannot express a term that needs
+            // several labels at once.
             if terms.clone().any(|term| term.list_at(&["matchLabelExpressions"]).len() > 1) {
                 class.meta.unmodelled.push("allowedTopologies".into());
             }
@@ -111,7 +112,7 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
     }
 }
 
-/// The table entry for a manifest, with the fields that are not on the allowlist recorded.
+/// Returns the table entry for a manifest, and records the fields that are not on the allowlist.
 fn checked_entry<'s, T: Object>(
     table: &'s mut Table<T>,
     node: &Node<'_>,
@@ -135,7 +136,7 @@ fn meta(node: &Node<'_>, meta: &mut Meta) {
         meta.dumped = true;
     }
     meta.deleted = when("deletionTimestamp").map(|(at, line)| {
-        // The date is when its time to end is up, not when somebody asked for it.
+        // `deletionTimestamp` is the end of the grace period, not the time of the delete request.
         let grace = node.parsed_at::<u32>(&["metadata", "deletionGracePeriodSeconds"]).map(i64::from);
         Fact { value: When::at(Some(at - grace.unwrap_or(0))), line }
     });
@@ -147,7 +148,8 @@ fn owner(node: &Node<'_>) -> Option<Fact<Owner>> {
     owner_reference(node.list_at(&["metadata", "ownerReferences"]).first()?)
 }
 
-/// The owner with `controller: true`. A reference without a `uid` was trimmed, and may have lost that field too.
+/// Returns the owner with `controller: true`. A reference without a `uid` was trimmed, and may have
+/// lost that field too.
 fn controller(node: &Node<'_>) -> Option<Fact<Owner>> {
     let controls = |owner: &&Node<'_>| owner.bool_at(&["controller"]).unwrap_or(owner.at(&["uid"]).is_none());
     owner_reference(node.list_at(&["metadata", "ownerReferences"]).iter().find(controls)?)
@@ -157,7 +159,8 @@ fn owner_reference(owner: &Node<'_>) -> Option<Fact<Owner>> {
     Some(Fact::new(Owner::new(built_in_kind(owner), owner.text_at(&["name"])?), owner.line))
 }
 
-/// The kind of an object or reference. Custom resources reuse names such as `Node` and `StatefulSet`.
+/// Returns the kind of an object or reference, or `Other` for a custom resource, which may reuse a
+/// name such as `Node` or `StatefulSet`.
 fn built_in_kind(node: &Node<'_>) -> Kind {
     let group = node.text_at(&["apiVersion"]).and_then(|version| version.split_once('/')).unzip().0;
     let custom = group.is_some_and(|group| group.contains('.') && !group.ends_with(".k8s.io"));
@@ -169,7 +172,7 @@ fn texts(node: &Node<'_>, keys: &[&str]) -> Option<Fact<Vec<String>>> {
     Some(Fact { value: at.list().iter().filter_map(Node::text).map(Into::into).collect(), line: at.line })
 }
 
-/// `{key, values}` or `{key, operator: In, values}`.
+/// Parses topology requirements of the form `{key, values}` or `{key, operator: In, values}`.
 fn places(terms: &[Node<'_>]) -> Vec<(String, Vec<String>)> {
     let one = |term: &Node<'_>| {
         let values = term.list_at(&["values"]).iter().filter_map(Node::text).map(Into::into).collect();
@@ -192,10 +195,10 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
         parsed(said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"]));
     workload.when_deleted =
         parsed(said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"]));
-    // Without it the object was cut off, and says nothing for sure.
+    // Without a template, the manifest is truncated and unreliable.
     let Some(template) = node.at(&["spec", "template"]) else { return };
     let replicas = node.parsed_at(&["spec", "replicas"]).unwrap_or(1_u32);
-    // In hundredths of a pod: the surge is rounded up, and what may be unavailable down.
+    // In hundredths of a pod. `maxSurge` is rounded up and `maxUnavailable` is rounded down.
     let share = |key| {
         let text = node.text_at(&["spec", "strategy", "rollingUpdate", key]).unwrap_or("25%");
         let (number, of) = text.strip_suffix('%').map_or((text, 100), |percent| (percent, replicas));
@@ -399,7 +402,7 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
         let own = volume.at(&["persistentVolumeClaim", "claimName"]);
         match own {
             Some(claim) => fact(claim.text()?, claim.line),
-            // A generic ephemeral volume has a claim named after pod and volume.
+            // The PVC of a generic ephemeral volume is named after the pod and the volume.
             None => volume
                 .at(&["ephemeral"])
                 .and_then(|at| fact(format!("{name}-{}", volume.text_at(&["name"])?), at.line)),
@@ -416,7 +419,7 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
             claim(template, pod.ephemeral_templates.push_mut(Claim::default()));
         }
     }
-    // Where the head of the metadata was seen and the spec behind it, an owner would have been, too.
+    // If the input has both the metadata and the spec, it would also show an owner.
     pod.owner = match controller(node) {
         Some(owner) => Some(Fact::new(Some(owner.value), owner.line)),
         None => node.at(&["spec"]).map(|_| Fact::new(None, node.line)),
@@ -457,7 +460,8 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
     let mut waiting = containers(node).filter_map(|one| {
         let state = one.at(&["state"])?;
         let (why, ended) = (state.at(&["waiting"]), state.at(&["terminated"]));
-        // One that has done its work, as init containers do, says nothing of the pod.
+        // A container that has completed, as init containers do, says nothing about the pod's
+        // status.
         let at = why.or(ended.filter(|ended| ended.text_at(&["reason"]) != Some("Completed")))?;
         Some((
             Fact::new(PodStatus::from(at.text_at(&["reason"])?), at.line),

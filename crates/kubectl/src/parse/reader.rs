@@ -1,4 +1,4 @@
-//! Text to facts: finds out, line by line, which tool printed what.
+//! Parses the input into facts, detecting line by line which tool printed what.
 
 use super::command::Get;
 use super::describe::{self, Entry};
@@ -16,7 +16,8 @@ use crate::syntax::yaml::Loader;
 use std::collections::{BTreeMap, HashSet};
 use std::sync::LazyLock;
 
-/// `strerror` of the errors with which a mounted volume fails: EROFS, ENOSPC, EDQUOT, EIO, ESTALE, ENOTCONN.
+/// The `strerror` text of the errors with which a mounted volume fails: EROFS, ENOSPC, EDQUOT, EIO,
+/// ESTALE, ENOTCONN.
 const IO_ERRORS: [&str; 6] = [
     "read-only file system",
     "no space left on device",
@@ -27,7 +28,7 @@ const IO_ERRORS: [&str; 6] = [
 ];
 static IO_ERROR_PHRASES: LazyLock<Phrases> = LazyLock::new(|| Phrases::new(IO_ERRORS.into_iter()));
 
-/// Reads whatever was pasted. It cannot fail: what is not understood is in
+/// Parses any input. This cannot fail: lines that are not recognized are recorded in
 /// [`Situation::unread`](Situation).
 #[must_use]
 pub fn read(text: &str) -> Situation {
@@ -58,16 +59,16 @@ pub fn read(text: &str) -> Situation {
 
 struct Reader<'t> {
     lines: &'t [Line<'t>],
-    /// Whether the last line has no end: its last word may be cut off.
+    /// Whether the last line has no newline, in which case its last word may be truncated.
     open: bool,
     at: usize,
-    /// The namespace that the last command asked for.
+    /// The namespace of the last command.
     namespace: String,
-    /// The kinds that it asked for, all of each.
+    /// The kinds that the last command listed in full.
     asked: Vec<Kind>,
-    /// Whether it asked for some only.
+    /// Whether the last command selected only some objects.
     filtered: bool,
-    /// The names in the last whole table of each kind and namespace.
+    /// The names in the last complete table of each kind and namespace.
     tables: BTreeMap<(Kind, String), HashSet<String>>,
     seen: Situation,
     unread: Vec<u32>,
@@ -141,7 +142,7 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// What a command asked for tells how to read its answer.
+    /// Records a command line, which determines how its output is interpreted.
     fn command(&mut self, command: &str) {
         let get = Get::read(command);
         self.seen.etcd.read_command(command);
@@ -155,13 +156,13 @@ impl<'t> Reader<'t> {
     }
 
     fn table(&mut self, header: &Header) {
-        // Each kind with how many rows it has, and whether they have it in front.
+        // For each kind, the number of rows and whether their names have a `kind/` prefix.
         let mut kinds: BTreeMap<Kind, (usize, bool)> = BTreeMap::new();
         let (mut last, mut names) = (None, HashSet::new());
         while let Some(line) =
             self.lines.get(self.at).filter(|line| !line.text.is_empty() && command(&line.text).is_none())
         {
-            // The last cell of an open line may be half a word.
+            // The last cell of an unterminated line may be truncated.
             let open = self.open && self.at + 1 == self.lines.len() && !header.events();
             let text = if open {
                 line.text.trim_end().rsplit_once("  ").map_or("", |(text, _)| text)
@@ -192,7 +193,7 @@ impl<'t> Reader<'t> {
         let elided =
             self.lines.get(self.at).is_some_and(|line| line.text.contains("...") || line.text.contains('…'));
         for (kind, (count, mixed)) in kinds {
-            // One row may be all that was asked for by name.
+            // A single row may be the result of a request by name.
             let whole = count > 1 || mixed || self.asked.contains(&kind);
             if !whole || elided || self.filtered {
                 continue;
@@ -200,7 +201,7 @@ impl<'t> Reader<'t> {
             if !self.seen.lists(kind) {
                 self.seen.listed.push(kind);
             }
-            // The same list again, later.
+            // This is a later copy of the same list, so forget the objects that are gone.
             if let Some(before) = self.tables.insert((kind, self.namespace.clone()), names.clone())
                 && (self.asked.contains(&kind) || !before.is_disjoint(&names))
             {
@@ -221,7 +222,7 @@ impl<'t> Reader<'t> {
             let new = !entries.is_empty()
                 && text.starts_with("Name:")
                 && self.lines.get(self.at + 1).is_some_and(|next| heads(&next.text));
-            // A message that was copied by itself, below the description.
+            // A message that was pasted separately, below the `describe` output.
             let apart = !entries.is_empty()
                 && (!text.starts_with(' ') || self.lines[self.at - 1].text.is_empty())
                 && !describe::begins(text, line.number)
@@ -257,7 +258,7 @@ impl<'t> Reader<'t> {
                 });
             }
         }
-        // A description without its head may name its object further below.
+        // If the start of the output is missing, an event may still name the object.
         let within =
             named(&events, What::Scheduled, "pod").or_else(|| named(&events, What::Provisioning, "claim"));
         let about = describe::take(&entries, &self.namespace, within.as_ref(), &mut self.seen);
@@ -278,13 +279,14 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Whether another output follows.
+    /// Returns whether other output follows.
     fn more(&self) -> bool {
         let next = self.lines[self.at..].iter().find(|line| !line.text.is_empty());
         next.is_some_and(|line| event::row(&line.text, line.number).is_none())
     }
 
-    /// The text of an event with the lines on which it goes on, and the last of them.
+    /// Returns the text of an event joined with its continuation lines, and the number of the last
+    /// such line.
     fn continued(&mut self, begin: &str) -> (String, u32) {
         let mut text = begin.to_owned();
         let mut last = 0;
@@ -325,7 +327,8 @@ impl<'t> Reader<'t> {
         self.seen.events.push(event);
     }
 
-    /// Lines of no known form, up to the next blank one: events without a header, logs, messages.
+    /// Parses unstructured lines up to the next blank line: events without a header, logs and
+    /// messages.
     fn loose(&mut self) {
         let from = self.seen.events.len();
         while let Some(line) = self.lines.get(self.at).filter(|line| !line.text.is_empty()) {
@@ -357,7 +360,7 @@ impl<'t> Reader<'t> {
         self.name_group(from);
     }
 
-    /// A message that stands alone.
+    /// Parses a standalone message.
     fn message(&mut self, text: &str, number: u32) {
         let message = Message::read(text);
         if message.what == What::Other
@@ -403,7 +406,8 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Events that stand together without a name are about one object; one of them may name it.
+    /// Names the object of adjacent unnamed events. They are about the same object, and one of
+    /// their messages may name it.
     fn name_group(&mut self, from: usize) {
         let group = &mut self.seen.events[from..];
         for (kind, what, key) in
@@ -417,15 +421,16 @@ impl<'t> Reader<'t> {
     }
 }
 
-/// Namespace and name of the object that events without a name are about, from one that has it in
-/// its message.
+/// Returns the namespace and name of the object of unnamed events, from an event whose message
+/// contains them.
 fn named(events: &[Event], what: What, key: &str) -> Option<(String, String)> {
     let event = events.iter().find(|event| event.name.is_empty() && event.message.what == what)?;
     let (namespace, name) = event.message.get(key)?.split_once('/')?;
     Some((namespace.into(), name.into()))
 }
 
-/// A table of events without a NAMESPACE column is of one namespace, which some messages name.
+/// Infers the namespace of an event table without a NAMESPACE column from the messages that name
+/// it.
 fn infer_namespace(events: &mut [Event]) {
     let objects = events.iter().filter_map(|event| match event.message.what {
         What::Scheduled => event.message.get("pod"),
@@ -445,7 +450,8 @@ fn infer_namespace(events: &mut [Event]) {
     }
 }
 
-/// Whether a line is the second of a description: the names inside one have others below them.
+/// Returns whether a line can be the second line of `describe` output. A nested `Name:` is followed
+/// by other keys.
 fn heads(line: &str) -> bool {
     ["Namespace:", "Labels:", "Roles:", "IsDefaultClass:", "Priority:"]
         .iter()

@@ -1,4 +1,4 @@
-//! Objects as an API server sends them: one by one, whole, and at a known time.
+//! Parses objects as an API server sends them: one at a time, complete, and at a known time.
 
 use super::manifest;
 use crate::message::What;
@@ -8,7 +8,7 @@ use crate::observed::{
 };
 use crate::syntax::yaml::parse_json;
 
-/// One object that was read, so that whoever follows a cluster reads only what has changed.
+/// One parsed object. A watcher keeps these so that it only has to parse what has changed.
 #[derive(Clone, Debug)]
 pub struct Resource(Facts);
 
@@ -30,13 +30,13 @@ enum Facts {
 }
 
 impl Resource {
-    /// Reads an object in JSON; `None` if no answer can rest on it.
+    /// Parses an object from JSON. Returns `None` if it is irrelevant to any diagnostic.
     #[must_use]
     pub fn read(json: &str) -> Option<Resource> {
         // JSON strings may contain a few characters that YAML forbids. This also joins all lines into one.
         let json =
             json.replace(|next: char| next.is_control() || matches!(next, '\u{fffe}' | '\u{ffff}'), " ");
-        // Line 0 is no line: nobody has a text to look it up in.
+        // Line 0 means no line, because there is no input text to refer to.
         let node = parse_json(&json, 0).ok()?;
         let mut seen = Situation::default();
         Some(Resource(match Kind::named(manifest::take(&node, &mut seen)) {
@@ -66,8 +66,8 @@ impl Resource {
         }))
     }
 
-    /// Whether somebody who looks at one namespace has to do with it: not with the volume that a
-    /// claim of another is bound to.
+    /// Returns whether the object is relevant to a namespace. Only a PV that belongs to a PVC of
+    /// another namespace is not.
     #[must_use]
     pub fn concerns(&self, namespace: &str) -> bool {
         let Facts::Volume(volume) = &self.0 else { return true };
@@ -78,8 +78,9 @@ impl Resource {
 }
 
 impl Situation {
-    /// A cluster at `now`, in seconds since 1970. Of the `listed` kinds there are no other objects.
-    /// `removed`: objects that were seen to go, each with its second, in that order.
+    /// Builds the state of a cluster at `now`, in Unix seconds. `resources` has every object of the
+    /// `listed` kinds. `removed` has the objects whose deletion was observed, in order, each with
+    /// its Unix time.
     #[must_use]
     pub fn of<'r>(
         resources: impl Iterator<Item = &'r Resource>,

@@ -1,20 +1,20 @@
-//! Tables of `kubectl get`, with all their columns or a few, with and without a header.
+//! Parses `kubectl get` tables, with all or some of their columns, and with or without a header.
 
 use super::event;
 use crate::message::Message;
 use crate::observed::{Event, Fact, Kind, Situation, When, Workload, fact, parsed};
 use crate::syntax::time::parse_age;
 
-/// The names of the columns, and where each begins.
+/// The names and start offsets of the columns.
 #[derive(Clone, Debug)]
 pub(crate) struct Header {
     columns: Vec<(usize, String)>,
-    /// Whether the blanks between the columns were lost.
+    /// Whether the padding between columns was collapsed to single spaces.
     collapsed: bool,
     kind: Kind,
 }
 
-/// Names of two words, for tables whose blanks were lost.
+/// The two-word column names, which are needed to parse collapsed tables.
 const PAIRS: &[&str] = &[
     "ACCESS MODES",
     "RECLAIM POLICY",
@@ -26,7 +26,7 @@ const PAIRS: &[&str] = &[
 ];
 
 impl Header {
-    /// Whether a line is the head of a table.
+    /// Parses a table header. Returns `None` if the line is not one.
     pub(crate) fn read(line: &str) -> Option<Header> {
         let bare = line.trim_start();
         let first = bare.split_ascii_whitespace().next()?;
@@ -36,7 +36,7 @@ impl Header {
             return None;
         }
         let indent = line.len() - bare.len();
-        // A name of two words that kubectl does not have is two columns.
+        // A two-word name that kubectl does not have is really two columns.
         let joined = |(_, name): &(usize, String)| name.contains(' ') && !PAIRS.contains(&name.as_str());
         let collapsed = cells(line, false).iter().any(joined);
         let mut columns = cells(line, collapsed);
@@ -84,12 +84,12 @@ impl Header {
         (columns.len() > 1 || indent == 0).then_some(Header { columns, collapsed, kind })
     }
 
-    /// Whether it is a table of events.
+    /// Returns whether this is a table of events.
     pub(crate) fn events(&self) -> bool {
         self.kind == Kind::Event
     }
 
-    /// The cells of a row by the names of their columns.
+    /// Splits a row into cells, each with the name of its column.
     fn row<'h>(&'h self, line: &str) -> Vec<(&'h str, String)> {
         let cells = cells(line, self.collapsed);
         if cells.len() == self.columns.len() {
@@ -101,7 +101,7 @@ impl Header {
                 .collect();
         }
         if self.collapsed {
-            // Empty cells left no trace: those that are most often empty are left out.
+            // Empty cells have disappeared, so drop the columns that are most often empty.
             let mut names: Vec<&str> = self.columns.iter().map(|(_, name)| name.as_str()).collect();
             for often in ["REASON", "VOLUME", "CAPACITY", "ACCESSMODES", "CLAIM", "STORAGECLASS"] {
                 if names.len() > cells.len() {
@@ -113,7 +113,7 @@ impl Header {
         let mut from = 0;
         let mut row = Vec::new();
         for (at, cell) in cells {
-            // A cell begins where its column does, or a little beside it in a damaged table.
+            // A cell starts at its column, or close to it in a misaligned table.
             let near = |index: &usize| self.columns[*index].0.abs_diff(at);
             let Some(index) = (from..self.columns.len()).min_by_key(near) else { break };
             row.push((self.columns[index].1.as_str(), cell));
@@ -123,7 +123,8 @@ impl Header {
     }
 }
 
-/// The cells of a line and where they begin: two blanks keep them apart, or one.
+/// Splits a line into cells with their offsets. Cells are separated by two spaces, or by one if
+/// `collapsed`.
 fn cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
     let mut cells: Vec<(usize, String)> = Vec::new();
     let mut end = usize::MAX;
@@ -143,17 +144,17 @@ fn cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
     cells
 }
 
-/// What a row tells.
+/// The result of parsing a row.
 pub(crate) enum Row {
-    /// It is an object of this name, and was taken over.
+    /// An object with this kind and name was recorded.
     Object(Kind, String),
-    /// It is an event.
+    /// The row is an event.
     Event(Box<Event>),
-    /// It is no row.
+    /// The line is not a row.
     Nothing,
 }
 
-/// A name as Kubernetes allows it, perhaps with the kind in front.
+/// Returns whether a word is a valid Kubernetes name, optionally with a `kind/` prefix.
 fn named(word: &str) -> bool {
     word.starts_with(|letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit())
         && word
@@ -161,7 +162,7 @@ fn named(word: &str) -> bool {
             .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-./:".contains(&byte))
 }
 
-/// Takes a row over.
+/// Parses a row and records its object.
 pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, seen: &mut Situation) -> Row {
     if header.kind == Kind::Event {
         let Some((mut event, message)) = event::row(line, number) else { return Row::Nothing };
@@ -188,7 +189,7 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
     };
     let none = |cell: &str| if cell.starts_with('<') { String::new() } else { cell.to_owned() };
     let said = |column: &str| get(column).and_then(|cell| fact(none(cell), number));
-    // In a whole table an empty cell says that there is nothing.
+    // If the table has the column, an empty cell means that the field is empty.
     let cell = |column: &str| {
         let there = header.columns.iter().any(|(_, name)| name == column);
         said(column).or_else(|| there.then(|| fact("", number))?)
@@ -271,7 +272,7 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
     Row::Object(kind, name.into())
 }
 
-/// A row without a header, such as `web-0   0/1   Pending   0   5m`.
+/// Infers the header for a row without one, such as `web-0   0/1   Pending   0   5m`.
 pub(crate) fn headless(line: &str) -> Option<Header> {
     let words: Vec<&str> = line.split_ascii_whitespace().collect();
     let ready = |word: &str| {
@@ -317,7 +318,7 @@ mod tests {
     fn read(table: &str) -> Situation {
         let mut seen = Situation::default();
         let mut lines = table.lines();
-        let header = Header::read(lines.next().unwrap_or_default()).expect("a header");
+        let header = Header::read(lines.next().unwrap_or_default()).expect("the header should parse");
         for (number, line) in (2..).zip(lines) {
             take(&header, line, number, "", &mut seen);
         }
@@ -330,7 +331,7 @@ mod tests {
         let lost = "NAME STATUS VOLUME CAPACITY ACCESS MODES STORAGECLASS AGE\ndata Pending disk 20s";
         for table in [whole, lost] {
             let seen = read(table);
-            let claim = seen.claims.get("", "data").expect("the claim");
+            let claim = seen.claims.get("", "data").expect("the PVC should be recorded");
             assert_eq!(
                 (claim.status.value(), text(&claim.class), claim.meta.made.ago),
                 (Some(&ClaimStatus::Pending), Some("disk"), Some(20))
@@ -344,7 +345,7 @@ mod tests {
         let seen = read(
             "NAME        READY   STATUS    RESTARTS     AGE   IP       NODE\npod/web-0   1/1     Running   2 (5m ago)   9m    <none>   node-a",
         );
-        let pod = seen.pods.get("shop", "web-0").expect("the pod");
+        let pod = seen.pods.get("shop", "web-0").expect("the pod should be recorded");
         assert_eq!((pod.status.value(), text(&pod.node)), (Some(&PodStatus::Running), Some("node-a")));
     }
 }

@@ -10,7 +10,7 @@ use tsunagu_model::cluster::seen::{ClaimPhase, Pod};
 use tsunagu_model::place::Name;
 
 impl Kubectl {
-    /// `kubectl describe pod`
+    /// Returns the output of `kubectl describe pod`, or `None` if there is no such pod.
     #[must_use]
     pub fn describe_pod(&self, namespace: &Name, name: &Name) -> Option<String> {
         let pod = self.pods().find(|pod| pod.spec.name == *name && pod.spec.namespace == *namespace)?;
@@ -68,7 +68,7 @@ impl Kubectl {
         Some(text + &self.events_of("Pod", namespace, name))
     }
 
-    /// `kubectl describe pvc`
+    /// Returns the output of `kubectl describe pvc`, or `None` if there is no such PVC.
     #[must_use]
     pub fn describe_claim(&self, namespace: &Name, name: &Name) -> Option<String> {
         let claim =

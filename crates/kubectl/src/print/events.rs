@@ -1,4 +1,4 @@
-//! What happened in a world, as the events that the real components write about it.
+//! Converts simulation events into the Kubernetes events that the real components emit.
 //!
 //! Source: kubernetes v1.36 `pkg/controller/volume`, `pkg/scheduler`, `pkg/kubelet/events`,
 //! external-provisioner, and the events of a real control plane (1.34).
@@ -10,7 +10,7 @@ use tsunagu_model::cluster::{ClaimId, Event, Pod, PodId, Rule, VolumeId, What, W
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
-/// An event as the API server keeps it.
+/// An Event as the API server stores it.
 #[derive(Clone, Debug)]
 pub(super) struct EventRow {
     pub(super) at: Millis,
@@ -50,7 +50,7 @@ const PODS: &str = "Pod";
 const CLAIMS: &str = "PersistentVolumeClaim";
 const VOLUMES: &str = "PersistentVolume";
 
-/// What is written about something that happened; of most things nothing is.
+/// Returns the Kubernetes events for a simulation event. Most have none.
 pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
     let about = &event.about;
     let volume =
@@ -72,7 +72,7 @@ pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
         });
         told.into_iter().collect::<Vec<_>>()
     };
-    // The pods that wait for a volume on a node are told of it.
+    // The event is recorded on each pod that is waiting for the volume on that node.
     let waiting = |weight, reason, message: String| {
         let wants = |found: &Pod| {
             let there = found.node.is_some_and(|(node, since)| Some(node) == about.node && since <= event.at);
@@ -86,7 +86,7 @@ pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
     });
     match event.what {
         What::Scheduled => {
-            // A pod that names its node never meets the scheduler.
+            // A pod that sets `nodeName` bypasses the scheduler.
             let Some(found) =
                 about.pod.and_then(|id| world.pod(id)).filter(|pod| pod.spec.node_name.is_none())
             else {
@@ -274,7 +274,7 @@ fn one(
     EventRow { at, weight, reason, kind, namespace, name, from: from.to_owned(), message }
 }
 
-/// The provisioner of a claim, and its name with its namespace.
+/// Returns the provisioner of a PVC and its `namespace/name`.
 fn claim(world: &World, id: Option<ClaimId>) -> (String, String) {
     let Some(claim) = id.and_then(|id| world.claim(id)) else { return Default::default() };
     let class = world.classes().iter().find(|class| Some(&class.name) == claim.spec.class.as_ref());
@@ -282,7 +282,8 @@ fn claim(world: &World, id: Option<ClaimId>) -> (String, String) {
     (driver, format!("{}/{}", claim.spec.namespace, claim.spec.name))
 }
 
-/// Each driver has its own words for a refusal, so the rule's name stands in where no wording is common.
+/// Returns a driver's error message. The wording differs between drivers, so the rule's name is
+/// used where there is no common one.
 const fn driver_words(rule: Rule) -> &'static str {
     match rule {
         Rule::LimitReached => "attachment limit exceeded",
@@ -291,12 +292,12 @@ const fn driver_words(rule: Rule) -> &'static str {
     }
 }
 
-/// As gRPC's Go library spells it.
+/// Returns the status code as grpc-go spells it.
 pub(super) fn code(rule: Rule) -> String {
     rule.code().map_or("Internal".to_owned(), |code| format!("{code:?}"))
 }
 
-/// What the volume binder says of a claim that stays Pending.
+/// Returns the type, reason and message of the PV controller's event for a PVC that stays Pending.
 fn unbound(world: &World, id: Option<ClaimId>, rule: Rule) -> Option<(&'static str, &'static str, String)> {
     let spec = &world.claim(id?)?.spec;
     let volume = spec.volume.as_ref().map_or("", Name::as_str);
@@ -331,7 +332,7 @@ fn unbound(world: &World, id: Option<ClaimId>, rule: Rule) -> Option<(&'static s
     }
 }
 
-/// Why the scheduler found no node, as it writes it.
+/// Formats the scheduler's FailedScheduling message.
 pub(super) fn no_node(world: &World, id: PodId, reasons: &[(Rule, u32)]) -> String {
     let there = || world.nodes().filter(|(_, node)| node.gone.is_none());
     let all = there().count();
@@ -345,7 +346,7 @@ pub(super) fn no_node(world: &World, id: PodId, reasons: &[(Rule, u32)]) -> Stri
     };
     let missing =
         || pod.spec.claims.iter().find(|name| world.claim_named(&pod.spec.namespace, name).is_none());
-    // What holds for every node alike is said without a count.
+    // Reasons that apply to all nodes are reported without a count.
     let every = match reasons.first().map(|reason| reason.0) {
         Some(Rule::ClaimMissing) => {
             format!("persistentvolumeclaim \"{}\" not found", missing().map_or("", Name::as_str))

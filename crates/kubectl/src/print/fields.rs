@@ -5,20 +5,20 @@ use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Pod, Volume};
 use tsunagu_model::cluster::{Condition, Modes, PodPhase, VolumePhase};
 use tsunagu_model::time::Millis;
 
-/// `terminationGracePeriodSeconds`
+/// The `terminationGracePeriodSeconds` of every pod.
 pub(super) const GRACE: Millis = Millis::secs(30);
 
-/// As `kubectl get` shortens them.
+/// Abbreviates access modes as `kubectl get` does.
 pub(super) fn short(modes: Modes) -> String {
     AccessModes::of(modes.iter()).to_string()
 }
 
-/// Whether its container was last reported as running: of a silent node nothing newer is heard.
+/// Returns whether the pod was last reported as running. An unreachable node reports nothing newer.
 pub(super) fn running(pod: &Pod) -> bool {
     pod.phase == PodPhase::Running
 }
 
-/// `status.phase`
+/// Returns the `status.phase` of a pod.
 pub(super) const fn phase(pod: &Pod) -> &'static str {
     match pod.phase {
         PodPhase::Pending => "Pending",
@@ -28,7 +28,7 @@ pub(super) const fn phase(pod: &Pod) -> &'static str {
     }
 }
 
-/// The column STATUS.
+/// Returns the STATUS column of a pod.
 pub(super) const fn status(pod: &Pod) -> &'static str {
     match pod.phase {
         _ if pod.deleted.is_some() => "Terminating",
@@ -64,7 +64,7 @@ pub(super) fn attachment_name(one: &Attachment) -> String {
     format!("csi-{}-{}", one.volume, one.node)
 }
 
-/// Type and message of the condition of a claim that grows.
+/// Returns the type and message of the condition of a PVC that is being expanded.
 pub(super) fn condition(claim: &Claim) -> Option<(&'static str, &'static str)> {
     if claim.node_resize.is_some() {
         return Some((

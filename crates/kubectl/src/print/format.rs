@@ -3,10 +3,10 @@
 use jiff::Timestamp;
 use tsunagu_model::time::Millis;
 
-/// When the world began, in seconds since 1970: 2026-01-01T00:00:00Z.
+/// The start of the simulation in Unix seconds: 2026-01-01T00:00:00Z.
 const BEGAN: u64 = 1_767_225_600;
 
-/// Columns as wide as their longest word.
+/// Formats a table in which each column is as wide as its longest cell.
 pub fn table<R: AsRef<[String]>>(head: &[&str], rows: Vec<R>, gap: &str) -> String {
     if rows.is_empty() {
         return String::new();
@@ -22,7 +22,7 @@ pub fn table<R: AsRef<[String]>>(head: &[&str], rows: Vec<R>, gap: &str) -> Stri
     rows.iter().map(line).collect()
 }
 
-/// A length of time as `kubectl` shortens it.
+/// Formats a duration as in the AGE column of `kubectl`.
 pub fn age(length: Millis) -> String {
     let seconds = length.0 / 1000;
     let (minutes, hours, days) = (seconds / 60, seconds / 3600, seconds / 86400);
@@ -41,7 +41,7 @@ pub fn age(length: Millis) -> String {
     }
 }
 
-/// A moment as the API server writes it.
+/// Formats a time as an RFC 3339 timestamp, as the API server does.
 pub(super) fn date(at: Millis) -> String {
     let seconds = i64::try_from(BEGAN + at.0 / 1000).ok();
     seconds.and_then(|seconds| Timestamp::from_second(seconds).ok()).unwrap_or(Timestamp::MAX).to_string()

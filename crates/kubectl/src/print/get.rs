@@ -7,7 +7,7 @@ use tsunagu_model::cluster::seen::ClaimPhase;
 use tsunagu_model::time::Millis;
 
 impl Kubectl {
-    /// `kubectl get events -A`
+    /// Returns the output of `kubectl get events -A`.
     #[must_use]
     pub fn events(&self) -> String {
         let rows = self.events.iter().map(|one| {
@@ -26,7 +26,8 @@ impl Kubectl {
         table(&head, rows.collect(), "   ")
     }
 
-    /// `kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o wide`
+    /// Returns the output of `kubectl get pods,pvc,pv,storageclasses,nodes,volumeattachments -A -o
+    /// wide`.
     #[must_use]
     pub fn get(&self) -> String {
         let since = |at: Option<Millis>| age(self.seen.now - at.unwrap_or_default());
@@ -111,7 +112,7 @@ impl Kubectl {
         });
         let head = ["NAME", "ATTACHER", "PV", "NODE", "ATTACHED", "AGE"];
         tables.push(table(&head, attachments.collect(), "   "));
-        // Of a kind of which there is nothing, nothing is said.
+        // kubectl prints no table for a kind that has no objects.
         tables.retain(|table| !table.is_empty());
         tables.join("\n")
     }

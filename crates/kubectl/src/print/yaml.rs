@@ -11,7 +11,8 @@ use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
 impl Kubectl {
-    /// `kubectl get pods,pvc,pv,storageclasses,nodes,csinodes,csidrivers,volumeattachments,events -A -o yaml`
+    /// Returns the output of `kubectl get
+    /// pods,pvc,pv,storageclasses,nodes,csinodes,csidrivers,volumeattachments,events -A -o yaml`.
     #[must_use]
     pub fn yaml(&self) -> String {
         let pods = self.pods().map(|pod| self.pod_yaml(pod));
@@ -208,7 +209,8 @@ impl Kubectl {
         if node.cordoned {
             text += "  unschedulable: true\n";
         }
-        // Each kubelet writes its state at least every five minutes; its lease is what counts.
+        // The kubelet updates the node status at least every five minutes. Liveness is based on its
+        // Lease.
         let heard = node.silent.unwrap_or(self.seen.now);
         let (status, reason) =
             if node.ready { ("True", "KubeletReady") } else { ("Unknown", "NodeStatusUnknown") };

@@ -1,35 +1,36 @@
-//! The lines of a paste, without what terminals, chats and documents put around them.
+//! Splits the input into lines and removes the decoration that terminals, chat tools and documents
+//! add.
 
 use std::borrow::Cow;
 
-/// Where something stands: the first and the last line, counted from 1 as in the input.
+/// An inclusive range of input lines, counted from 1.
 pub type Lines = (u32, u32);
 
-/// A line as the tool printed it.
+/// A line as the original tool printed it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Line<'t> {
-    /// Its number in the input, from 1.
+    /// The line number in the input, starting at 1.
     pub(crate) number: u32,
-    /// Its text, with its indentation and without blanks at the end.
+    /// The text, with its indentation and without trailing whitespace.
     pub(crate) text: Cow<'t, str>,
     /// The line before cleaning, without trailing whitespace.
     pub(crate) raw: &'t str,
 }
 
 impl Line<'_> {
-    /// Its text without indentation.
+    /// Returns the text without its indentation.
     pub(crate) fn bare(&self) -> &str {
         self.text.trim_start()
     }
 
-    /// How many blanks stand before it.
+    /// Returns the number of leading spaces.
     pub(crate) fn indent(&self) -> usize {
         self.text.len() - self.bare().len()
     }
 }
 
-/// Splits a text into lines and takes off what does not belong to them. A fence is an empty line:
-/// what stands on its two sides was copied apart.
+/// Splits a text into lines and removes their decoration. A code fence becomes an empty line,
+/// because the text on either side was copied separately.
 pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut lines: Vec<Line<'_>> = (1..)
@@ -37,8 +38,8 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
         .map(|(number, line)| Line { number, text: plain(line), raw: line.trim_end() })
         .collect();
     let stamped = lines.iter().filter(|line| stamp(&line.text) > 0).count();
-    // Log lines have their time in front, too, and keep it: only a paste in which nearly every
-    // line has one came through a tool that put it there.
+    // Log lines also start with a timestamp, and must keep it. Timestamps were added by another
+    // tool only if nearly every line has one.
     if stamped * 10 > 9 * lines.iter().filter(|line| !line.text.is_empty()).count() {
         for line in &mut lines {
             let length = stamp(&line.text);
@@ -48,7 +49,8 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
     lines
 }
 
-/// One line without colours, quote marks, fences, and with plain blanks and quotation marks.
+/// Removes colors, block quote markers and code fences from a line, and normalizes its spaces and
+/// quotation marks.
 fn plain(line: &str) -> Cow<'_, str> {
     let mut text = Cow::Borrowed(line.trim_end());
     let odd = |byte: u8| byte.is_ascii_control() || byte == b'&' || byte >= 0x80;
@@ -82,16 +84,16 @@ fn cut(text: &mut Cow<'_, str>, length: usize) {
     }
 }
 
-/// Letters that only look like what the tool printed, and codes for a terminal.
+/// Replaces look-alike characters and HTML entities, and removes terminal escape sequences.
 fn replaced(line: &str) -> String {
-    // The frame of a pane, as k9s draws it.
+    // The border of a k9s pane.
     let line = line.strip_prefix("│ ").unwrap_or(line).trim_end_matches('│');
     let mut plain = String::with_capacity(line.len());
     let mut letters = line.chars().peekable();
     while let Some(letter) = letters.next() {
         match letter {
             '\u{1b}' => skip_code(&mut letters),
-            // A tab keeps columns apart as two blanks do.
+            // A tab separates columns, as two spaces do.
             '\t' => plain.push_str("  "),
             '\u{a0}' | '\u{2007}' | '\u{202f}' | '\u{3000}' => plain.push(' '),
             '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => {}
@@ -110,7 +112,7 @@ fn replaced(line: &str) -> String {
     plain
 }
 
-/// `ESC [ … letter`, or `ESC` and one letter.
+/// Skips an escape sequence: `ESC [ … letter`, or `ESC` and one character.
 fn skip_code(letters: &mut std::iter::Peekable<std::str::Chars<'_>>) {
     if letters.next_if_eq(&'[').is_some() {
         for letter in letters.by_ref() {
@@ -123,8 +125,8 @@ fn skip_code(letters: &mut std::iter::Peekable<std::str::Chars<'_>>) {
     }
 }
 
-/// How long the time in front of a line is, with the blank behind it: `2026-12-24T18:01:14.123Z `,
-/// `2026-12-24 18:01:14 `, `[18:01:14] `, `18:01:14 `.
+/// Returns the length of the timestamp at the start of a line, including the space after it:
+/// `2026-12-24T18:01:14.123Z `, `2026-12-24 18:01:14 `, `[18:01:14] `, `18:01:14 `.
 pub(crate) fn stamp(line: &str) -> usize {
     let bytes = line.as_bytes();
     let mut at = usize::from(bytes.first() == Some(&b'['));
@@ -153,7 +155,7 @@ pub(crate) fn stamp(line: &str) -> usize {
     }
 }
 
-/// Lines as ranges: neighbours are joined.
+/// Merges line numbers into ranges of adjacent lines.
 pub(crate) fn ranges(mut numbers: Vec<u32>) -> Vec<Lines> {
     numbers.sort_unstable();
     let mut ranges: Vec<Lines> = Vec::new();

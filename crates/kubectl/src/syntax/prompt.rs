@@ -1,9 +1,9 @@
 //! Recognizes shell prompts and the commands that follow them.
 
-/// What shells print when a command has said all.
+/// The shell prompts that show that a command has finished.
 pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
 
-/// The command behind a prompt, or one that stands alone.
+/// Returns the command on a line, with or without a prompt.
 pub(crate) fn command(text: &str) -> Option<&str> {
     let at = ["kubectl ", "oc ", "etcdctl "].iter().filter_map(|tool| text.find(tool)).min();
     let short = || {

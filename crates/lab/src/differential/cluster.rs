@@ -226,7 +226,7 @@ impl<'a> Cluster<'a> {
         Ok(unless(404, self.lab.block_on(self.api.patch(object, patch)))?)
     }
 
-    /// Waits until nothing changes any more.
+    /// Waits until the cluster stops changing.
     pub(super) fn settle(&self) -> Result<State> {
         self.wait(Duration::ZERO, |_| false)
     }

@@ -20,7 +20,7 @@ pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
     for (kind, namespace) in namespaced.chain(global).chain([(Event, "default")]) {
         items.extend(cluster.list(kind, namespace)?);
     }
-    // The lab's switches would give the fault away.
+    // Remove the lab's fault injection annotations, which would reveal the fault.
     for annotations in
         items.iter_mut().filter_map(|item| item.pointer_mut("/metadata/annotations")?.as_object_mut())
     {

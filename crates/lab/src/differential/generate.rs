@@ -32,16 +32,17 @@ pub(super) struct Node {
     pub(super) name: String,
     pub(super) zone: &'static str,
     pub(super) rack: Option<&'static str>,
-    /// Cores, and GiB of memory.
+    /// The number of CPU cores, which is also the memory in GiB.
     pub(super) size: u32,
     pub(super) gpus: u32,
     pub(super) dedicated: bool,
 }
 
-/// Kind, name and body.
+/// The kind, name and body of an object.
 pub(super) type Manifest = (Kind, String, Value);
 
-/// Names include the seed, because controllers remember the nodes of earlier seeds.
+/// Generates the nodes. Their names include the seed, because controllers remember the nodes of
+/// earlier seeds.
 pub(super) fn nodes(random: &mut Random, seed: u32) -> Vec<Node> {
     let zones = ["zone-1", "zone-1", "zone-2", random.pick(["zone-2", "zone-2", "zone-3"])];
     let count = random.pick([3, 3, 4]);
@@ -89,7 +90,7 @@ pub(super) fn storage_classes() -> [Manifest; 6] {
     })
 }
 
-/// One to three workloads, the first of them with storage, and their PDBs.
+/// Generates one to three workloads and their PDBs. The first workload always has storage.
 pub(super) fn workloads(random: &mut Random) -> Vec<Manifest> {
     use Kind::{DaemonSet, Deployment, Job, Pod, StatefulSet};
     let (mut manifests, mut previous) = (Vec::new(), None);
@@ -244,7 +245,7 @@ pub(super) struct Workload<'a> {
 }
 
 impl Workload<'_> {
-    /// Chooses the controller's policies at random.
+    /// Builds the manifests, choosing the controller's policies at random.
     pub(super) fn manifests(self, random: &mut Random) -> Vec<Manifest> {
         let Workload { kind, name, replicas, mut pod, claim } = self;
         let (mut manifests, mut spec) = (Vec::new(), controller_spec(random, kind, name, replicas));

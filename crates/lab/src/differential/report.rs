@@ -9,7 +9,7 @@ const MAX_UNTESTED_FIXES_PERCENT: f64 = 15.0;
 const MIN_WORKING_FIXES_PERCENT: f64 = 95.0;
 const MAX_SETUP_ERROR_PERCENT: f64 = 2.0;
 
-/// What a seed showed. One seed can have several findings.
+/// A result of running a seed. One seed can have several findings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Finding {
     /// `what-if` said safe, and it was.

@@ -67,7 +67,8 @@ impl State {
         workloads.chain(self.all(Kind::Pod).map(app)).collect()
     }
 
-    /// Leaves out DaemonSet pods on nodes that are down: nothing replaces them.
+    /// Returns the pods of a workload, except DaemonSet pods on nodes that are down, because
+    /// nothing replaces those.
     pub(super) fn pods(&self, name: &str) -> impl Iterator<Item = &Object> {
         let node_is_down = |pod| self.node_of(pod).is_some_and(|node| !node.is("Ready"));
         self.all(Kind::Pod)
@@ -185,7 +186,7 @@ impl State {
             && (volume.status["phase"] == "Released" || claim.is_some_and(Object::terminating))
     }
 
-    /// The PVs (`pv/NAME`) whose UID is gone, or whose deletion has been set in motion.
+    /// The PVs (`pv/NAME`) whose UID is gone, or whose deletion is now pending.
     pub(super) fn deleted_since(&self, before: &State) -> Vec<String> {
         let deleted = before.all(Kind::Volume).filter(|old| {
             self.find(old).is_none_or(|new| self.deletion_pending(new) && !before.deletion_pending(old))
@@ -250,7 +251,7 @@ mod tests {
         Arc::new(Object { key, uid: name.into(), metadata, spec, status, rest: Value::Null, first_seen })
     }
 
-    /// A Deployment with one pod per letter; upper case is Ready.
+    /// A Deployment with one pod per character of `pods`; uppercase means Ready.
     fn deployment(replicas: u32, pods: &str) -> State {
         let pod = |name: char| {
             let ready =

@@ -1,4 +1,4 @@
-//! One seed, from setup to its saved files.
+//! Runs one seed, from setup to saving its artifacts.
 
 use super::cluster::{Cluster, QUIET_CONFIRMED};
 use super::faults::Fault;
@@ -15,7 +15,8 @@ use std::process::Command;
 use std::{fmt, fs};
 
 pub(super) const DUMP: &str = "dump.json";
-/// How often a question is repeated because the cluster changed while it was being answered.
+/// The maximum number of attempts at a query, which is repeated if the cluster changes while it
+/// runs.
 const MAX_ATTEMPTS: usize = 4;
 
 pub(super) struct Outcome {
@@ -137,9 +138,10 @@ impl<'a> Trial<'a> {
         Ok(output.status.code().zip(serde_json::from_slice(&output.stdout).ok()))
     }
 
-    /// Judges the settled cluster. A mismatch must outlast the controllers' retry backoff to count.
+    /// Evaluates the settled cluster. A mismatch counts only if it outlasts the controllers' retry
+    /// backoff.
     ///
-    /// An error means that the seed is run again, so it must not hide a loss of data.
+    /// An error causes the seed to be run again, so it must not hide data loss.
     pub(super) fn judge(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
         self.judge_settled(&compare).or_else(|error| {
             let outcome = compare(&self.cluster.state());

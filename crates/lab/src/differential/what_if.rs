@@ -1,4 +1,4 @@
-//! Asks `what-if`, performs the action, and compares.
+//! Runs `what-if`, performs the action, and compares the prediction with the result.
 
 use super::cluster::{QUIET_COMMAND, QUIET_CONFIRMED};
 use super::generate::Random;

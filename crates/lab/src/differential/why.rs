@@ -1,4 +1,4 @@
-//! Asks `why`, applies one of its fixes, and compares.
+//! Runs `why`, applies one of its fixes, and checks the result.
 
 use super::cluster::QUIET_CONFIRMED;
 use super::state::{State, app, is_ready};
@@ -51,12 +51,12 @@ enum ManualStep {
 }
 
 impl Fix {
-    /// Whether it says itself that it is not enough.
+    /// Whether the fix itself states that its commands are not sufficient.
     fn is_incomplete(&self) -> bool {
         self.manual && self.manual_steps.is_empty() && !self.commands.is_empty()
     }
 
-    /// Whether the lab can do every step.
+    /// Whether the lab can perform every step.
     fn is_executable(&self) -> bool {
         match self.manual_steps[..] {
             [] => !self.manual && !self.commands.is_empty(),
@@ -64,7 +64,8 @@ impl Fix {
         }
     }
 
-    /// The PVs that it says are deleted, and those in `replaced` that its warning names.
+    /// Returns the PVs that the fix says it deletes, plus those in `replaced` that its warning
+    /// names.
     fn announced(&self, replaced: &[String]) -> Vec<String> {
         let warns = |volume: &&String| {
             self.risk.as_ref().is_some_and(|risk| risk.contains(volume.trim_start_matches("pv/")))
@@ -84,14 +85,14 @@ impl<'a> Target<'a> {
     fn of(answer: &Answer, state: &'a State) -> Option<Target<'a>> {
         let (kind, name) = answer.object.split_once('/').filter(|_| answer.ends != "healthy")?;
         let pod = state.get(Kind::Pod, name).filter(|_| kind == "pod");
-        // Pods, ReplicaSets and PVCs all have their workload's name in their own.
+        // The names of pods, ReplicaSets and PVCs all contain the name of their workload.
         let app = pod
             .map(app)
             .or_else(|| state.apps().into_iter().find(|app| name.split('-').any(|part| part == *app)))?;
         (state.unavailable(app) > 0 && !pod.is_some_and(is_ready)).then_some(Target { app, pod })
     }
 
-    /// Other replicas may remain stuck for reasons of their own.
+    /// Whether the target has recovered. Other replicas may remain stuck for unrelated reasons.
     fn recovered(&self, before: &State, after: &State) -> bool {
         let progressed = after.unavailable(self.app) < before.unavailable(self.app);
         match self.pod.and_then(|pod| after.get(Kind::Pod, pod.name())) {

@@ -1,4 +1,4 @@
-//! The external-attacher (`pkg/controller/csi_handler.go`), and the driver's answers to it.
+//! A fake external-attacher (`pkg/controller/csi_handler.go`), including the driver's responses.
 
 use super::{Call, Job, Player, Power, has_mode, locked, rpc};
 use crate::api::{Json, Kind, now};
@@ -32,7 +32,8 @@ pub(super) fn jobs(player: &Arc<Player>) -> Vec<Job> {
     jobs
 }
 
-/// It writes no event: an error stands in the attachment's status.
+/// Attaches or detaches a volume. Errors go into the status of the VolumeAttachment; no event is
+/// recorded.
 async fn sync(player: Arc<Player>, driver: Driver, attachment: Arc<Object>) -> Result<()> {
     let (field, done) = match attachment.terminating() {
         true => ("detachError", detach(&player, &driver, &attachment).await),

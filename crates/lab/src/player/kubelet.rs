@@ -1,4 +1,4 @@
-//! A kubelet as the API server sees it: its Node, its lease, and a worker for each pod.
+//! A fake kubelet, as seen from the API server: its Node, its Lease, and a worker for each pod.
 
 use super::pod_worker::PodWorker;
 use super::switches::POWER;
@@ -12,13 +12,13 @@ use std::time::{Duration, Instant};
 use tokio::time::timeout;
 use tsunagu_model::cluster::{Driver, HOSTNAME, ZONE};
 
-/// Between renewals of the lease, and `nodeStatusUpdateFrequency`.
+/// The interval between lease renewals, and `nodeStatusUpdateFrequency`.
 const HEARTBEAT: Duration = Duration::from_secs(10);
-/// `nodeStatusReportFrequency`: the status is written although nothing has changed.
+/// `nodeStatusReportFrequency`: how often the status is written even if nothing has changed.
 const REPORT: Duration = Duration::from_secs(300);
 const BOOT: Duration = Duration::from_secs(10);
 
-/// Type, status, reason and message.
+/// The type, status, reason and message of each condition of a healthy node.
 const HEALTHY: [[&str; 4]; 4] = [
     ["MemoryPressure", "False", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"],
     ["DiskPressure", "False", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"],
@@ -26,7 +26,7 @@ const HEALTHY: [[&str; 4]; 4] = [
     ["Ready", "True", "KubeletReady", "kubelet is posting ready status"],
 ];
 
-/// Writes the Node and its CSINode. A unit of room is a core and a GiB.
+/// Creates the Node and its CSINode. Each unit of `room` is one core and one GiB of memory.
 pub(super) async fn register(player: &Player, machine: &Machine) -> kube::Result<()> {
     let (spec, name) = (&machine.spec, machine.name());
     let mut labels = json!({HOSTNAME: name, "kubernetes.io/os": "linux"});
@@ -80,7 +80,8 @@ pub(super) async fn run(player: Arc<Player>, machine: Arc<Machine>) {
         reported: start,
     };
     while !kubelet.player.replaced(&kubelet.machine) {
-        // What fails, or hangs on an API server without etcd, is due again in the next round.
+        // Work that fails, or hangs because the API server has lost etcd, is retried in the next
+        // sync.
         let _ = timeout(HEARTBEAT, kubelet.round()).await;
         cache.tick().await;
     }
@@ -90,10 +91,10 @@ struct Kubelet {
     player: Arc<Player>,
     machine: Arc<Machine>,
     workers: Vec<PodWorker>,
-    /// The annotation as last seen.
+    /// The last observed value of the power annotation.
     ordered: Option<String>,
     outages: u32,
-    /// When the machine will be up.
+    /// When the machine finishes booting.
     boots: Option<Instant>,
     /// When the next heartbeat is due.
     beats: Instant,
@@ -118,7 +119,7 @@ impl Kubelet {
         self.sync_pods().await;
         if self.beats <= Instant::now() {
             self.heartbeat().await?;
-            // A round may come up to a second late.
+            // A sync may start up to one second late.
             self.beats = Instant::now() + self.player.speed.limit(HEARTBEAT - Duration::from_secs(1), 3000);
         } else if self.player.speed == Speed::Accelerated {
             self.report_status().await?;
@@ -151,7 +152,7 @@ impl Kubelet {
         }
         for at in 0..workers.len() {
             let published: Vec<String> = workers.iter().flat_map(PodWorker::published).collect();
-            // One pod's trouble does not hold up the others.
+            // An error in one pod must not block the others.
             let _ = workers[at].sync(&published).await;
         }
         workers.retain(|worker| !worker.over());

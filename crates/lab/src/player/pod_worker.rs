@@ -1,6 +1,8 @@
-//! One pod in its kubelet: mount, start, stop, unmount, and the status that tells of it.
+//! The fake kubelet's worker for one pod: it mounts, starts, stops, unmounts, and reports the pod
+//! status.
 //!
-//! Left out: volumes that are no claims, init containers, probes, restarts, images that do not pull.
+//! Not implemented: volumes other than PVCs, init containers, probes, restarts and image pull
+//! failures.
 
 use super::switches::EXIT_CODE;
 use super::{Backoff, Call, Machine, Player, has_mode, resizer, rpc};
@@ -13,9 +15,9 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tsunagu_model::cluster::Expand;
 
-/// How long containers take to start, and to stop.
+/// How long containers take to start or stop.
 const RUNTIME: Duration = Duration::from_secs(1);
-/// `syncFrequency`: how often the volumes of a running pod are looked at.
+/// `syncFrequency`: how often the volumes of a running pod are checked.
 const RESYNC: Duration = Duration::from_secs(60);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -31,12 +33,12 @@ enum Stage {
 pub(super) struct PodWorker {
     player: Arc<Player>,
     machine: Arc<Machine>,
-    /// As last seen: one that is deleted by force has still to be stopped.
+    /// The pod as last observed. A force-deleted pod still has to be stopped.
     pod: Arc<Object>,
     gone: bool,
     stage: Stage,
     since: Instant,
-    /// Those that it wants or has.
+    /// The PVs that the pod needs or has mounted.
     volumes: Vec<Arc<Object>>,
     mounted: bool,
     exit_code: i32,
@@ -54,7 +56,7 @@ impl PodWorker {
             since: Instant::now(),
             volumes: Vec::new(),
             mounted: false,
-            // What the kubelet says of a container that it cannot find.
+            // The exit code that the kubelet reports for a container that it cannot find.
             exit_code: 137,
             backoff: Backoff::up_to(Duration::from_secs(122)),
         }
@@ -68,12 +70,12 @@ impl PodWorker {
         self.gone && self.stage == Stage::Unmounted
     }
 
-    /// The names of the volumes that it sees.
+    /// Returns the names of the PVs that are mounted into the pod.
     pub(super) fn published(&self) -> impl Iterator<Item = String> {
         self.volumes.iter().filter(|_| self.mounted).map(|volume| volume.name().to_owned())
     }
 
-    /// Its part of `volumesInUse`.
+    /// Returns this pod's entries in the node's `volumesInUse`.
     pub(super) fn in_use(&self) -> impl Iterator<Item = String> {
         self.attachable().map(|volume| volume.unique_name())
     }
@@ -85,7 +87,8 @@ impl PodWorker {
         })
     }
 
-    /// Takes the next step, if one is due. `published` is what the pods of the node see.
+    /// Advances the pod by one step, if one is due. `published` lists the PVs mounted into any pod
+    /// on the node.
     pub(super) async fn sync(&mut self, published: &[String]) -> kube::Result<()> {
         match self.player.cache.get(&self.pod.key).filter(|pod| pod.uid == self.pod.uid) {
             Some(pod) => self.pod = pod,
@@ -155,7 +158,7 @@ impl PodWorker {
         self.pod.spec["volumes"].items().filter_map(|volume| volume.get("persistentVolumeClaim"))
     }
 
-    /// The claim that a pod's volume names, and its volume.
+    /// Returns the PVC that a pod volume references and the PV that it is bound to.
     fn bound(&self, source: &Value) -> Result<(Arc<Object>, Arc<Object>)> {
         let (namespace, name) = (&self.pod.key.namespace, source["claimName"].text());
         let fault = |why| {
@@ -184,7 +187,8 @@ impl PodWorker {
         Ok(self.mounted)
     }
 
-    /// For an attachment a kubelet waits without a word.
+    /// Returns whether all volumes can be mounted. Like the real kubelet, it waits for an
+    /// attachment without recording an event.
     fn mountable(&mut self, published: &[String]) -> Result<bool> {
         self.volumes = self.claims().map(|source| Ok(self.bound(source)?.1)).collect::<Result<_>>()?;
         let Some(node) = self.player.cache.get(&Kind::Node.named(self.machine.name())) else {
@@ -240,7 +244,8 @@ impl PodWorker {
         self.player.fault(Call::Mount, volume, self.machine.name())
     }
 
-    /// A failure goes only into a real kubelet's log.
+    /// Unmounts the volumes and returns whether that succeeded. No event is recorded, because the
+    /// real kubelet only logs a failure.
     fn unmount(&mut self) -> bool {
         let fails =
             |volume: &Arc<Object>| self.player.fault(Call::Unmount, volume, self.machine.name()).is_err();
@@ -272,12 +277,13 @@ impl PodWorker {
         Ok(())
     }
 
-    /// Writes the status where the API server has another, also one of the node controller's.
+    /// Writes the pod status if it differs from the one in the API server, even if the node
+    /// lifecycle controller set that.
     async fn report(&self) -> kube::Result<()> {
         let (pod, code) = (&self.pod, self.exit_code);
         let (phase, ready) = match self.stage {
             Stage::Running | Stage::Stopping => ("Running", true),
-            // After a reboot.
+            // The node has rebooted.
             Stage::Waiting | Stage::Starting if pod.status["phase"] == "Running" => ("Running", false),
             Stage::Waiting | Stage::Starting => ("Pending", false),
             Stage::Stopped | Stage::Unmounted => (if code == 0 { "Succeeded" } else { "Failed" }, false),
@@ -307,12 +313,12 @@ impl PodWorker {
             ],
             "containerStatuses": pod.spec["containers"].items().map(container).collect::<Value>(),
         });
-        // With the uid, a successor of the same name is not written to.
+        // Including the UID prevents a write to a replacement pod with the same name.
         self.player.api.patch_status(&pod.key, json!({"metadata": {"uid": pod.uid}, "status": status})).await
     }
 }
 
-/// Whether a node's labels meet a volume's node affinity.
+/// Returns whether the node's labels satisfy the PV's node affinity.
 fn reaches(volume: &Object, node: &Object) -> bool {
     let holds = |wanted: &Value| {
         let found = node.label(wanted["key"].text());

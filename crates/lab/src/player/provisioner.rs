@@ -1,6 +1,6 @@
-//! The external-provisioner (`pkg/controller`), and the driver's answers to it.
+//! A fake external-provisioner (`pkg/controller`), including the driver's responses.
 //!
-//! Left out: snapshots as sources; the finalizer on the source of a clone.
+//! Not implemented: snapshots as a data source, and the finalizer on the source of a clone.
 
 use super::{Call, Job, Player, has_mode, rpc, size};
 use crate::api::{Json, Kind, unless};
@@ -58,13 +58,14 @@ fn source(driver: &Driver) -> String {
     format!("{}_csi-controller-0_lab", driver.name)
 }
 
-/// The first value in a volume's node affinity.
+/// Returns the first value in a PV's node affinity.
 fn place_of(volume: &Object) -> Option<&str> {
     volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0]["values"][0]
         .as_str()
 }
 
-/// The values of a label on the nodes that have a driver, or on one of them.
+/// Returns the values of the label `key` on the nodes that have the driver, or on `only_node` if it
+/// is given.
 fn places(player: &Player, driver: &Driver, key: &str, only: Option<&str>) -> BTreeSet<String> {
     let nodes = player.cache.all(Kind::Node).filter(|node| only.is_none_or(|only| only == node.name()));
     let nodes =
@@ -101,7 +102,7 @@ impl Request {
         if claim.annotation(SELECTED_NODE).is_some()
             && (self.lost_node().is_some() || told.contains("code = ResourceExhausted"))
         {
-            // The scheduler chooses again, and this try is over.
+            // End this attempt and let the scheduler select a node again.
             return Ok(player
                 .api
                 .patch(&claim.key, json!({"metadata": {"annotations": {SELECTED_NODE: null}}}))
@@ -159,7 +160,7 @@ impl Request {
         }))
     }
 
-    /// The volume that is to be cloned.
+    /// Returns the PV to clone, if the PVC has a data source.
     fn original(&self) -> Result<Option<Arc<Object>>> {
         let Request { player, driver, claim, .. } = self;
         let Some(name) = claim.spec["dataSource"]["name"].as_str() else { return Ok(None) };
@@ -190,7 +191,8 @@ impl Request {
         Ok(Some(volume))
     }
 
-    /// Where the disk is made; a clone can only be made `beside` its original.
+    /// Chooses the node affinity of the new volume. A clone can only be provisioned in
+    /// `source_topology`, the location of its source.
     fn affinity(&self, beside: Option<&str>) -> Result<Value> {
         let Request { player, driver, class, claim } = self;
         let Some(key) = driver.topology.as_deref() else { return Ok(Value::Null) };
@@ -217,7 +219,8 @@ impl Request {
     }
 }
 
-/// FNV-1 of the name, or of the StatefulSet in it plus the ordinal: `getPVCNameHashAndIndexOffset`.
+/// Returns the FNV-1 hash of the PVC name or, for a StatefulSet's PVC, the hash of the StatefulSet
+/// name plus the ordinal, as `getPVCNameHashAndIndexOffset` does.
 fn spread(claim: &str) -> u32 {
     let mut parts = claim.rsplit('-');
     let numbered = parts.next().and_then(|last| last.parse().ok()).zip(parts.next());

@@ -1,4 +1,4 @@
-//! The external-resizer (`pkg/controller`), and the driver's answers to it.
+//! A fake external-resizer (`pkg/controller`), including the driver's responses.
 
 use super::{Call, Job, Player, rpc, size};
 use crate::api::{Json, Kind, now};
@@ -19,7 +19,8 @@ pub(super) fn jobs(player: &Arc<Player>) -> Vec<Job> {
             differs.then(|| player.cache.get(&Kind::Volume.named(claim.spec["volumeName"].text())))??;
         let driver = player.driver(&volume.spec["csi"]["driver"])?;
         let due = driver.expand != Expand::Never && size(&volume.spec["capacity"]) < size(wanted);
-        // What was refused while in use is asked anew when that ends.
+        // The key includes the attachment count, so an expansion that was rejected while the volume
+        // was in use is retried right after the detach.
         let name = format!("resize {} {wanted} {}", claim.uid, player.holders(volume.name()).len());
         due.then(|| (name, resize(player.clone(), driver, claim, volume).boxed()))
     };
@@ -77,7 +78,7 @@ async fn expand(player: &Player, driver: &Driver, volume: &Object, wanted: &Valu
     Ok(())
 }
 
-/// The patch that ends a claim's growth.
+/// Returns the status patch that completes the expansion of a PVC.
 pub(super) fn finished(capacity: &Value) -> Value {
     json!({"status": {"capacity": capacity, "conditions": null, "allocatedResourceStatuses": null}})
 }

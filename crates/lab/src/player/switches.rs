@@ -1,23 +1,25 @@
-//! What can be made to go wrong. Each switch is an annotation, so `kubectl` is all that one needs.
+//! Fault injection. Every fault is controlled by an annotation, so it can be set with `kubectl`
+//! alone.
 
 use super::{Player, rpc};
 use crate::api::{Json, Kind};
 use crate::cache::Object;
 use anyhow::Result;
 
-/// On a pod: its containers end with this code.
+/// A pod annotation that makes the pod's containers exit with the given code.
 pub(crate) const EXIT_CODE: &str = "lab/exit-code";
-/// On a node: see [`Power`].
+/// A node annotation that sets the machine's [`Power`] state.
 pub(super) const POWER: &str = "lab/power";
 
-/// How a machine is. By hand: `kubectl annotate --overwrite node node-a lab/power=off`.
+/// The power state of a machine. To set it manually:
+/// `kubectl annotate --overwrite node node-a lab/power=off`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Power {
-    /// `on`: its kubelet answers; after `off`, when it has booted for 10 s.
+    /// `on`: the kubelet is running. After `off`, the machine first takes 10 seconds to boot.
     On,
-    /// `off`: its processes and mounts are gone, and nobody is told.
+    /// `off`: all processes and mounts are gone, and the API server is not notified.
     Off,
-    /// `disconnected`: all runs on, but does not reach the API server.
+    /// `disconnected`: everything keeps running but cannot reach the API server.
     Disconnected,
 }
 
@@ -32,8 +34,8 @@ impl Power {
     }
 }
 
-/// A call to the driver. It fails while its annotation is on the claim, the volume, the node or the
-/// namespace: `kubectl annotate pvc data lab/fail-attach='Unavailable: the array is restarting'`.
+/// A CSI call. It fails while its annotation is set on the PVC, PV, node or namespace: `kubectl
+/// annotate pvc data lab/fail-attach='Unavailable: the array is restarting'`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Call {
     /// `CreateVolume`
@@ -55,7 +57,7 @@ pub enum Call {
 }
 
 impl Call {
-    /// The annotation that makes it fail, such as `lab/fail-attach`.
+    /// Returns the annotation that makes this call fail, such as `lab/fail-attach`.
     #[must_use]
     pub fn annotation(self) -> String {
         format!("lab/fail-{self:?}").to_lowercase()
@@ -63,7 +65,7 @@ impl Call {
 }
 
 impl Player {
-    /// The answer that somebody has ordered for a call about a claim or a volume.
+    /// Returns the error that an annotation injects into `call` for this PVC or PV, if any.
     pub(super) fn fault(&self, call: Call, about: &Object, node: &str) -> Result<()> {
         let reference = &about.spec["claimRef"];
         let namespace = reference["namespace"].as_str().unwrap_or(&about.key.namespace);
@@ -75,7 +77,7 @@ impl Player {
     }
 }
 
-/// `Code: description`, or a description alone.
+/// Parses `Code: description`, or a bare description, which gets the code `Internal`.
 fn answer(ordered: &str) -> anyhow::Error {
     let is_code = |word: &str| word.starts_with(char::is_uppercase) && word.chars().all(char::is_alphabetic);
     let coded = ordered.split_once(": ").filter(|(code, _)| is_code(code));

@@ -1,4 +1,5 @@
-//! A recording against the model, which makes the same moves at the recorded moments, at all paces.
+//! Compares a recording with the model, which replays the same actions at the recorded times with
+//! early, typical and late timing.
 
 use super::observe;
 use super::recording::{ABSENT, Recording, Trace, field};
@@ -10,59 +11,60 @@ use tsunagu_model::cluster::World;
 use tsunagu_model::time::Millis;
 use tsunagu_model::{Model, Timeline};
 
-/// Requests, watches and queues take no time in the model. So many milliseconds are allowed for them.
+/// The time allowed for requests, watches and work queues, which are instantaneous in the model.
 const SLACK: u64 = 3000;
-/// The fields whose changes are timed.
+/// The fields for which the time of each change is compared.
 const TIMED: [&str; 5] = ["status", "phase", "unreachable", "attachments", "condition"];
 
-/// What came of holding the model against a recording.
+/// The result of comparing a recording with the model.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Comparison {
-    /// How many outcomes and facts were compared: after each wait, all that an API server shows and
-    /// on which the model's paces agree.
+    /// The number of outcomes and facts compared. After each wait, this covers every fact that is
+    /// visible through the API server and on which all timings of the model agree.
     pub facts: usize,
-    /// Those that differ. One that stays so over several steps is told at the first.
+    /// The facts that differ. A discrepancy that lasts for several steps is reported at the first.
     pub departures: Vec<Departure>,
-    /// What came about in both, and when.
+    /// The changes that occurred in both the model and the cluster, with their times.
     pub times: Vec<Timed>,
 }
 
-/// Where the cluster was not as the model says.
+/// A difference between the cluster and the model.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Departure {
-    /// After which step, from 1; 0 is `given`.
+    /// The 1-based step after which it was observed; 0 is `given`.
     pub step: usize,
-    /// As in stories: `pods.web-0.status`, or `outcome`.
+    /// The path in story syntax, such as `pods.web-0.status`, or `outcome`.
     pub path: String,
-    /// What the model says.
+    /// The value in the model.
     pub model: String,
-    /// What the cluster showed.
+    /// The value observed in the cluster.
     pub cluster: String,
 }
 
-/// When a fact came about, in milliseconds since the move before it.
+/// When a fact changed, in milliseconds since the preceding action.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Timed {
-    /// In which step, from 1.
+    /// The 1-based step in which it changed.
     pub step: usize,
-    /// As in stories.
+    /// The path in story syntax.
     pub path: String,
-    /// What it became.
+    /// The new value.
     pub value: String,
-    /// In the model, at the earliest and at the latest.
+    /// The earliest and the latest time in the model.
     pub model: [u64; 2],
-    /// In the cluster.
+    /// The time in the cluster.
     pub cluster: u64,
 }
 
 impl Timed {
-    /// Whether the cluster was within the model's range, give or take three seconds.
+    /// Returns whether the cluster's time is within the model's range, with a tolerance of three
+    /// seconds.
     #[must_use]
     pub fn holds(&self) -> bool {
         (self.model[0].saturating_sub(SLACK)..=self.model[1] + SLACK).contains(&self.cluster)
     }
 
-    /// The model's range and the cluster's time, in whole seconds.
+    /// Formats the model's range and the cluster's time in whole seconds.
     #[must_use]
     pub fn told(&self) -> [String; 2] {
         let [from, to, seen] = [self.model[0], self.model[1], self.cluster].map(|time| (time + 500) / 1000);
@@ -71,7 +73,7 @@ impl Timed {
 }
 
 impl Comparison {
-    /// The departures in what happened, and then those in when.
+    /// Returns the discrepancies in values, followed by those in timing.
     pub fn all_departures(&self) -> impl Iterator<Item = Departure> {
         let untimely = self.times.iter().filter(|timed| !timed.holds()).map(|timed| {
             let [model, cluster] = timed.told().map(|time| format!("{} after {time}", timed.value));
@@ -95,17 +97,18 @@ impl Comparison {
 }
 
 impl Script {
-    /// Holds the present model against what a cluster did.
+    /// Compares the current model with a recording.
     ///
     /// # Errors
-    /// When the recording is of a story with another number of steps.
+    /// If the recording has a different number of steps than the story.
     pub fn compare(&self, recording: &Recording) -> Result<Comparison> {
         let (steps, real) = (self.timelines[0].past(), &recording.facts);
         ensure!(steps.len() == recording.steps.len(), "{} has changed since it was recorded", self.file);
         let models: Vec<Trace> = self.timelines.iter().map(|timeline| replay(timeline, recording)).collect();
         let paths: BTreeSet<&String> = models[0].0.keys().chain(real.0.keys()).collect();
         let mut comparison = Comparison::default();
-        // When the last move was made, when the present wait began, and what has been timed.
+        // The time of the last action, the start of the current wait, and the changes that are
+        // already timed.
         let (mut moved, mut began, mut timed) = (0, 0, BTreeSet::new());
         for (at, (step, &(end, ref outcome))) in steps.iter().zip(&recording.steps).enumerate() {
             let number = (at + 1).saturating_sub(self.given);
@@ -117,7 +120,7 @@ impl Script {
             for &path in &paths {
                 let (value, (since, seen)) = (models[0].before(path, end).1, real.before(path, end));
                 let agreed = models.iter().all(|model| model.before(path, end).1 == value);
-                // Of a thing that one side has not, that alone is told.
+                // If an object is missing on one side, report only that and not each of its fields.
                 let main = main_path(path);
                 let there = [&models[0], real].iter().all(|trace| trace.before(&main, end).1 != ABSENT);
                 let ever = [&models[0], real].iter().any(|trace| trace.changes(path).any(|(at, _)| at < end));
@@ -131,7 +134,7 @@ impl Script {
                 let model = [times().min(), times().max()].map(Option::unwrap_or_default);
                 let came =
                     seen == value && since.min(model[0]) >= moved && models[0].before(path, moved).1 != value;
-                // A new volume has no attachments: that is no detach.
+                // A new volume has no attachments; do not count that as a detach.
                 let empty = value == "[]" && models[0].before(path, moved).1 == ABSENT;
                 if came && !empty && TIMED.contains(&field(path)) && since > 0 && timed.insert((path, since))
                 {
@@ -151,19 +154,21 @@ impl Script {
     }
 }
 
-/// The path that a thing has as long as it is there.
+/// Returns the path of the field that is always present while the object exists.
 fn main_path(path: &str) -> String {
     let thing = path.rsplit_once('.').map_or(path, |(thing, _)| thing);
     format!("{thing}.{}", observe::fields(path).first().unwrap_or(&""))
 }
 
-/// Whether a value was there about a moment: no cluster keeps to a wait of 100 ms.
+/// Returns whether `path` had `value` close to `instant`. A real cluster cannot match a wait as
+/// short as 100 ms.
 fn near(real: &Trace, path: &str, moment: u64, value: &str) -> bool {
     real.before(path, moment.saturating_sub(SLACK)).1 == value
         || real.changes(path).any(|(at, seen)| seen == value && at.abs_diff(moment) <= SLACK)
 }
 
-/// Moves that follow each other are made at one moment, as in the story: when the last was answered.
+/// Replays the story in the model at the recorded times. As in the story, consecutive actions
+/// happen at one instant: when the last of them completed.
 fn replay(timeline: &Timeline<World>, recording: &Recording) -> Trace {
     let (mut world, mut trace) = (timeline.start().clone(), Trace::default());
     let steps: Vec<_> =

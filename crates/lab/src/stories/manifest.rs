@@ -1,4 +1,4 @@
-//! What a story writes, as manifests. A null is a field that is left out.
+//! Converts the objects of a story to manifests. A null value stands for an omitted field.
 
 use super::names::{Names, WORKLOAD};
 use crate::api::Kind;
@@ -88,13 +88,15 @@ fn pod_spec(names: &Names, pod: &PodSpec, restart: &str) -> Value {
     let tolerations = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"].map(
         |key| json!({"key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": seconds}),
     );
-    // The scheduler draws lots among equal nodes, and a story goes on from the first. So each is liked
-    // a little less than the one before, by less than one pod's room counts.
+    // The scheduler breaks ties at random, but a story assumes the first node. So each node is
+    // preferred slightly less than the one before, by less than one pod's requests affect the
+    // score.
     let liked = (1..=100)
         .rev()
         .zip(&names.nodes)
         .map(|(weight, node)| json!({"weight": weight, "preference": is_node(node)}));
-    // Asked for by name, the nodes of other stories are not even filtered, and so are in no count.
+    // Selecting nodes by name excludes those of other stories before filtering, so they do not
+    // appear in the scheduler's counts.
     let own: Value = names.nodes.iter().chain([&names.real("none")]).map(|node| is_node(node)).collect();
     let apart =
         json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {WORKLOAD: pod.name.as_str()}}}]);
@@ -106,7 +108,7 @@ fn pod_spec(names: &Names, pod: &PodSpec, restart: &str) -> Value {
         "nodeName": pod.node_name.as_ref().map(|node| names.real(node)),
         "nodeSelector": labels(&pod.selector),
         "priorityClassName": priority_class(pod),
-        // The usual ones are the API server's to add.
+        // The API server adds the default tolerations.
         "tolerations": (pod.tolerates != Tolerates::default()).then_some(tolerations),
         "affinity": {
             "nodeAffinity": {
@@ -143,7 +145,7 @@ pub(super) fn strategy(kind: WorkloadKind) -> Value {
     }
 }
 
-/// The part of a workload's `spec` that a rollout changes.
+/// Returns the part of a workload's `spec` that a rollout changes.
 pub(super) fn revision(revision: u32) -> Value {
     json!({"template": {"spec": {"containers": [{"name": "app", "image": format!("app:{revision}")}]}}})
 }

@@ -1,4 +1,4 @@
-//! The model's commands as requests to the API server and switches of the lab.
+//! Translates model commands into API requests and lab operations.
 
 use super::manifest;
 use super::names::Names;
@@ -10,7 +10,7 @@ use kube::api::DeleteParams;
 use serde_json::{Value, json};
 use tsunagu_model::cluster::{ClaimSpec, Command, NodeSpec, WorkloadKind, WorkloadSpec, World};
 
-/// What a command is on a cluster.
+/// The equivalent of a model command on a real cluster.
 pub(super) enum Move {
     Create(Key, Value),
     Patch(Key, Value),
@@ -23,7 +23,8 @@ pub(super) enum Move {
 }
 
 impl Move {
-    /// `None` of what no control plane hears of, and of what names a thing that never was. `world` is the model after it.
+    /// Translates `command`; `world` is the model state after it. Returns `None` if the command
+    /// does not involve the control plane or refers to an object that never existed.
     pub(super) fn of(command: &Command, world: &World, names: &Names, cache: &Cache) -> Option<Move> {
         let of_claim = |spec: &ClaimSpec| names.local(Kind::Claim, &spec.namespace, &spec.name);
         let of_workload = |spec: &WorkloadSpec| {

@@ -1,4 +1,5 @@
-//! What a story calls things, and what they are called in a cluster that it shares.
+//! Maps between the names in a story and the names in the cluster that it shares with other
+//! stories.
 
 use super::script::Script;
 use crate::api::{Json, Key, Kind};
@@ -8,21 +9,22 @@ use std::fmt::Display;
 use tsunagu_model::cluster::What;
 use tsunagu_model::place::Name;
 
-/// The label that says whose a pod is.
+/// The label that identifies a pod's workload.
 pub(super) const WORKLOAD: &str = "app";
 
 pub(super) struct Names {
-    /// Before the name of everything without a namespace, and of namespaces.
+    /// The prefix of the names of namespaces and all other cluster-scoped objects.
     prefix: String,
-    /// All that the story will ever have, in its order, as the cluster calls them.
+    /// The cluster names of all nodes that the story ever has, in story order.
     pub(super) nodes: Vec<String>,
-    /// The volumes that the model provisions and the cluster has not yet, each after its claim.
+    /// The PVs that the model provisions but the cluster has not provisioned yet, each with the key
+    /// of its PVC.
     foreseen: Vec<(Key, String)>,
-    /// Of what got its name from the cluster, the story's.
+    /// The story names of the objects whose names the cluster generated.
     generated: BTreeMap<Key, String>,
-    /// The volumes by their unique names, which a silent node lists after they are gone.
+    /// The PVs by unique volume name, which an unreachable node still lists after the PV is gone.
     disks: BTreeMap<String, Key>,
-    /// How many pods each Deployment has made.
+    /// The number of pods that each Deployment has created.
     made: BTreeMap<Key, usize>,
 }
 
@@ -53,7 +55,7 @@ impl Names {
         format!("{}{name}", self.prefix)
     }
 
-    /// `None` of what is another story's.
+    /// Removes this story's prefix. Returns `None` if the name belongs to another story.
     pub(super) fn own<'n>(&self, real: &'n str) -> Option<&'n str> {
         real.strip_prefix(&self.prefix)
     }
@@ -73,7 +75,7 @@ impl Names {
             .map(|(key, _)| key.clone())
     }
 
-    /// What the story calls an object.
+    /// Returns the name of an object in the story.
     pub(super) fn of<'n>(&'n self, key: &'n Key) -> &'n str {
         let written = || self.own(&key.name).filter(|_| key.namespace.is_empty());
         self.generated.get(key).map(String::as_str).or_else(written).unwrap_or(&key.name)
@@ -83,7 +85,7 @@ impl Names {
         self.disks.get(unique).map_or(unique, |key| self.of(key))
     }
 
-    /// Numbers a Deployment's pod or a provisioned volume when it is first met.
+    /// Assigns a story name to a Deployment's pod or a provisioned PV when it is first observed.
     pub(super) fn meet(&mut self, object: &Object) {
         let key = &object.key;
         let replica = object.label(WORKLOAD).filter(|_| object.label("pod-template-hash").is_some());

@@ -1,4 +1,4 @@
-//! What the API server shows of a story, as the facts of `docs/story-format.md`.
+//! Converts a story's objects in the API server to the facts of `docs/story-format.md`.
 
 use super::names::{Names, WORKLOAD};
 use super::recording::Facts;
@@ -12,7 +12,8 @@ use tsunagu_model::cluster::Rule;
 
 pub(super) const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 
-/// The fields that can be seen of the kind of thing with which a path begins. The first is never absent.
+/// Returns the observable fields of the kind that `path` starts with. The first field is always
+/// present.
 pub(super) fn fields(path: &str) -> &'static [&'static str] {
     match path.split('.').next() {
         Some("nodes") => &["ready", "unreachable", "outOfService", "volumesInUse", "volumesAttached"],
@@ -26,7 +27,7 @@ pub(super) fn fields(path: &str) -> &'static [&'static str] {
     }
 }
 
-/// Parts of the scheduler's messages; the first that fits counts.
+/// Substrings of scheduler messages and the corresponding rules. The first match wins.
 const REASONS: [(&str, Rule); 16] = [
     ("untolerated taint", Rule::NodeUnavailable),
     ("were unschedulable", Rule::NodeUnavailable),
@@ -72,7 +73,7 @@ pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
         };
         for (field, value) in fields(kind).iter().zip(values) {
             let path = format!("{kind}.{}.{field}", sight.names.of(&object.key));
-            // Of two with one name the later is told, also in what it lacks.
+            // If two objects have the same name, the later one wins, even for fields that it lacks.
             if value.is_empty() {
                 facts.remove(&path)
             } else {
@@ -83,7 +84,8 @@ pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
     facts
 }
 
-/// Gives the values of an object in the order of [`fields`]; an empty one is absent.
+/// Extracts the values of an object in the order of [`fields`]. An empty string means that the
+/// field is absent.
 struct Sight<'s> {
     cache: &'s Cache,
     names: &'s Names,
@@ -116,7 +118,7 @@ impl Sight<'_> {
         let status = match pod.status["phase"].text() {
             _ if pod.terminating() => "Terminating",
             "Pending" if !node.is_empty() => "ContainerCreating",
-            // As kubectl has it after a reboot, which leaves the phase as it was.
+            // This is what kubectl shows after a reboot, which does not change the phase.
             "Running" if pod.status["containerStatuses"][0]["state"]["waiting"].is_object() => {
                 "ContainerCreating"
             }
@@ -185,10 +187,10 @@ fn list(members: impl Iterator<Item = String>) -> String {
     format!("[{}]", members.join(", "))
 }
 
-/// How many of the story's nodes each rule excludes. A reason that is not known stays as it is worded.
+/// Summarizes how many of the story's nodes each rule excludes. Unknown reasons are kept verbatim.
 fn unschedulable(message: &str, nodes: usize) -> String {
     let reasons = message.split_once("nodes are available: ").and_then(|(_, rest)| rest.split(". ").next());
-    // The nodes of other stories, and room for the second time.
+    // Skip the nodes of other stories, and insufficient memory, which duplicates insufficient CPU.
     let counts =
         |reason: &&str| !reason.contains("satisfy plugin(s)") && !reason.contains("Insufficient memory");
     let mut excluded: BTreeMap<&str, usize> = BTreeMap::new();

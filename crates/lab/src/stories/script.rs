@@ -1,4 +1,4 @@
-//! A story made ready for a cluster on which time cannot be skipped.
+//! A story prepared for a real cluster, where time cannot be skipped.
 
 use super::observe;
 use super::recording::{Trace, field};
@@ -11,49 +11,52 @@ use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, cluster};
 use tsunagu_words::Lang;
 
-/// How long a cluster at rest is watched: longer than the rounds of the volume binder (15 s) and the
-/// pod garbage collector (20 s).
+/// How long a settled cluster is observed: longer than the sync periods of the volume binder (15 s)
+/// and the pod garbage collector (20 s).
 pub(super) const QUIET: Millis = Millis::secs(22);
-/// The same while a node is silent: longer than the wait before a forced detach (6 min).
+/// How long a settled cluster is observed while a node is unreachable: longer than the force detach
+/// timeout (6 min).
 pub(super) const QUIET_IN_TROUBLE: Millis = Millis::secs(390);
-/// No timer of the model is longer.
+/// An upper bound on the timers of the model.
 const LOOK_AHEAD: Millis = Millis::minutes(10);
 
-/// A story that the lab can play.
+/// A story that the lab can run.
 pub struct Script {
-    /// The story's file, as it was called.
+    /// The path of the story file, as given.
     pub file: String,
-    /// At the usual, the earliest and the latest pace.
+    /// The timelines with typical, early and late timing.
     pub(super) timelines: Vec<Timeline<World>>,
-    /// How many of the steps `given` stands for.
+    /// The number of steps that `given` expands to.
     pub(super) given: usize,
-    /// Of each step, how long it is watched at least.
+    /// The minimum time for which each step is observed.
     pub(super) waits: Vec<Millis>,
     pub(super) needs: Needs,
     pub(super) flags: Flags,
 }
 
-/// What a story cannot share with others on its control plane.
+/// The isolation that a story needs from the other stories on its control plane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Needs {
-    /// Names of its own are enough.
+    /// Unique names are sufficient.
     Names,
-    /// The default class, and claims and volumes without a class: no name keeps those apart.
+    /// It uses the default StorageClass, or PVCs or PVs without a StorageClass, which names cannot
+    /// isolate.
     Classless,
-    /// It acts on the control plane itself, or on all nodes.
+    /// It acts on the control plane itself or on all nodes.
     All,
 }
 
-/// Why a story is not played.
+/// The reason why a story cannot run in the lab.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unplayable(String);
 
 impl Script {
-    /// Plans the waits: as the story says while anything is under way at any pace, and cut short
-    /// once the model is at rest.
+    /// Plans the waits. Each lasts as long as the story specifies while anything is in progress
+    /// under any timing, and is cut short once the model has settled.
     ///
     /// # Errors
-    /// When the lab has not what the story needs, or it would take more than `longest`.
+    /// If the lab lacks a feature that the story needs, or the story would take longer than
+    /// `max_duration`.
     pub fn of(story: &Story, longest: Duration) -> Result<Script, Unplayable> {
         let report = story.run(Lang::En).map_err(|bad| Unplayable(bad.to_string()))?;
         let paces = [Pace::Usual, Pace::Earliest, Pace::Latest].into_iter();
@@ -61,10 +64,10 @@ impl Script {
         let timelines = timelines.ok_or_else(|| {
             Unplayable(match story.model.name {
                 "volume" => {
-                    "in the model `volume` a person makes the moves that a cluster leaves to its controllers"
+                    "in the `volume` model, the user performs the steps that controllers perform in a cluster"
                         .to_owned()
                 }
-                other => format!("the lab has not the parts of the model `{other}`"),
+                other => format!("the lab does not have the components of the `{other}` model"),
             })
         })?;
         let (start, end) = (timelines[0].start(), timelines[0].now());
@@ -92,19 +95,19 @@ impl Script {
             (_, true) => Needs::Classless,
             _ => Needs::Names,
         };
-        // That an event expires is seen only by waiting for it.
+        // The expiry of an event can only be observed by waiting for it.
         let in_full = report.checks().any(|check| field(&check.path) == "multiAttachShown");
         let waits = waits(&timelines, in_full);
         let script =
             Script { file: story.file.clone(), given: report.setup.len(), timelines, waits, needs, flags };
         if script.length() > longest {
             let [takes, limit] = [script.length(), longest].map(|time| time.as_secs().div_ceil(60));
-            return Err(Unplayable(format!("it takes {takes} min, and the limit is {limit}")));
+            return Err(Unplayable(format!("it takes {takes} min, which exceeds the limit of {limit} min")));
         }
         Ok(script)
     }
 
-    /// How long it takes at least.
+    /// Returns the minimum time that the script takes.
     #[must_use]
     pub fn length(&self) -> Duration {
         Duration::from_millis(self.waits.iter().map(|wait| wait.0).sum())
@@ -112,19 +115,19 @@ impl Script {
 }
 
 fn lacking(command: &Command) -> Option<&'static str> {
-    const SNAPSHOTS: &str = "snapshots have a controller of their own, which is no part of the control plane";
+    const SNAPSHOTS: &str = "snapshots need the snapshot controller, which is not part of the control plane";
     match command {
         Command::CreateSnapshot(_) => Some(SNAPSHOTS),
         Command::CreateClaim(claim) if matches!(claim.source, Some(Source::Snapshot(_))) => Some(SNAPSHOTS),
-        Command::MissEvent(_) => Some("a race inside the scheduler cannot be ordered"),
+        Command::MissEvent(_) => Some("a race inside the scheduler cannot be triggered on demand"),
         Command::LoseAnswer(..) | Command::FailCall(..) => {
-            Some("the player cannot spoil one call while it is under way")
+            Some("the fake driver cannot fail a single call that is in flight")
         }
         _ => None,
     }
 }
 
-/// The time that a command lets pass at most.
+/// Returns the maximum time that a command waits, or `None` if it is not a wait.
 pub(super) fn passes(command: &Command) -> Option<Millis> {
     match command {
         Command::Advance(length) | Command::Settle(length) => Some(*length),
@@ -146,7 +149,7 @@ fn waits(timelines: &[Timeline<World>], in_full: bool) -> Vec<Millis> {
     (0..timelines[0].past().len()).map(wait).collect()
 }
 
-/// How much of a wait shows anything.
+/// Returns how much of a wait of `length` is needed to observe every change.
 fn until_rest(world: &World, length: Millis) -> Millis {
     let (mut later, mut trace, start) = (world.clone(), Trace::default(), world.now());
     let rest = |trace: &Trace| Millis(trace.last_change()).max(start);
@@ -158,7 +161,7 @@ fn until_rest(world: &World, length: Millis) -> Millis {
     length.min(rest(&trace) - start + if trouble && waiting { QUIET_IN_TROUBLE } else { QUIET })
 }
 
-/// Lets the model's time pass, and notes what an API server would show on the way.
+/// Advances the model to `until` and records the facts that an API server would show along the way.
 pub(super) fn advance(world: &mut World, until: Millis, trace: &mut Trace) {
     let mut next = world.now();
     loop {

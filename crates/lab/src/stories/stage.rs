@@ -1,4 +1,5 @@
-//! One story on a cluster: its moves as requests and switches, its waits by the clock.
+//! Runs one story on a cluster: its actions as API requests and lab operations, and its waits in
+//! real time.
 
 use super::manifest;
 use super::moves::Move;
@@ -20,7 +21,7 @@ use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, Driver, HOSTNAME, Label, NodeSpec, Rule, World};
 use tsunagu_model::time::Millis;
 
-/// Parts of what the API server answers, and the rules that they are.
+/// Substrings of API server errors and the corresponding rules.
 const REFUSALS: [(&str, Rule); 8] = [
     ("already exists", Rule::NameTaken),
     ("updates to statefulset spec", Rule::TemplateFrozen),
@@ -32,7 +33,7 @@ const REFUSALS: [(&str, Rule); 8] = [
     ("spec.accessModes", Rule::InvalidModes),
 ];
 
-/// `number` tells it from the others on its control plane.
+/// Runs a script. `number` distinguishes it from the others on the same control plane.
 pub(super) fn play(lab: &Lab, number: usize, script: &Script) -> Result<Recording> {
     let stage = Stage {
         lab,
@@ -55,14 +56,14 @@ struct Stage<'s> {
     script: &'s Script,
     cache: Cache,
     names: Names,
-    /// The model after the present step: it says which thing a command means.
+    /// The model state after the current step, used to resolve the IDs in a command.
     world: World,
     start: Instant,
     recording: Recording,
 }
 
 impl Stage<'_> {
-    /// What is there before the first move.
+    /// Creates the objects that exist before the first action.
     async fn set(&self) -> Result<()> {
         let (player, end) = (self.lab.player(), self.script.timelines[0].now());
         let templates = end.workloads().map(|(_, workload)| &workload.template);
@@ -86,7 +87,7 @@ impl Stage<'_> {
         for made in classes.chain(volumes).chain(nodes).filter_map(|command| self.meaning(&command)) {
             self.make(made).await?;
         }
-        // Volumes become Available, and every controller hears of everything.
+        // Give the PVs time to become Available and the controllers time to sync their caches.
         sleep(Duration::from_secs(2)).await;
         Ok(())
     }
@@ -106,7 +107,7 @@ impl Stage<'_> {
             }
             self.recording.steps.push((self.now(), outcome));
         }
-        // What a last, short wait is about may take a moment more.
+        // The effect that a short final wait is meant to show may take a little longer.
         let end = Millis(self.now()) + Millis::secs(3);
         self.watch(end, end).await?;
         Ok(self.recording)
@@ -116,7 +117,8 @@ impl Stage<'_> {
         self.start.elapsed().as_millis() as u64
     }
 
-    /// Notes all changes until `least`, and on until the cluster too is at rest, or until `most`.
+    /// Records all changes until `earliest_end`, then continues until the cluster has settled or
+    /// `latest_end` is reached.
     async fn watch(&mut self, least: Millis, most: Millis) -> Result<()> {
         let mut foreseen = tsunagu_story::cluster::facts(&self.world);
         foreseen.retain(|path, _| matches!(field(path), "status" | "phase"));
@@ -125,27 +127,28 @@ impl Stage<'_> {
             if changed {
                 self.recording.facts.note(self.now(), observe::facts(&self.cache, &mut self.names));
             }
-            // A cluster that is not where the model is may only be late, and is given time to show it.
+            // A cluster that differs from the model may just be slow, so give it more time.
             let facts = &self.recording.facts;
             let there = foreseen.iter().all(|(path, value)| facts.before(path, u64::MAX).1 == value);
             let end = (facts.last_change() + if there { QUIET.0 } else { QUIET_IN_TROUBLE.0 })
                 .clamp(least.0, most.0);
             let Some(left) = end.checked_sub(self.now()).filter(|left| *left > 0) else {
-                // What was noted last belongs to this step.
+                // Make sure that the last recorded change falls within this step.
                 sleep(Duration::from_millis(1)).await;
                 return Ok(());
             };
             changed = timeout(Duration::from_millis(left), self.cache.tick()).await.unwrap_or(true);
             let mut plane = self.lab.plane();
             match plane.ended() {
-                // Who has lost the lead exits, and a kubelet starts it again.
+                // A component that loses its leader lease exits. Restart it, as a kubelet would.
                 Some(program) if self.script.flags.leader_elect => plane.start(program)?,
                 _ => plane.check()?,
             }
         }
     }
 
-    /// Makes a move; of a request, the API server's answer as a slug, or in its own words.
+    /// Executes an action. For an API request, returns the response as a rule slug, or verbatim if
+    /// no rule matches.
     async fn outcome(&self, made: Move) -> Result<Option<String>> {
         if matches!(made, Move::Switch(..) | Move::RestartControllers | Move::FreezeEtcd(_)) {
             return self.make(made).await.map(|()| None);
@@ -177,7 +180,8 @@ impl Stage<'_> {
 
     async fn make(&self, made: Move) -> Result<()> {
         let player = self.lab.player();
-        // Admission hears of a class a moment later; and of two defaults the newer counts, in whole seconds.
+        // Admission observes a StorageClass with a delay. Also, the newer of two default
+        // StorageClasses wins, and timestamps have a resolution of one second.
         let pause = match &made {
             Move::Create(key, _) | Move::Patch(key, _) if key.kind == Kind::Class => Duration::from_secs(1),
             _ => Duration::ZERO,
@@ -187,7 +191,8 @@ impl Stage<'_> {
             Move::Patch(key, patch) => player.api.patch(&key, patch).await?,
             Move::Delete(key, how) => {
                 player.api.delete(&key, &how).await?;
-                // As kubectl does: the name is taken until the garbage collector has freed the pods.
+                // Wait as kubectl does: the name stays taken until the garbage collector has
+                // orphaned the pods.
                 while how == DeleteParams::orphan() && self.cache.get(&key).is_some() {
                     sleep(Duration::from_millis(20)).await;
                 }
@@ -215,7 +220,8 @@ impl Stage<'_> {
         self.world.drivers().iter().map(real).collect()
     }
 
-    /// A region of its own gives the story zones of its own, by which the node controller counts and limits.
+    /// Returns the node spec with cluster names. A separate region gives the story its own zones,
+    /// which the node lifecycle controller uses for counting and rate limiting.
     fn machine(&self, mut spec: NodeSpec) -> Result<NodeSpec> {
         let region = Label::new("topology.kubernetes.io/region", &self.names.real("region"));
         spec.labels.splice(..0, [Label::new(HOSTNAME, spec.name.as_str()), region]);

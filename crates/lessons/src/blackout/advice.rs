@@ -1,4 +1,4 @@
-//! What to do about it, in the dark: each way out was tried on a copy.
+//! Recommends what to do during an outage. Each fix is first simulated on a copy of the state.
 
 use super::answer::{Answer, Risk};
 use super::layout::{Around, Layout, Part};
@@ -14,54 +14,57 @@ use tsunagu_model::time::Millis;
 /// A step of the runbook.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum Step {
-    /// Nothing can be written, and those with the votes come back: wait, and force nothing.
+    /// Quorum is lost, but the failed voting members will return. Wait, and do not force anything.
     #[strum(serialize = "wait-for-quorum")]
     WaitForQuorum,
-    /// Nothing can be written, and nobody comes back: make sure that the lost are off, then begin
-    /// anew from this member.
+    /// Quorum is permanently lost. Make sure that the failed members are shut down, then start a
+    /// new etcd cluster from a surviving member.
     #[strum(serialize = "restore-quorum")]
     RestoreQuorum {
-        /// Who has the data.
+        /// The surviving member to restore from.
         from: MemberId,
-        /// Whether it has every confirmed write for certain.
+        /// Whether the member is guaranteed to have every committed write.
         whole: bool,
     },
-    /// Every balancer is lost: lead users and kubelets to the API servers and pods another way.
+    /// All load balancers are down. Route users and kubelets to the API servers and pods some other
+    /// way.
     #[strum(serialize = "another-door")]
     AnotherDoor,
-    /// The node is off: once that is certain, taint it as out of service, and take that back later.
+    /// The node is shut down. Confirm this, add the out-of-service taint, and remove the taint
+    /// later.
     #[strum(serialize = "taint")]
     Taint {
-        /// Which.
+        /// The node to taint.
         node: NodeId,
-        /// Those that come back by it and not without.
+        /// The workloads that recover only with the taint.
         frees: Vec<WorkloadId>,
-        /// The sessions, by number, that can go on elsewhere then.
+        /// The indices of the sessions that can then resume on another node.
         sessions: Vec<usize>,
     },
-    /// The node runs on where nobody hears it: taint it not, force nothing of its pods away.
+    /// The node is unreachable but still running. Do not taint it or force delete its pods.
     #[strum(serialize = "leave-alone")]
     LeaveAlone(NodeId),
-    /// The disks are out of reach and whole: mend the store, attach nothing elsewhere.
+    /// The disks are unreachable but intact. Repair the storage backend, and do not attach them
+    /// elsewhere.
     #[strum(serialize = "mend-store")]
     MendStore {
-        /// Its place among the machines.
+        /// The index of the storage backend among the machines.
         machine: usize,
     },
-    /// Look into this volume before it is trusted.
+    /// Check the volume's filesystem before trusting its contents.
     #[strum(serialize = "check-files")]
     CheckFiles(VolumeId),
 }
 
 impl Step {
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub fn as_str(&self) -> &'static str {
         self.into()
     }
 }
 
-/// How long a way out is watched.
+/// How long to simulate after applying a fix.
 const WATCHED: Millis = Millis::hours(1);
 
 pub(super) fn steps(layout: &Layout, answer: &Answer) -> Vec<Step> {
@@ -85,7 +88,8 @@ pub(super) fn steps(layout: &Layout, answer: &Answer) -> Vec<Step> {
             }
             continue;
         }
-        // While the cluster itself still counts on its return, so does who waits for it.
+        // If the node will return and none of its pods has been evicted yet, keep waiting as the
+        // cluster does.
         let evicted = |(_, pod): (_, &cluster::Pod)| pod.on() == Some(id) && pod.deleted.is_some();
         if answer.question.lasts.is_some() && !dark.cluster.pods().any(evicted) {
             continue;
@@ -106,18 +110,20 @@ pub(super) fn steps(layout: &Layout, answer: &Answer) -> Vec<Step> {
     steps
 }
 
-/// From the first survivor; without one only a snapshot is left, which nobody here knows of.
+/// Returns the step that restores quorum from the first surviving member. Without a survivor only
+/// an etcd snapshot can help, and snapshots are not modeled.
 fn restore(world: &quorum::World) -> Option<Step> {
     let alive = world.reach().up.within(world.placement().voters());
     alive.least().map(|from| Step::RestoreQuorum { from, whole: world.have_all(alive) })
 }
 
-/// The works that have more pods at work an hour after the taint than an hour after nothing.
+/// Returns the workloads that have more working pods an hour after the taint than they would
+/// without it.
 fn freed(layout: &Layout, around: &Around, answer: &Answer, node: NodeId) -> Vec<WorkloadId> {
     let running = |command: Option<Command>| {
         let mut world = answer.dark.cluster.clone();
         for command in command.into_iter().chain([Command::Advance(WATCHED)]) {
-            // While nothing is written the taint is refused, and frees nobody.
+            // While the API is not writable, the taint is rejected and has no effect.
             let _ = world.apply(&command);
         }
         let count = |id: WorkloadId| {

@@ -1,4 +1,4 @@
-//! What the three models say, joined.
+//! Combines the results of the three models into one report.
 
 use super::advice::{self, Step};
 use super::layout::{Layout, Part, Work};
@@ -14,209 +14,210 @@ use tsunagu_model::quorum::{self, Domains};
 use tsunagu_model::sandbox;
 use tsunagu_model::time::{Millis, Pace};
 
-/// Everything about one question. Times count from the moment of the loss; what is no range is
-/// told as it usually goes.
+/// The result of simulating one outage. Times are relative to the start of the outage. Values that
+/// are not ranges use typical timing.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Answer {
-    /// What was asked.
+    /// The outage that was simulated.
     pub question: Question,
-    /// When everything can be written again.
+    /// When the API becomes writable again.
     pub writes: Back,
-    /// Whether each API server serves, in the order of its machines.
+    /// Whether each API server is serving, in machine order.
     pub controls: Vec<Since<bool>>,
-    /// Each balancer, in the order of its machines.
+    /// The result for each load balancer, in machine order.
     pub balancers: Vec<Balancer>,
-    /// Each work, in order.
+    /// The result for each workload, in layout order.
     pub apps: Vec<App>,
-    /// Each volume of theirs.
+    /// The result for each volume of the workloads.
     pub volumes: Vec<Volume>,
-    /// Each session.
+    /// The result for each session.
     pub sessions: Vec<Session>,
-    /// What to do about it, at the end of the dark.
+    /// The recommended actions as of the end of the outage.
     pub steps: Vec<Step>,
-    /// What happened, by time.
+    /// The events of all models, in chronological order.
     pub moments: Vec<Moment>,
-    /// The models with everything at work, just before the loss.
+    /// The healthy state just before the outage.
     pub before: Picture,
-    /// At the end of the dark.
+    /// The state at the end of the outage.
     pub dark: Picture,
-    /// And an hour after; or a day after the loss, when nothing returns.
+    /// The state an hour after the outage ends, or a day after it starts if it is permanent.
     pub end: Picture,
 }
 
-/// The same at the end of the dark and when all is over.
+/// A value sampled at the end of the outage and at the end of the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Since<T> {
-    /// Just before anything returns.
+    /// The value just before anything is restored.
     pub dark: T,
-    /// When all is over.
+    /// The value at the end of the simulation.
     pub end: T,
 }
 
-/// When something is as it was.
+/// When something returns to normal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Back {
-    /// It was so all the while.
+    /// It was never interrupted.
     Kept,
-    /// At the earliest, and at the latest.
+    /// It recovers between these earliest and latest times.
     Between(Millis, Millis),
-    /// At the earliest; when nothing is in its favour, never.
+    /// It recovers at this time at the earliest, but never with unfavorable timing.
     Perhaps(Millis),
-    /// Never by itself.
+    /// It will not recover without action.
     Never,
 }
 
-/// A balancer.
+/// The effect of an outage on a load balancer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Balancer {
-    /// Its place among the machines.
+    /// The index of the load balancer among the machines.
     pub machine: usize,
-    /// For each work, what its users got from when on.
+    /// The availability of each workload over time.
     pub served: Vec<Course<Served>>,
 }
 
-/// A work.
+/// The effect of an outage on a workload.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct App {
-    /// It, in the pictures' cluster.
+    /// The workload's ID in the cluster model of the checkpoints.
     pub workload: WorkloadId,
-    /// How many of its pods were at work, from when on.
+    /// The number of working pods over time.
     pub working: Course<u32>,
-    /// When one of them is at work again.
+    /// When at least one pod is working again.
     pub first: Back,
-    /// When all are.
+    /// When all pods are working again.
     pub full: Back,
-    /// When all are, and everybody who asks is served.
+    /// When all pods are working and all requests are served again.
     pub whole: Back,
-    /// Where they are.
+    /// The nodes on which the pods run.
     pub on: Since<Vec<NodeId>>,
-    /// Why it has not all of its pods.
+    /// Why the workload does not have all of its pods.
     pub why: Since<Vec<Link>>,
 }
 
-/// A volume.
+/// The effect of an outage on a volume.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Volume {
-    /// It, in the pictures' cluster.
+    /// The volume's ID in the cluster model of the checkpoints.
     pub volume: VolumeId,
-    /// The machine with its disk.
+    /// The index of the storage backend that holds the volume.
     pub store: Option<usize>,
-    /// The nodes at which the cluster has it.
+    /// The nodes to which the cluster considers the volume attached.
     pub attached: Since<Vec<NodeId>>,
-    /// What it risks.
+    /// The risk to the volume's data.
     pub risk: Since<Risk>,
 }
 
-/// What a volume risks.
+/// The risk to a volume's data, from least to most severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames)]
 pub enum Risk {
-    /// Nothing.
+    /// There is no risk.
     #[strum(serialize = "none")]
     None,
-    /// It is at a node that nobody hears: whoever takes it by force may cut a writer off.
+    /// The volume is attached to an unreachable node. A force detach may interrupt a writer.
     #[strum(serialize = "held")]
     Held,
-    /// Its store is lost: nobody reads or writes it.
+    /// The storage backend is down, so the volume cannot be read or written.
     #[strum(serialize = "store-down")]
     StoreDown,
-    /// It was taken from a writer: what was not written out is lost.
+    /// The volume was detached from a writer, and unflushed writes are lost.
     #[strum(serialize = "cut")]
     Cut,
-    /// Two wrote to it at once.
+    /// Two writers wrote to the volume at the same time.
     #[strum(serialize = "two-writers")]
     TwoWriters,
 }
 
 impl Risk {
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// A session.
+/// The effect of an outage on a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Session {
-    /// Its claim, in the pictures' sandboxes.
+    /// The session's claim in the sandbox model of the checkpoints.
     pub claim: sandbox::ClaimId,
-    /// Its volume there.
+    /// The session's volume in the same model.
     pub volume: sandbox::VolumeId,
-    /// Where it was when the lights went out.
+    /// The node on which the session ran when the outage started.
     pub node: Option<NodeId>,
-    /// How it stands.
+    /// The status of the session.
     pub standing: Since<Standing>,
 }
 
-/// One thing that happened, and when.
+/// An event and the time at which it occurred.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Moment {
-    /// After the loss.
+    /// The time since the start of the outage.
     pub at: Millis,
-    /// What.
+    /// The event.
     pub event: ModelEvent,
 }
 
-/// By which model.
+/// An event from one of the three models.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[allow(missing_docs, reason = "each holds that model's own event")]
+#[allow(missing_docs, reason = "each variant wraps the event type of the model that it names")]
 pub enum ModelEvent {
     Quorum(quorum::Event),
     Cluster(cluster::Event),
     Sandbox(sandbox::Event),
 }
 
-/// The three models at one moment.
+/// The state of the three models at one instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Picture {
-    /// After the loss.
+    /// The time since the start of the outage.
     pub at: Millis,
-    /// What is lost then.
+    /// The failure domains that are down at that time.
     pub failed: Domains,
-    /// Who votes and leads.
+    /// The state of etcd membership and leadership.
     pub quorum: quorum::World,
-    /// What runs where.
+    /// The state of the cluster.
     pub cluster: cluster::World,
-    /// The sessions.
+    /// The state of the sessions.
     pub sandbox: sandbox::World,
 }
 
 impl Back {
-    /// Whether it comes back by itself for certain, or was never away.
+    /// Returns `true` if it was never interrupted or is certain to recover without action.
     #[must_use]
     pub const fn comes(self) -> bool {
         matches!(self, Back::Kept | Back::Between(..))
     }
 }
 
-/// When something holds for good: at once, from a moment on, or never.
+/// Returns the time from which `holds` stays true until the end of the series, if there is one.
 fn since<T>(course: &Course<T>, holds: impl Fn(&T) -> bool) -> Option<Millis> {
     let from = course.iter().rposition(|(_, one)| !holds(one)).map_or(0, |at| at + 1);
     course.get(from).map(|(at, _)| *at)
 }
 
-/// When all pods of a work are at work for good.
+/// Returns the time from which all pods of a workload stay working.
 fn full(run: &Run, at: usize, work: &Work) -> Option<Millis> {
     since(&run.working[at], |&working| working >= work.replicas)
 }
 
-/// When everybody who asks is served for good, by whichever balancer serves best.
+/// Returns the time from which all requests are served, using the best load balancer at each
+/// instant.
 fn served(run: &Run, at: usize) -> Option<Millis> {
     let courses = || run.served.iter().map(|works| &works[at]);
     let mut times: Vec<Millis> = courses().flatten().map(|(from, _)| *from).collect();
     times.sort_unstable();
     let best = |from: Millis| courses().filter_map(|course| last(course, from)).min();
     let best: Course<Served> = times.into_iter().filter_map(|from| Some((from, best(from)?))).collect();
-    // Without a balancer nobody comes in by one.
+    // Without load balancers, there are no requests to fail.
     if best.is_empty() { Some(Millis::ZERO) } else { since(&best, |&served| served == Served::All) }
 }
 
-/// How it stood at a time.
+/// Returns the value of a time series at the given time.
 pub(super) fn last<T: Copy>(course: &Course<T>, at: Millis) -> Option<T> {
     course.iter().rfind(|(from, _)| *from <= at).map(|(_, one)| *one)
 }
 
-/// The same at all paces.
+/// Combines the recovery times of the runs with different timings.
 fn back(runs: &[Run], at: impl Fn(&Run) -> Option<Millis>) -> Back {
     let all: Vec<Option<Millis>> = runs.iter().map(at).collect();
     let some = || all.iter().flatten().copied();
@@ -228,7 +229,7 @@ fn back(runs: &[Run], at: impl Fn(&Run) -> Option<Millis>) -> Back {
     }
 }
 
-/// Asks all three, at every pace.
+/// Simulates the outage in all three models with early, typical and late timing.
 pub(super) fn answer(layout: &Layout, question: Question) -> Answer {
     let runs = [Pace::Usual, Pace::Earliest, Pace::Latest].map(|pace| play(layout, &question, pace));
     let works = layout.works().iter().enumerate();
@@ -267,7 +268,8 @@ pub(super) fn answer(layout: &Layout, question: Question) -> Answer {
         node: sandbox.pod_of(claim).and_then(|pod| sandbox.pods()[pod.index()].node),
         standing: both(&runs[0], |picture| {
             match standing(&picture.sandbox, claim, volume, picture.quorum.leader().is_some()) {
-                // The sandboxes have one file server, and no ways to it.
+                // The sandbox model has a single file server and does not model the network path to
+                // it.
                 Standing::Works if !picture.reads(layout, claim) => Standing::Hangs,
                 standing => standing,
             }
@@ -302,7 +304,8 @@ fn both<T>(run: &Run, look: impl Fn(&Picture) -> T) -> Since<T> {
     Since { dark: look(dark), end: look(end) }
 }
 
-/// Why a work has not all of its pods. Where nothing is written the API still has them all.
+/// Returns why a workload lacks some of its pods. While the API is not writable, it still lists all
+/// of them.
 fn why(world: &cluster::World, workload: WorkloadId) -> Vec<Link> {
     let why = world.why_workload(workload);
     let own = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
@@ -314,7 +317,7 @@ fn why(world: &cluster::World, workload: WorkloadId) -> Vec<Link> {
 }
 
 impl Picture {
-    /// Where the pods of a work are whose process runs.
+    /// Returns the nodes of the workload's pods whose processes are running.
     #[must_use]
     pub fn on(&self, workload: WorkloadId) -> Vec<NodeId> {
         let own = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
@@ -322,7 +325,7 @@ impl Picture {
         pods.filter_map(|(_, pod)| pod.on()).collect()
     }
 
-    /// Whether the node of a session reaches the file server.
+    /// Returns `true` if the session's node can reach the file server.
     fn reads(&self, layout: &Layout, claim: sandbox::ClaimId) -> bool {
         let pod = self.sandbox.pod_of(claim);
         let node = pod.and_then(|pod| self.sandbox.pods()[pod.index()].node);

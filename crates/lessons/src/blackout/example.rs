@@ -1,4 +1,4 @@
-//! Two small clusters to lose things of: the same machines, and their voters placed in two ways.
+//! Two small example clusters with similar machines and different placements of the etcd members.
 
 use super::layout::{Layout, Machine, Part, Work};
 use super::world::World;
@@ -9,7 +9,7 @@ use tsunagu_model::quorum::{Domain, DomainId, Domains, Ends, Kind, Link, Needs, 
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
-/// A cluster that is there to be asked.
+/// An example cluster.
 #[derive(
     Clone,
     Copy,
@@ -25,17 +25,18 @@ use tsunagu_model::variants;
     VariantArray,
 )]
 pub enum Example {
-    /// Two sites. In A two voters on one hypervisor and the only balancer, in B one voter.
+    /// Two sites. Site A has two etcd members on one hypervisor and the only load balancer. Site B
+    /// has one member.
     #[strum(serialize = "two-sites")]
     TwoSites,
-    /// Three sites with a voter each, and a balancer in A and in B.
+    /// Three sites with one etcd member each. Sites A and B have a load balancer.
     #[strum(serialize = "three-sites")]
     ThreeSites,
 }
 
 type Lines = &'static [(&'static str, Part, &'static [&'static [&'static str]])];
 
-/// Racks and feeds are A's. What stands in `rack-a2` has two cords.
+/// The racks and power feeds belong to site A. Machines in `rack-a2` have redundant power.
 const TWO: Lines = &[
     ("cp-1", Part::Control, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
     ("cp-2", Part::Control, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
@@ -95,16 +96,16 @@ const THREE_LINKS: Lines2 =
     &[("site-a", "site-b", "vpn"), ("site-a", "site-c", "vpn-ac"), ("site-b", "site-c", "vpn-bc")];
 
 impl Example {
-    /// Both.
+    /// All examples.
     pub const ALL: [Example; 2] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 
-    /// The names of its domains, in their order: what can be lost. The machines are the last.
+    /// Returns the names of the failure domains in order. The machines come last.
     pub fn domains(self) -> impl Iterator<Item = &'static str> {
         let (lines, named, _) = self.tables();
         named.iter().map(|domain| domain.0).chain(lines.iter().map(|line| line.0))
@@ -117,8 +118,9 @@ impl Example {
         }
     }
 
-    /// Its layout: `web` is a Deployment of three without a disk, `db` a StatefulSet of two, `shop`
-    /// and `wiki` are Deployments of one with a disk, in B and in A, and three sessions are at work.
+    /// Returns the layout. `web` is a Deployment with three replicas and no volume, and `db` is a
+    /// StatefulSet with two replicas. `shop` and `wiki` are single-replica Deployments with a
+    /// volume, in sites B and A respectively. Three sessions are active.
     #[must_use]
     pub fn layout(self) -> Layout {
         let (lines, named, links) = self.tables();
@@ -152,11 +154,11 @@ impl Example {
             works.map(work).into(),
             3,
         );
-        // Nothing above is given twice or leads nowhere.
+        // The tables above have no duplicate or unknown names.
         layout.unwrap_or_else(|_| unreachable!())
     }
 
-    /// The world with nothing lost yet.
+    /// Returns the state before any outage.
     #[must_use]
     pub fn world(self) -> World {
         World::new(self.layout())

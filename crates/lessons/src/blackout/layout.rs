@@ -1,4 +1,4 @@
-//! A cluster as it stands in the world: machines, what each needs to live, and what runs on them.
+//! The physical layout of a cluster: its machines, their dependencies and its workloads.
 
 use alloc::vec::Vec;
 use strum::{VariantArray, VariantNames};
@@ -10,28 +10,30 @@ use tsunagu_model::quorum::{
 };
 use tsunagu_model::variants;
 
-/// What a machine is for.
+/// The role of a machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
 pub enum Part {
-    /// A voter of etcd and the API server that asks only it, as kubeadm stacks them; controllers beside.
+    /// A control plane node in kubeadm's stacked topology: an etcd voting member, an API server
+    /// that uses only that member, and the controllers.
     #[strum(serialize = "control")]
     Control,
-    /// A node that runs pods.
+    /// A worker node.
     #[strum(serialize = "node")]
     Node,
-    /// A load balancer: users come in by it, and kubelets reach the API servers through it.
+    /// A load balancer. It receives user traffic, and kubelets reach the API servers through it.
     #[strum(serialize = "balancer")]
     Balancer,
-    /// Where the disks of a site are. The first of all is the file server of the sessions as well.
+    /// The storage backend of a site. The first one in the layout is also the file server of the
+    /// sessions.
     #[strum(serialize = "store")]
     Store,
 }
 
 impl Part {
-    /// All of them.
+    /// All roles.
     pub const ALL: [Part; 4] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
@@ -46,58 +48,60 @@ impl Part {
     }
 }
 
-/// A machine.
+/// A physical or virtual machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Machine {
-    /// Its name, and that of the domain that it is itself.
+    /// The name of the machine, which is also the name of its own failure domain.
     pub name: Name,
-    /// What it is for.
+    /// The role of the machine.
     pub part: Part,
-    /// What it needs beside itself.
+    /// The other failure domains that the machine depends on.
     pub needs: Needs,
 }
 
-/// What runs.
+/// A workload in a layout.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Work {
-    /// Its name.
+    /// The name of the workload.
     pub name: Name,
-    /// A StatefulSet; else a Deployment.
+    /// `true` for a StatefulSet, `false` for a Deployment.
     pub stateful: bool,
-    /// How many pods.
+    /// The desired number of pods.
     pub replicas: u32,
-    /// Whether it has a ReadWriteOnce disk: a StatefulSet one for each pod, a Deployment one for all.
+    /// Whether the workload uses ReadWriteOnce volumes: one per pod for a StatefulSet, or a shared
+    /// one for a Deployment.
     pub disk: bool,
 }
 
-/// A cluster, and what it stands on. A site is a zone.
+/// A cluster and the infrastructure that it runs on. Each site is a zone.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Layout {
     machines: Vec<Machine>,
     works: Vec<Work>,
     sessions: usize,
-    /// Every machine as a member, for who reaches whom; only voters have a vote.
+    /// A placement with every machine as a member, used to compute reachability. Only control plane
+    /// nodes vote.
     ways: Placement,
-    /// The voters alone.
+    /// A placement with only the etcd voting members.
     votes: Placement,
 }
 
-/// Why there is no such layout.
+/// The reason why a layout is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BadLayout {
-    /// What is wrong with its domains, members or links.
+    /// The domains, members or links are invalid.
     Placement(BadPlacement),
-    /// A node, a balancer or a store stands at no one site.
+    /// A node, load balancer or storage backend does not belong to a single site.
     NoSite(Name),
-    /// Two works have one name.
+    /// Two workloads have the same name.
     NameTwice(Name),
 }
 
 impl Layout {
-    /// A layout. Each machine becomes a domain of its own, after those that are given.
+    /// Creates a layout. Each machine becomes its own failure domain, appended to `domains`.
     ///
     /// # Errors
-    /// See [`BadLayout`].
+    /// See [`InvalidLayout`].
     pub fn new(
         mut domains: Vec<Domain>,
         mut machines: Vec<Machine>,
@@ -136,54 +140,54 @@ impl Layout {
         }
     }
 
-    /// The machines, in order.
+    /// Returns the machines in order.
     #[must_use]
     pub fn machines(&self) -> &[Machine] {
         &self.machines
     }
 
-    /// What runs, in order.
+    /// Returns the workloads in order.
     #[must_use]
     pub fn works(&self) -> &[Work] {
         &self.works
     }
 
-    /// How many sessions are at work in warm sandboxes.
+    /// Returns the number of active sessions in warm sandboxes.
     #[must_use]
     pub fn sessions(&self) -> usize {
         self.sessions
     }
 
-    /// The domains: those that were given, then the machines themselves.
+    /// Returns the failure domains: the configured ones, followed by one for each machine.
     #[must_use]
     pub fn domains(&self) -> &[Domain] {
         self.ways.domains()
     }
 
-    /// All domains by number.
+    /// Returns the IDs of all failure domains.
     #[must_use]
     pub fn domain_ids(&self) -> Domains {
         self.ways.domain_ids()
     }
 
-    /// The domain of this name.
+    /// Returns the failure domain with the given name.
     #[must_use]
     pub fn domain_named(&self, name: &str) -> Option<DomainId> {
         self.ways.domain_named(name)
     }
 
-    /// The voters with what they need.
+    /// Returns the placement of the etcd voting members.
     #[must_use]
     pub fn votes(&self) -> &Placement {
         &self.votes
     }
 
-    /// The machines of a part, by their places.
+    /// Returns the indices of the machines with the given role.
     pub fn of(&self, part: Part) -> impl Iterator<Item = usize> + Clone + '_ {
         (0..self.machines.len()).filter(move |&at| self.machines[at].part == part)
     }
 
-    /// The site that a machine cannot do without.
+    /// Returns the site that a machine depends on.
     #[must_use]
     pub fn site(&self, machine: usize) -> Option<&str> {
         let sites = self.ways.of_kind(Kind::Site).iter();
@@ -195,17 +199,18 @@ impl Layout {
         self.site(machine).map(Zone::made)
     }
 
-    /// The domain that a machine is itself.
+    /// Returns the failure domain that consists of the machine itself.
     pub(super) fn own(&self, machine: usize) -> DomainId {
         DomainId::numbered((self.domains().len() - self.machines.len() + machine) as u8)
     }
 
-    /// Who reaches whom.
+    /// Computes which machines can reach each other while `failed` is down.
     pub(super) fn reach(&self, failed: Domains) -> Around {
         Around(self.ways.reach(failed))
     }
 
-    /// The machine with a volume's disk: the first store of a site in which a node can use it.
+    /// Returns the storage backend that holds a volume: the first one in a site where some node can
+    /// use the volume.
     pub(super) fn store_of(&self, world: &cluster::World, volume: &VolumeSpec) -> Option<usize> {
         let uses = |site: Option<&str>| {
             let here = self.of(Part::Node).zip(world.nodes()).filter(|(at, _)| self.site(*at) == site);
@@ -216,7 +221,7 @@ impl Layout {
 }
 
 impl Layout {
-    /// Whether the node of a pod reaches the stores of all its volumes.
+    /// Returns `true` if the pod's node can reach the storage backends of all its volumes.
     pub(super) fn reads(&self, around: &Around, world: &cluster::World, pod: &cluster::Pod) -> bool {
         let machine = pod.on().and_then(|node| self.of(Part::Node).nth(node.index()));
         pod.volumes.iter().flatten().all(|&volume| {
@@ -226,7 +231,7 @@ impl Layout {
     }
 }
 
-/// Which machines live and reach each other at a moment.
+/// Which machines are up and can reach each other at one instant.
 pub(super) struct Around(Reach);
 
 impl Around {
@@ -234,7 +239,7 @@ impl Around {
         self.0.up.has(member(machine))
     }
 
-    /// Whether both live and there is a way.
+    /// Returns `true` if both machines are up and have a network path between them.
     pub(super) fn joins(&self, one: usize, other: usize) -> bool {
         let reached: Members = self.0.of(member(one));
         self.lives(one) && self.lives(other) && reached.has(member(other))

@@ -1,17 +1,18 @@
-//! What stands in what, and so what goes along when something is lost.
+//! The nesting of failure domains, which determines what fails together.
 
 use super::layout::Layout;
 use alloc::vec::Vec;
 use tsunagu_model::quorum::{DomainId, Domains, Kind};
 
 impl Layout {
-    /// The machine that a domain is itself, by its place.
+    /// Returns the index of the machine if `domain` is a machine's own failure domain.
     #[must_use]
     pub fn machine_of(&self, domain: DomainId) -> Option<usize> {
         domain.index().checked_sub(self.domains().len() - self.machines().len())
     }
 
-    /// What stands directly in a domain, or in none: the larger first, lines and feeds last.
+    /// Returns the direct children of a domain, or the top-level domains for `None`. Larger domains
+    /// come first, and network links and power feeds last.
     #[must_use]
     pub fn inside(&self, outer: Option<DomainId>) -> Vec<DomainId> {
         let mut inside: Vec<DomainId> =
@@ -20,7 +21,8 @@ impl Layout {
         inside
     }
 
-    /// Whether all that needs one domain needs the other as well, as one of several or alone.
+    /// Returns `true` if every machine that depends on `inner` also depends on `parent`, alone or
+    /// as one of several alternatives.
     #[must_use]
     pub fn holds(&self, outer: DomainId, inner: DomainId) -> bool {
         let needs = |domain: DomainId, machine: usize| {
@@ -29,7 +31,8 @@ impl Layout {
         (0..self.machines().len()).all(|machine| !needs(inner, machine) || needs(outer, machine))
     }
 
-    /// The lost, all that stands in them, and the machines that cannot live without.
+    /// Returns the failed domains, their descendants, and the machines that cannot run without
+    /// them.
     #[must_use]
     pub fn off(&self, lost: Domains) -> Domains {
         let gone = |&id: &DomainId| {
@@ -44,12 +47,12 @@ impl Layout {
         self.domains()[id.index()].kind
     }
 
-    /// Nothing stands in a feed or in a line.
+    /// Power feeds and network links never contain other domains.
     fn is_cable(&self, id: DomainId) -> bool {
         matches!(self.kind(id), Kind::Power | Kind::Link)
     }
 
-    /// How deep a kind of domain stands in others.
+    /// Returns the nesting depth for the kind of this domain.
     fn depth(&self, id: DomainId) -> usize {
         match self.kind(id) {
             Kind::Site | Kind::Link => 0,

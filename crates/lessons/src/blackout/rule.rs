@@ -1,43 +1,44 @@
-//! Why not: what is refused, and why somebody is not served. Reasons of the three models keep their own rules.
+//! The rules that reject a command or explain failed requests. The three underlying models have
+//! their own rules.
 
 use alloc::sync::Arc;
 use tsunagu_model::rules;
 
 rules! {
-    /// A rule of the joint between the models, by precedence.
+    /// A rule of the combined model, in order of precedence.
     pub enum Rule;
 
-    /// There is no such domain.
-    UnknownDomain "unknown-domain" "Tsunagu" "a question names domains of the layout";
-    /// A question about nothing.
-    NothingLost "nothing-lost" "Tsunagu" "a question names one domain at least";
+    /// The failure domain does not exist.
+    UnknownDomain "unknown-domain" "Tsunagu" "an outage must refer to failure domains of the layout";
+    /// The outage has no failed domains.
+    NothingLost "nothing-lost" "Tsunagu" "an outage must include at least one failure domain";
 
-    /// The balancer is lost itself.
+    /// The load balancer itself is down.
     BalancerDown "balancer-down" "kubernetes.io/docs" "setup/production-environment/tools/kubeadm/high-availability: create load balancer for kube-apiserver";
-    /// No pod that is in the list answers: none runs, or what it needs is lost.
+    /// No endpoint responds, because no pod is running or its dependencies are down.
     NobodyAnswers "nobody-answers" "kubernetes" "pkg/proxy: traffic goes to the ready endpoints of EndpointSlices";
-    /// Pods run, and there is no way from the balancer to them.
-    NoWay "no-way" "kubernetes.io/docs" "concepts/cluster-administration/networking: the network between nodes is the cluster's own concern";
-    /// Some that are in the list do not answer, and nobody has taken them out yet.
-    StaleEndpoints "stale-endpoints" "kubernetes" "pkg/controller/endpointslice: the list follows the pods' condition Ready, by a write";
-    /// A disk's store is lost: who uses it hangs.
-    StoreDown "store-down" "Linux" "block and NFS I/O waits for its server; a pod that waits stays Running";
+    /// Pods are running, but the load balancer has no network path to them.
+    NoWay "no-way" "kubernetes.io/docs" "concepts/cluster-administration/networking: the cluster must provide the network between nodes";
+    /// Some endpoints do not respond and have not been removed yet.
+    StaleEndpoints "stale-endpoints" "kubernetes" "pkg/controller/endpointslice: endpoints follow the pods' Ready condition, which requires an API write";
+    /// A volume's storage backend is down, so the pods that use it hang.
+    StoreDown "store-down" "Linux" "block and NFS I/O blocks until the server returns; a blocked pod stays Running";
 }
 
-/// A refusal.
+/// The reason why a command was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Refusal {
     /// See [`Rule::UnknownDomain`].
     UnknownDomain {
-        /// The name, where one was given.
+        /// The name of the domain, if it was specified by name.
         name: Option<Arc<str>>,
     },
-    /// See [`Rule::NothingLost`].
+    /// See [`Rule::NoFailedDomains`].
     NothingLost,
 }
 
 impl Refusal {
-    /// The rule behind it.
+    /// Returns the rule that caused the rejection.
     #[must_use]
     pub const fn rule(&self) -> Rule {
         match self {

@@ -1,4 +1,4 @@
-//! Who is served: a balancer sends users to the pods in its list, which is the API's.
+//! Request availability. A load balancer forwards requests to the endpoints listed in the API.
 
 use super::answer::{Answer, Balancer, last};
 use super::rule::Rule;
@@ -7,28 +7,28 @@ use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
-/// What users of one work get at one balancer.
+/// The availability of one workload through one load balancer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Served {
-    /// Every request is answered.
+    /// All requests succeed.
     #[strum(serialize = "all")]
     All,
-    /// Some are.
+    /// Some requests succeed.
     #[strum(serialize = "some")]
     Some(Rule),
-    /// None is.
+    /// No request succeeds.
     #[strum(serialize = "none")]
     None(Rule),
 }
 
 impl Served {
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 
-    /// Why not all.
+    /// Returns the reason why requests fail, if any do.
     #[must_use]
     pub const fn rule(self) -> Option<Rule> {
         match self {
@@ -55,9 +55,10 @@ impl Served {
     }
 }
 
-/// Whether anything can be written, and who is served. A cluster can have a quorum and serve nobody, and serve everybody without one.
+/// Whether the API is writable, and whether requests are served. The two are independent: a cluster
+/// can have quorum and serve no requests, or serve all requests without quorum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantArray)]
-#[allow(missing_docs, reason = "the names say which of both there is")]
+#[allow(missing_docs, reason = "the variant names are self-explanatory")]
 pub enum Outcome {
     #[strum(serialize = "ok")]
     QuorumAndService,
@@ -74,10 +75,10 @@ pub enum Outcome {
 }
 
 impl Outcome {
-    /// All of them.
+    /// All outcomes.
     pub const ALL: [Outcome; 6] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -85,33 +86,35 @@ impl Outcome {
 }
 
 impl Answer {
-    /// What users of a work got at a balancer when the dark ended, by the work's place.
+    /// Returns the availability of the workload with the given index through `balancer`, at the end
+    /// of the outage.
     #[must_use]
     pub fn served(&self, balancer: &Balancer, work: usize) -> Served {
         let course = balancer.served.get(work);
         course.and_then(|course| last(course, self.just_before())).unwrap_or(Served::All)
     }
 
-    /// The same for users who take the best balancer that there is. Where none helps, what those behind a living one miss.
+    /// Returns the availability of a workload through the best load balancer. If none can serve it,
+    /// the reason comes from a load balancer that is up, if there is one.
     #[must_use]
     pub fn service(&self, work: usize) -> Served {
         let all = self.balancers.iter().map(|balancer| self.served(balancer, work));
         all.min_by_key(|served| (served.rule() == Some(Rule::BalancerDown), *served)).unwrap_or(Served::All)
     }
 
-    /// How many pods of a work did theirs when the dark ended.
+    /// Returns the number of working pods of a workload at the end of the outage.
     #[must_use]
     pub fn working(&self, work: usize) -> u32 {
         let app = self.apps.get(work);
         app.and_then(|app| last(&app.working, self.just_before())).unwrap_or_default()
     }
 
-    /// What returns at that moment was still lost.
+    /// Returns the last instant at which the failed domains are still down.
     fn just_before(&self) -> Millis {
         Millis(self.dark.at.0.saturating_sub(1))
     }
 
-    /// Whether anything could be written when the dark ended, and who was served.
+    /// Returns whether the API was writable and requests were served at the end of the outage.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
         let (mut all, mut none) = (true, true);

@@ -1,4 +1,4 @@
-//! The sessions in their sandboxes: at work before, and asked afterwards whether they can go on.
+//! Sets up the sandbox sessions before an outage, and checks afterwards whether they can resume.
 
 use super::layout::{Layout, Part};
 use strum::IntoStaticStr;
@@ -8,40 +8,41 @@ use tsunagu_model::sandbox::{
     Agent, ClaimId, Command, Containers, Cwd, Health, Rule, Setup, VolumeId, World, board,
 };
 
-/// How a session stands.
+/// The status of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum Standing {
-    /// Its agent works on its volume, whether or not anybody can reach it.
+    /// The agent is working on its volume, whether or not it is reachable.
     #[strum(serialize = "works")]
     Works,
-    /// Its agent runs and waits for the file server.
+    /// The agent is running but blocked on the file server.
     #[strum(serialize = "hangs")]
     Hangs,
-    /// It stopped. Nothing can be written, so nothing is done about it.
+    /// The session has stopped, and nothing can be done because the API is not writable.
     #[strum(serialize = "unwritten")]
     Unwritten,
-    /// It stopped, and a careful orchestrator brings it back, in its sandbox or another.
+    /// The session has stopped, and a careful orchestrator can resume it in the same sandbox or
+    /// another one.
     #[strum(serialize = "resumable")]
     Resumable,
-    /// So it does once its silent node is said to be off for certain; before that this guard stands.
+    /// The session can resume once its unreachable node is fenced. Until then, this rule blocks it.
     #[strum(serialize = "after-fencing")]
     AfterFencing(Rule),
-    /// It stopped, and this is in the way.
+    /// The session has stopped, and this rule blocks it.
     #[strum(serialize = "blocked")]
     Blocked(Rule),
-    /// Nobody is to be blamed: what it needs is being made.
+    /// Nothing blocks the session, but what it needs is still being created.
     #[strum(serialize = "waits")]
     Waits,
 }
 
 impl Standing {
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 
-    /// What stands in the way.
+    /// Returns the rule that blocks the session, if any.
     #[must_use]
     pub const fn rule(self) -> Option<Rule> {
         match self {
@@ -51,10 +52,11 @@ impl Standing {
     }
 }
 
-/// More steps than a session takes from claim to work, or back.
+/// An upper bound on the number of steps needed to start or pause a session.
 const STEPS: usize = 16;
 
-/// As many sessions at work as the layout has, each on the volume of its number.
+/// Returns a sandbox model with the layout's number of active sessions. Each uses the volume with
+/// the same index.
 pub(super) fn at_work(layout: &Layout) -> World {
     let usual = board::setup();
     let node = |at: usize| tsunagu_model::sandbox::Node::new(layout.machines()[at].name.clone());
@@ -74,7 +76,8 @@ pub(super) fn at_work(layout: &Layout) -> World {
     world
 }
 
-/// What a careful orchestrator does until the session works; the rule that stopped it.
+/// Runs the steps of a careful orchestrator until the session is working. Returns the rule that
+/// rejected a step, if any.
 fn use_it(world: &mut World, claim: ClaimId, volume: VolumeId) -> Result<(), Rule> {
     for _ in 0..STEPS {
         let Some(next) = world.next_to_use(claim, volume) else { break };
@@ -84,7 +87,7 @@ fn use_it(world: &mut World, claim: ClaimId, volume: VolumeId) -> Result<(), Rul
     Ok(())
 }
 
-/// And until it is put away.
+/// Runs the steps of a careful orchestrator until the session is paused.
 fn pause_it(world: &mut World, claim: ClaimId) -> Result<(), Rule> {
     for _ in 0..STEPS {
         let Some(next) = world.next_to_pause(claim) else { break };
@@ -102,13 +105,13 @@ fn works(world: &World, claim: ClaimId, volume: VolumeId) -> bool {
     })
 }
 
-/// The node of a session's pod, if that is silent.
+/// Returns the node of the session's pod if that node is not healthy.
 fn silent(world: &World, claim: ClaimId) -> Option<NodeId> {
     let node = world.pods()[world.pod_of(claim)?.index()].node?;
     (world.nodes()[node.index()].health != Health::Up).then_some(node)
 }
 
-/// How a session stands, tried on copies.
+/// Determines the status of a session by trying to resume it on copies of the state.
 pub(super) fn standing(world: &World, claim: ClaimId, volume: VolumeId, writes: bool) -> Standing {
     if works(world, claim, volume) {
         return if world.storage().up { Standing::Works } else { Standing::Hangs };
@@ -136,7 +139,7 @@ pub(super) fn standing(world: &World, claim: ClaimId, volume: VolumeId, writes: 
     }
 }
 
-/// Puts the session away and takes its volume into another one; whether that works then.
+/// Pauses the session and moves its volume to a new one. Returns whether the new session works.
 fn elsewhere(world: &World, claim: ClaimId, volume: VolumeId) -> Result<bool, Rule> {
     let mut world = world.clone();
     pause_it(&mut world, claim)?;

@@ -1,5 +1,5 @@
-//! One run of a blackout, at one pace: each model is told what happens to it, and looked at
-//! whenever something changed.
+//! Simulates one outage with one timing. Failures are applied to each model, and the state is
+//! sampled after every change.
 
 use super::answer::{ModelEvent, Moment, Picture};
 use super::layout::{Around, Layout, Part};
@@ -18,30 +18,30 @@ use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::Reclaim;
 use tsunagu_model::{Model, sandbox};
 
-/// How long is watched after what was lost is back.
+/// How long to keep simulating after the failed domains are restored.
 const AFTER: Millis = Millis::hours(1);
-/// How long is watched when nothing returns.
+/// How long to simulate a permanent outage.
 const FOR_GOOD: Millis = Millis::hours(24);
-/// Between two looks something is due; more would mean that time stands still.
+/// The maximum number of wakeups per stage. More would mean that time is not advancing.
 const LOOKS: usize = 100_000;
 
-/// What changed when.
+/// The values of a quantity, each with the time at which it took effect.
 pub(super) type Course<T> = Vec<(Millis, T)>;
 
-/// What came of it.
+/// The result of one simulation.
 pub(super) struct Run {
-    /// Whether anything can be written.
+    /// Whether the API is writable.
     pub(super) writes: Course<bool>,
-    /// How many pods of each work do theirs.
+    /// The number of working pods of each workload.
     pub(super) working: Vec<Course<u32>>,
-    /// By balancer and work.
+    /// Availability, indexed by load balancer and then by workload.
     pub(super) served: Vec<Vec<Course<Served>>>,
     pub(super) moments: Vec<Moment>,
-    /// Before the loss, at the end of the dark, and when all is over.
+    /// The state before the outage, at the end of the outage, and at the end of the simulation.
     pub(super) pictures: [Picture; 3],
 }
 
-/// A time in which the same is lost.
+/// A period during which the same domains are down.
 struct Stage {
     at: Millis,
     failed: Domains,
@@ -60,7 +60,7 @@ pub(super) struct Simulation<'l> {
     run: Run,
 }
 
-/// Plays a question.
+/// Simulates an outage.
 pub(super) fn play(layout: &Layout, question: &Question, pace: Pace) -> Run {
     let mut simulation = Simulation::new(layout, pace);
     let stages = stages(layout, question, pace);
@@ -76,8 +76,8 @@ pub(super) fn play(layout: &Layout, question: &Question, pace: Pace) -> Run {
     simulation.run
 }
 
-/// What was off starts when it has power again, and is back when it has started. (Nodes start in
-/// the cluster's own time.)
+/// Splits an outage into stages. A machine starts booting when power returns, and stays down until
+/// it has booted. The cluster model handles the boot time of worker nodes.
 fn stages(layout: &Layout, question: &Question, pace: Pace) -> Vec<Stage> {
     let around = layout.reach(question.lost);
     let starts = (0..layout.machines().len())
@@ -95,9 +95,10 @@ fn stages(layout: &Layout, question: &Question, pace: Pace) -> Vec<Stage> {
 }
 
 impl<'l> Simulation<'l> {
-    /// The cluster at work, with nothing lost.
+    /// Creates a simulation of the healthy cluster.
     pub(super) fn new(layout: &'l Layout, pace: Pace) -> Simulation<'l> {
-        // A layout has a voter, and every voter reaches a quorum while nothing is lost or nobody does.
+        // A layout has at least one voting member, and without failures either all members reach a
+        // quorum or none does.
         let quorum = quorum::World::new(layout.votes().clone(), Settings::default(), None);
         let quorum = quorum.unwrap_or_else(|_| unreachable!());
         let (cluster, sandbox) = (settled(layout, pace), sessions::at_work(layout));
@@ -148,7 +149,7 @@ impl<'l> Simulation<'l> {
         self.run.moments.push(Moment { at, event });
     }
 
-    /// Another set of domains is lost from now on.
+    /// Switches to the stage's set of failed domains.
     fn begin(&mut self, stage: &Stage) {
         let (lost, back) = (stage.failed.without(self.failed), self.failed.without(stage.failed));
         self.failed = stage.failed;
@@ -166,7 +167,8 @@ impl<'l> Simulation<'l> {
             }
         }
         let pause = self.quorum.pause().lasts(self.quorum.settings().timers).at(self.pace);
-        // How the last move left the lead; where nothing changed for the voters there was none.
+        // The write pause caused by the last command. There is none if nothing changed for the
+        // voting members.
         let pause = if lost.is_empty() && back.is_empty() { Millis::ZERO } else { pause };
         let again = stage.at + pause;
         match (self.quorum.leader(), self.cluster.unwritable()) {
@@ -193,7 +195,7 @@ impl<'l> Simulation<'l> {
     }
 
     fn ask_quorum(&mut self, command: &quorum::Command, at: Millis) {
-        // The domains are the layout's own.
+        // This cannot fail, because the domains come from the layout.
         for event in self.quorum.apply(command).unwrap_or_default() {
             let after = match event {
                 Event::Elected { pause, .. } => pause.lasts(self.quorum.settings().timers).at(self.pace),
@@ -203,7 +205,7 @@ impl<'l> Simulation<'l> {
         }
     }
 
-    /// Which nodes reach an API server that serves, while one does.
+    /// Updates which nodes can reach a serving API server. Only called while one is serving.
     fn connect(&mut self) {
         for at in 0..self.nodes.len() {
             let (id, machine) = (NodeId::nth(at as u32), self.nodes[at]);
@@ -215,7 +217,8 @@ impl<'l> Simulation<'l> {
         }
     }
 
-    /// Through a balancer, where there is one.
+    /// Returns `true` if the node can reach a serving API server, through a load balancer if the
+    /// layout has any.
     fn reaches_api(&self, node: usize) -> bool {
         let controls = || self.layout.of(Part::Control).enumerate();
         let from = |machine: usize| {
@@ -229,7 +232,7 @@ impl<'l> Simulation<'l> {
     }
 
     fn ask(&mut self, command: &Command) {
-        // Nothing of nature's is refused.
+        // Commands from the environment are never rejected.
         for event in self.cluster.apply(command).unwrap_or_default() {
             let at = event.at - self.began;
             if !matches!(event.what, What::TimePassed | What::NothingToDo | What::ReportedInUse) {
@@ -238,7 +241,8 @@ impl<'l> Simulation<'l> {
         }
     }
 
-    /// What the sandboxes see of it. They have no clock: what is due there comes at once.
+    /// Applies the current failures to the sandbox model. It has no clock, so its controllers react
+    /// immediately.
     fn lose_sessions(&mut self) {
         use sandbox::{Command as Do, Health};
         let writes = self.quorum.leader().is_some();
@@ -265,7 +269,7 @@ impl<'l> Simulation<'l> {
         }
     }
 
-    /// Lets the cluster's time go on, and looks whenever something is due.
+    /// Advances the cluster to `end`, and samples the state at every wakeup.
     fn go_to(&mut self, end: Millis) {
         let end = self.began + end;
         self.ask(&Command::Advance(Millis::ZERO));
@@ -297,7 +301,8 @@ impl<'l> Simulation<'l> {
         }
     }
 
-    /// The pods of a work that have a node and are not gone, or whose process is there still.
+    /// Returns the workload's scheduled pods that still exist in the API or whose process is still
+    /// running.
     fn seen(&self, work: usize) -> Vec<Seen> {
         let workload = self.cluster.workloads().nth(work).map(|(id, _)| id);
         let own = self.cluster.pods().filter(|(_, pod)| pod.owner.map(|owner| owner.workload) == workload);
@@ -315,27 +320,27 @@ impl<'l> Simulation<'l> {
     }
 }
 
-/// A pod, as a balancer sees it.
+/// A pod from the point of view of a load balancer.
 pub(super) struct Seen {
     node: NodeId,
-    /// It is among the ready endpoints.
+    /// The pod is a ready endpoint.
     pub(super) listed: bool,
-    /// Its process runs and reaches its disks.
+    /// The pod's process is running and can reach its volumes.
     pub(super) works: bool,
-    /// Its process runs and waits for a disk.
+    /// The pod's process is running but blocked on volume I/O.
     pub(super) hangs: bool,
 }
 
 fn note<T: PartialEq>(course: &mut Course<T>, now: Millis, what: T) {
     match course.last_mut() {
         Some((_, last)) if *last == what => {}
-        // Only what a moment ended with lasted.
+        // Keep only the last value of each instant.
         Some((at, last)) if *at == now => *last = what,
         _ => course.push((now, what)),
     }
 }
 
-/// The cluster with everything running.
+/// Returns the cluster with all workloads running.
 fn settled(layout: &Layout, pace: Pace) -> cluster::World {
     let node = |at: usize| NodeSpec {
         zone: layout.zone(at),
@@ -349,7 +354,7 @@ fn settled(layout: &Layout, pace: Pace) -> cluster::World {
         pace,
         ..Given::default()
     };
-    // The names of the machines differ.
+    // Machine names are unique.
     let mut world = cluster::World::new(given).unwrap_or_else(|_| unreachable!());
     for work in layout.works() {
         let claim = small::claim(&(String::from("data-") + work.name.as_str()));
@@ -368,7 +373,8 @@ fn settled(layout: &Layout, pace: Pace) -> cluster::World {
             when_scaled: Reclaim::Retain,
         };
         let _ = world.apply(&Command::CreateWorkload(spec));
-        // One after the other, so that each finds the room that the ones before left.
+        // Create the workloads one at a time, so that each is scheduled into the capacity that the
+        // earlier ones left.
         let _ = world.apply(&Command::Settle(Millis::minutes(5)));
     }
     world

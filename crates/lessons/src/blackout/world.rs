@@ -1,4 +1,4 @@
-//! The world: a layout, and the last question with its answer.
+//! The state of the model: a layout and the report of the last simulated outage.
 
 use super::answer::{Answer, Moment, Picture, answer};
 use super::layout::Layout;
@@ -10,23 +10,23 @@ use tsunagu_model::Model;
 use tsunagu_model::quorum::{DomainId, Domains};
 use tsunagu_model::time::{Millis, Pace};
 
-/// What disappears, at once, and for how long.
+/// A set of failure domains that fail at the same time, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Question {
-    /// The domains that are lost.
+    /// The domains that fail.
     pub lost: Domains,
-    /// For how long; `None`: for good.
+    /// The duration of the outage, or `None` if it is permanent.
     pub lasts: Option<Millis>,
 }
 
-/// What can be asked.
+/// A command of the outage model.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// What if this were lost, from the same beginning each time.
+    /// Simulates an outage, always starting from the healthy cluster.
     Lose(Question),
 }
 
-/// A layout and what was last asked of it.
+/// A layout and the report of the last simulated outage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     layout: Layout,
@@ -34,34 +34,34 @@ pub struct World {
 }
 
 impl World {
-    /// A world of which nothing was asked.
+    /// Creates a state in which no outage has been simulated.
     #[must_use]
     pub const fn new(layout: Layout) -> World {
         World { layout, answer: None }
     }
 
-    /// The cluster as it stands.
+    /// Returns the layout of the cluster.
     #[must_use]
     pub const fn layout(&self) -> &Layout {
         &self.layout
     }
 
-    /// The answer to the last question.
+    /// Returns the report of the last simulated outage.
     #[must_use]
     pub fn answer(&self) -> Option<&Answer> {
         self.answer.as_deref()
     }
 
-    /// The models with everything at work.
+    /// Returns the state of the three models while the cluster is healthy.
     #[must_use]
     pub fn at_work(&self) -> Picture {
         Simulation::new(&self.layout, Pace::Usual).picture()
     }
 
-    /// The domain of this name.
+    /// Returns the failure domain with the given name.
     ///
     /// # Errors
-    /// [`Refusal::UnknownDomain`].
+    /// Returns [`Refusal::UnknownDomain`] if there is no such domain.
     pub fn domain_named(&self, name: &str) -> Result<DomainId, Refusal> {
         let missing = || Refusal::UnknownDomain { name: Some(name.into()) };
         self.layout.domain_named(name).ok_or_else(missing)
@@ -102,7 +102,7 @@ impl Model for World {
         };
         let returned = answer.question.lasts.is_some();
         match pictures.into_iter().find_map(fault) {
-            None if returned && !answer.end.failed.is_empty() => Some("what was to return is lost still"),
+            None if returned && !answer.end.failed.is_empty() => Some("a domain is still down after a temporary outage"),
             fault => fault,
         }
     }

@@ -1,25 +1,25 @@
-//! How long a session waits for its volume: the cold path and the warm one, as sums of named
-//! parts. Ranges, not promises: each part says what it rests on.
+//! How long a session waits for its volume on the cold and the warm path, as a sum of named phases.
+//! The values are estimated ranges, and each phase names its basis.
 
 use alloc::vec::Vec;
 use tsunagu_model::sandbox::{Access, Mark, Source};
 use tsunagu_model::time::{Millis, Timing};
 
-/// What a figure rests on.
+/// The basis of a latency figure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Basis {
-    /// Measured by ourselves, on one machine.
+    /// Measured by this project, on one machine.
     Measured,
-    /// Published by those who make or run it.
+    /// Published by the developers or operators.
     Reported,
-    /// Chosen to show the order of size.
+    /// An order-of-magnitude estimate.
     Illustrative,
 }
 
-/// A part of the way.
+/// A phase of session startup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stretch {
-    /// The scheduler finds a node.
+    /// The scheduler selects a node.
     Schedule,
     /// The volume is provisioned.
     Provision,
@@ -27,32 +27,32 @@ pub enum Stretch {
     Pull,
     /// The sandbox and its container start.
     Start,
-    /// The claim's controller takes a warm sandbox.
+    /// The claim controller adopts a warm sandbox.
     Adopt,
-    /// The pod gets its finalizer.
+    /// The finalizer is added to the pod.
     Protect,
     /// The daemon is called.
     Call,
     /// The volume is mounted.
     Mount,
-    /// The files are given to the agent, one call each.
+    /// The files' owner is changed to the agent, with one call per file.
     Chown,
-    /// The agent looks for `.ready` now and then.
+    /// The agent polls for `.ready`.
     Poll,
-    /// The file system's cache of missing names has to run out first.
+    /// The filesystem's negative lookup cache has to expire first.
     Cache,
 }
 
-/// A part with its time.
+/// The latency of one phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Part {
-    /// Which.
+    /// The phase.
     pub stretch: Stretch,
-    /// How long.
+    /// The range of its duration.
     pub takes: Timing,
-    /// What that rests on.
+    /// The basis of the figure.
     pub basis: Basis,
-    /// Where it is written, or was measured.
+    /// Where the figure was published or measured.
     pub source: Source,
 }
 
@@ -70,7 +70,7 @@ const fn part(
     Part { stretch, takes, basis, source: Source { document, place } }
 }
 
-/// Without a pool: everything happens after the claim.
+/// Returns the phases without a warm pool, where everything happens after the claim is created.
 #[must_use]
 pub fn cold() -> Vec<Part> {
     use Basis::{Illustrative, Reported};
@@ -80,7 +80,7 @@ pub fn cold() -> Vec<Part> {
             millis(100, 800, 2_000),
             Illustrative,
             "agent-sandbox",
-            "70 pods a second, and a queue",
+            "70 pods per second, plus queuing",
         ),
         part(
             Stretch::Provision,
@@ -94,22 +94,24 @@ pub fn cold() -> Vec<Part> {
             millis(6_000, 12_000, 26_000),
             Illustrative,
             "agent-sandbox",
-            "quickstart: 10 to 30 s with the start",
+            "quickstart: 10 to 30 s including startup",
         ),
         part(
             Stretch::Start,
             millis(2_500, 3_000, 8_000),
             Reported,
             "agent-sandbox",
-            "controller's comment; issues: 2.5 to 8 s",
+            "controller comment and issues: 2.5 to 8 s",
         ),
     ]
     .into()
 }
 
-/// With a pool: from the claim to an agent that works on its volume.
+/// Returns the phases with a warm pool, from creating the claim until the agent works on its
+/// volume.
 ///
-/// `files` are those that are not the agent's yet. A volume needs that once.
+/// `files` is the number of files that the agent does not own yet. Their owner is changed only once
+/// per volume.
 #[must_use]
 pub fn warm(access: Access, files: u32, mark: Mark) -> Vec<Part> {
     use Basis::{Illustrative, Measured, Reported};
@@ -127,7 +129,7 @@ pub fn warm(access: Access, files: u32, mark: Mark) -> Vec<Part> {
             millis(2, 5, 20),
             Illustrative,
             "agent-sandbox",
-            "one call on the node's own address",
+            "one call to the node's local address",
         ),
     ]);
     parts.push(match access {
@@ -139,7 +141,7 @@ pub fn warm(access: Access, files: u32, mark: Mark) -> Vec<Part> {
             millis(8, 25, 100),
             Illustrative,
             "mount -t nfs",
-            "NFS-TIME: about five binds",
+            "NFS-TIME: about five times a bind mount",
         ),
     });
     let per_file = |micros: u64| Millis(u64::from(files) * micros / 1_000);
@@ -149,7 +151,7 @@ pub fn warm(access: Access, files: u32, mark: Mark) -> Vec<Part> {
         chown,
         Illustrative,
         "chown -R",
-        "NFS*-RPC: one SETATTR a file; NFS-CHOWN",
+        "NFS*-RPC: one SETATTR per file; NFS-CHOWN",
     ));
     parts.push(match access {
         Access::Nfs => part(
@@ -157,10 +159,10 @@ pub fn warm(access: Access, files: u32, mark: Mark) -> Vec<Part> {
             millis(0, 25, 50),
             Reported,
             "GKE, agent-sandbox-latebind",
-            "its agent sleeps 0.05 s",
+            "the agent polls every 0.05 s",
         ),
         Access::Bind => {
-            part(Stretch::Poll, millis(0, 50, 100), Reported, "agent-sandbox", "its example sleeps 0.1 s")
+            part(Stretch::Poll, millis(0, 50, 100), Reported, "agent-sandbox", "the example polls every 0.1 s")
         }
     });
     if mark == Mark::Server {
@@ -170,7 +172,7 @@ pub fn warm(access: Access, files: u32, mark: Mark) -> Vec<Part> {
     parts
 }
 
-/// All parts together.
+/// Returns the total duration of the phases.
 #[must_use]
 pub fn sum(parts: &[Part]) -> Timing {
     let mut sum = Timing::exact(Millis::ZERO);
@@ -191,7 +193,8 @@ mod tests {
         let (warm_up, cold) = (sum(&warm(Access::Nfs, 0, Mark::Directory)), sum(&cold()));
         assert_eq!((warm_up.usual.0, cold.usual.0), (155, 17_300));
         assert!(cold.usual.0 > 100 * warm_up.usual.0);
-        // A big tree costs the warm path, once; `.ready` from elsewhere costs half a minute, always.
+        // A large directory tree slows the warm path once. Writing `.ready` from another client
+        // adds about 30 s every time.
         assert_eq!(sum(&warm(Access::Nfs, 100_000, Mark::Directory)).usual.0, 155 + 30_000);
         assert_eq!(sum(&warm(Access::Nfs, 0, Mark::Server)).usual.0, 155 + 27_000);
         for part in warm(Access::Bind, 10, Mark::Server).iter().chain(&super::cold()) {

@@ -1,4 +1,5 @@
-//! Which finalizer helps on which way to the end of a pod: played on the board, not written down.
+//! Which finalizer helps on each path that terminates a pod. The table is computed by simulating
+//! the article's example.
 
 use strum::VariantArray;
 use tsunagu_model::Model;
@@ -9,10 +10,10 @@ use tsunagu_model::sandbox::{
 };
 use tsunagu_model::variants;
 
-/// A way to the end of a pod.
+/// A way in which a pod can be terminated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
 pub enum Route {
-    /// The claim is deleted in the background, as by default.
+    /// The claim is deleted in the background, which is the default.
     DeleteClaim,
     /// The claim expires and is deleted.
     ExpireDelete,
@@ -20,7 +21,7 @@ pub enum Route {
     DeleteForeground,
     /// The claim expires and is deleted in the foreground.
     ExpireForeground,
-    /// The claim expires and stays, without its sandbox.
+    /// The claim expires and is retained, but its sandbox is deleted.
     ExpireRetain,
     /// The sandbox expires.
     ExpireSandbox,
@@ -30,45 +31,45 @@ pub enum Route {
     DeleteSandbox,
     /// The pod is deleted.
     DeletePod,
-    /// Its node is drained: eviction through the API.
+    /// The node is drained, which evicts the pod through the API.
     Drain,
-    /// The kubelet evicts it under pressure, or its program ends and is not restarted.
+    /// The kubelet evicts the pod under node pressure, or its process exits and is not restarted.
     Evict,
-    /// Its node dies, and is fenced.
+    /// The node fails and is fenced.
     NodeDeath,
-    /// Its container crashes and is started again.
+    /// The container crashes and restarts.
     Restart,
 }
 
-/// What a finalizer does on a route.
+/// The effect of a finalizer on a termination path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Help {
-    /// The pod goes on as if nothing had been asked.
+    /// The pod keeps running.
     Yes,
-    /// The pod ends all the same; its object stays and tells where the mount was.
+    /// The pod still stops, but its object remains and records where the mount was.
     ObjectOnly,
-    /// Nothing.
+    /// The finalizer has no effect.
     No,
-    /// It is not asked: the pod does not end here.
+    /// The finalizer is not needed, because the pod does not stop on this path.
     NotNeeded,
 }
 
 /// A row of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Row {
-    /// The route.
+    /// The termination path.
     pub route: Route,
-    /// What the claim's finalizer does.
+    /// The effect of the claim's finalizer.
     pub claim: Help,
-    /// What the pod's does, where the claim has one.
+    /// The effect of the pod's finalizer, given that the claim has one.
     pub pod: Help,
-    /// Whether the volume's files go, with both finalizers in place and the volume mounted.
+    /// Whether the files are wiped with both finalizers in place and the volume mounted.
     pub wiped: bool,
-    /// Whether they go when the volume was unmounted before.
+    /// Whether the files are wiped if the volume was unmounted first.
     pub wiped_unmounted: bool,
 }
 
-/// How a session stands after a route.
+/// The state of a session after a termination path.
 #[derive(Clone, Copy)]
 struct After {
     runs: bool,
@@ -77,16 +78,17 @@ struct After {
 }
 
 impl Route {
-    /// All, in the order of the table.
+    /// All paths, in table order.
     pub const ALL: [Route; 13] = variants();
 
-    /// The row of this route.
+    /// Computes the table row for this path.
     #[must_use]
     pub fn row(self) -> Row {
         let none = self.play(false, false, false);
         let claim = self.play(true, false, false);
         let both = self.play(true, true, false);
-        // While a mount is in the way the kubelet cannot finish, and that keeps the object as well.
+        // A remaining mount blocks the kubelet, which also keeps the Pod object, so compare
+        // unmounted runs.
         let [bare, held] = [false, true].map(|finalizer| self.play(true, finalizer, true));
         Row {
             route: self,
@@ -106,7 +108,7 @@ impl Route {
         }
     }
 
-    /// A session at work on a volume of three files, and then the route.
+    /// Starts a session on a volume with three files, and then follows this path.
     fn play(self, claim_finalizer: bool, pod_finalizer: bool, unmounted: bool) -> After {
         let mut world = board::board();
         for guard in Rule::GUARDS {
@@ -121,7 +123,7 @@ impl Route {
         let name = Name::made("session-1");
         let spec = ClaimSpec { finalizer: claim_finalizer, shutdown, ..ClaimSpec::new(name) };
         let mut ask = |command| {
-            // Nothing refuses it on this board, with every guard passed.
+            // Nothing is rejected here, because all guards are bypassed.
             let _ = world.apply(&command);
         };
         ask(Command::Claim { spec });
@@ -155,7 +157,7 @@ impl Route {
         let sandbox = world.pod(pod).sandbox;
         debug_assert!(
             world.sandbox(sandbox).owner == Belongs::Claim(claim),
-            "the board's session has the pod"
+            "the example's session owns the pod"
         );
         let node = world.pod(pod).node.unwrap_or(NodeId::nth(0));
         let one = match self {
@@ -192,14 +194,14 @@ mod tests {
             }
             Route::DeletePod | Route::Drain => (No, ObjectOnly, true),
             Route::Evict => (No, No, true),
-            // The kernel's mount dies with the node: nothing is wiped.
+            // The mount disappears with the node, so nothing is wiped.
             Route::NodeDeath => (No, ObjectOnly, false),
             Route::Restart => (NotNeeded, NotNeeded, false),
         };
         for route in Route::ALL {
             let row = route.row();
             assert_eq!((row.claim, row.pod, row.wiped), facts(route), "{route:?}");
-            assert!(!row.wiped_unmounted, "{route:?}: what was unmounted is safe");
+            assert!(!row.wiped_unmounted, "{route:?}: an unmounted volume is never wiped");
         }
     }
 }

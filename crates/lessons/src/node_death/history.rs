@@ -1,5 +1,5 @@
-//! What is to be seen while a node fails and somebody does something about it: where a process
-//! runs, where the disk is, and what the next pod waits for, each from which moment on.
+//! Traces a node failure and the user's response over time: where processes run, where the volume
+//! is attached, and what the replacement pod waits for.
 
 use alloc::vec::Vec;
 use tsunagu_model::Model;
@@ -8,39 +8,40 @@ use tsunagu_model::cluster::{Command, PodId, Rule, VolumeId, WorkloadId, World};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 
-/// How long it is watched: nothing that changes by itself changes later, whenever somebody acts within
-/// the first twelve minutes.
+/// How long to simulate. Nothing changes after this time, as long as the user acts within the first
+/// twelve minutes.
 pub const END: Millis = Millis::minutes(30);
-/// What is shorter can be drawn nowhere and is left out.
+/// Shorter states are too brief to draw and are omitted.
 const SHORTEST: Millis = Millis::secs(1);
 
-/// States one after the other, each with the moment at which it begins, counted from the failure. The
-/// last is for ever.
+/// A sequence of states, each with its start time relative to the failure. The last state lasts
+/// forever.
 pub type Course<T> = Vec<(Millis, T)>;
 
-/// What was seen, at the usual pace.
+/// The course of an outage, with typical timing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scenes {
-    /// On node-a and node-b: whether a process of the workload runs there, known to anybody or not.
+    /// Whether a process of the workload is really running on node-a and on node-b, regardless of
+    /// what the API says.
     pub runs: [Course<bool>; 2],
-    /// The node to which the disk is attached. A file share is attached nowhere.
+    /// The node to which the volume is attached. A file share is never attached.
     pub disk: Course<Option<NodeId>>,
-    /// Why no pod is Ready that anybody knows of.
+    /// Why no pod is known to be Ready.
     pub waits: Course<Wait>,
 }
 
-/// Why no pod is Ready.
+/// The reason why no pod is Ready.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
-    /// One is.
+    /// A pod is Ready, so nothing is waiting.
     Over,
-    /// Everything waits for this.
+    /// This rule is the root cause.
     For(Rule),
-    /// The pod is gone, and nothing makes another.
+    /// The pod is gone, and no controller replaces it.
     Unmanaged,
 }
 
-/// Every rule for which anything waits here.
+/// All rules that can be the root cause in this scenario.
 pub const WAITS: [Rule; 11] = [
     Rule::GracePeriod,
     Rule::Tolerated,
@@ -55,7 +56,7 @@ pub const WAITS: [Rule; 11] = [
     Rule::Starting,
 ];
 
-/// Plays an outage and notes each change.
+/// Simulates an outage and records each change.
 #[must_use]
 pub fn scenes(outage: &Outage) -> Scenes {
     let mut world = outage.world(Pace::Usual);
@@ -74,14 +75,14 @@ pub fn scenes(outage: &Outage) -> Scenes {
             continue;
         };
         let until = world.now() + *length;
-        // What is due at once comes first.
+        // First run the actions that are already due.
         let _ = world.apply(&Command::Advance(Millis::ZERO));
         loop {
             ids.look(&world, failed, &mut scenes);
             if world.now() >= until {
                 break;
             }
-            // Not everything that happens is announced, so it is tried.
+            // Not every event has a scheduled wakeup, so look ahead on a copy.
             let events = world.clone().apply(&Command::Advance(until - world.now()));
             let happens = events.iter().flatten().map(|event| event.at).find(|&at| at > world.now());
             let next = [world.next_wake(), happens].into_iter().flatten().min().unwrap_or(until);
@@ -92,7 +93,7 @@ pub fn scenes(outage: &Outage) -> Scenes {
     scenes
 }
 
-/// What is watched.
+/// The objects that are traced.
 struct Ids {
     old: PodId,
     volume: Option<VolumeId>,
@@ -128,7 +129,7 @@ impl Ids {
     }
 }
 
-/// Notes a state if it is another than before.
+/// Records a state if it differs from the previous one.
 fn note<T: Copy + PartialEq>(course: &mut Course<T>, now: Millis, state: T) {
     if course.last().is_some_and(|last| last.1 == state) {
         return;

@@ -29,44 +29,45 @@ use tsunagu_model::quorum::{
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
-/// A placement that the article draws, or argues from.
+/// A placement that the article illustrates or discusses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 pub enum Text {
-    /// Two voters in site A behind one switch and one UPS, one in site B, a VPN between.
+    /// Two members in site A behind one switch and one UPS, and one in site B, connected by a VPN.
     #[strum(serialize = "two-sites")]
     TwoSites,
-    /// The same, with the two of site A on one hypervisor.
+    /// Two sites, with both members of site A on one hypervisor.
     #[strum(serialize = "shared-hypervisor")]
     SharedHypervisor,
-    /// Three machines on one hypervisor behind one switch.
+    /// Three VMs on one hypervisor behind one switch.
     #[strum(serialize = "one-hypervisor")]
     OneHypervisor,
-    /// One voter in each of three sites, a line between any two.
+    /// One member in each of three sites, with a link between every pair.
     #[strum(serialize = "three-sites")]
     ThreeSites,
-    /// One voter in each of three sites, with every line through site A.
+    /// One member in each of three sites, with all traffic routed through site A.
     #[strum(serialize = "hub-and-spoke")]
     HubAndSpoke,
-    /// Three sites, with a fourth voter in site A.
+    /// Three sites, with a fourth member in site A.
     #[strum(serialize = "four-voters")]
     FourVoters,
 }
 
 impl Text {
-    /// All, the article's own first.
+    /// All presets, starting with the article's main example.
     pub const ALL: [Text; 6] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 
-    /// The placement. Voters are m1, m2 and so on. Links name domains by their place: new ones come last.
+    /// Returns the placement. The members are named m1, m2 and so on. Permalinks refer to domains
+    /// by index, so new domains must be appended.
     #[must_use]
     pub fn placement(self) -> Placement {
         use Kind::{Host, Link as Line, Power, Site, Switch};
-        // What each voter needs, then what the ways between sites pass; by place among the domains.
+        // The dependencies of each member and of each link between sites, as domain indices.
         type Links = &'static [(u8, u8, &'static [u8])];
         type Plan = (&'static [(&'static str, Kind)], &'static [&'static [u8]], Links);
         let (domains, voters, ways): Plan = match self {
@@ -145,7 +146,7 @@ impl Text {
             .unwrap_or_else(|_| unreachable!("the example placements are valid"))
     }
 
-    /// The placement with etcd's defaults, led by m1.
+    /// Returns a cluster with this placement, etcd's default settings, and m1 as the leader.
     #[must_use]
     pub fn world(self) -> World {
         World::new(self.placement(), Settings::default(), None)

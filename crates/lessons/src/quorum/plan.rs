@@ -45,7 +45,7 @@ impl Plan {
         self.picture
     }
 
-    /// Who is a member, and what each needs.
+    /// Returns the members and their dependencies.
     #[must_use]
     pub fn placement(&self) -> &Placement {
         &self.placement

@@ -1,5 +1,6 @@
-//! One claim before volumes that an administrator wrote: which does it get, and why not the others?
-//! Static provisioning, answered by the code that moves a cluster, without the cluster.
+//! Static provisioning: which of several existing PVs a PVC binds to, and why not the others.
+//!
+//! This uses the matching code of the cluster model without running a cluster.
 
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -14,22 +15,22 @@ use tsunagu_model::place::Name;
 use tsunagu_model::variants;
 use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
-/// A PersistentVolume, as it is written.
+/// The manifest of a statically provisioned PV.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StaticVolume {
-    /// Its name.
+    /// The PV's name.
     pub name: &'static str,
     /// `capacity.storage`
     pub size: &'static str,
-    /// `storageClassName`; empty: none.
+    /// `storageClassName`, or empty for none.
     pub class: &'static str,
     /// `accessModes`
     pub modes: &'static [AccessMode],
-    /// The node in its node affinity; empty: every node will do.
+    /// The node in the PV's node affinity, or empty if it is accessible from every node.
     pub node: &'static str,
-    /// The value of its label `disk`; empty: it has none.
+    /// The value of the `disk` label, or empty if the PV has none.
     pub disk: &'static str,
-    /// The claim in its `claimRef`; empty: none.
+    /// The PVC in the `claimRef`, or empty for none.
     pub claim: &'static str,
 }
 
@@ -43,7 +44,7 @@ const FREE: StaticVolume = StaticVolume {
     claim: "",
 };
 
-/// The volumes, the smallest first.
+/// The PVs of the lesson, smallest first.
 pub const VOLUMES: [StaticVolume; 5] = [
     StaticVolume { name: "pv-1", size: "10G", node: "node-a", ..FREE },
     StaticVolume { name: "pv-2", size: "12Gi", class: "", ..FREE },
@@ -57,41 +58,41 @@ pub const VOLUMES: [StaticVolume; 5] = [
     StaticVolume { name: "pv-5", size: "30Gi", claim: "db", ..FREE },
 ];
 
-/// What is written around size and access modes, each with its options.
+/// A field that the reader can set, other than the size and access modes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
 pub enum Field {
     /// `metadata.name`
     #[strum(serialize = "name")]
     Name,
-    /// `storageClassName`. The class `standard` is the default and has a driver that makes disks;
-    /// of `manual` nobody makes any. The last option: it is not written.
+    /// `storageClassName`. `standard` is the default StorageClass and has a provisioner, while
+    /// `manual` has none. The last option omits the field.
     #[strum(serialize = "storageClassName")]
     Class,
     /// `volumeMode`
     #[strum(serialize = "volumeMode")]
     VolumeMode,
-    /// `selector`; the first option: none.
+    /// `selector`. The first option omits the field.
     #[strum(serialize = "selector")]
     Selector,
-    /// `volumeBindingMode` of both classes.
+    /// The `volumeBindingMode` of both StorageClasses.
     #[strum(serialize = "volumeBindingMode")]
     Binding,
-    /// The node of the pod that uses the claim.
+    /// The node of the pod that uses the PVC.
     #[strum(serialize = "nodeName")]
     Node,
 }
 
 impl Field {
-    /// All of them.
+    /// All fields.
     pub const ALL: [Field; 6] = variants();
 
-    /// What it is called in manifests.
+    /// Returns the name of the field in a manifest.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 
-    /// What can be written there; empty: it is left out.
+    /// Returns the values to choose from. An empty value omits the field.
     #[must_use]
     pub const fn options(self) -> &'static [&'static str] {
         match self {
@@ -105,14 +106,14 @@ impl Field {
     }
 }
 
-/// A claim as somebody writes it, its class, and the pod that uses it.
+/// The reader's input: a PVC, its StorageClass and the pod that uses it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
-    /// `resources.requests.storage`, as it was typed.
+    /// `resources.requests.storage`, exactly as typed.
     pub size: String,
     /// `accessModes`
     pub modes: Modes,
-    /// Of each [`Field`], which option.
+    /// The index of the selected option for each [`Field`].
     pub chosen: [usize; Field::ALL.len()],
 }
 
@@ -126,70 +127,70 @@ impl Default for Request {
     }
 }
 
-/// What becomes of a [`Request`].
+/// The result of evaluating a [`Request`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// What becomes of the claim.
+    /// What happens to the PVC.
     pub outcome: Outcome,
-    /// What is said of each of [`VOLUMES`].
+    /// The result for each PV in [`VOLUMES`].
     pub fits: [Fit; VOLUMES.len()],
-    /// What keeps the pod from starting on its node.
+    /// Whether the pod can start on its node, or the rule that prevents it.
     pub pod: Result<(), Rule>,
 }
 
-/// What becomes of a claim.
+/// What happens to a PVC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// The API server cannot read the size.
+    /// The API server cannot parse the size.
     Unreadable(BadQuantity),
-    /// The API server reads the claim and refuses it.
+    /// The PVC fails validation in the API server.
     Invalid(Rule),
-    /// It gets one of [`VOLUMES`], by its place there.
+    /// The PVC binds to the PV with this index in [`VOLUMES`].
     Bound(usize),
-    /// Nothing fits, and the driver of `standard` makes a disk.
+    /// No PV matches, so the provisioner of `standard` creates one.
     Provisioned,
-    /// Nothing fits, and this is why no disk is made either.
+    /// No PV matches, and this rule prevents provisioning.
     Pending(Rule),
 }
 
-/// What is said of a volume.
+/// The result of matching one PV against the PVC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fit {
-    /// Nobody looked at it.
+    /// The PV was not checked.
     Unseen,
-    /// The claim gets it.
+    /// The PVC binds to this PV.
     Chosen,
-    /// The claim cannot have it.
+    /// The PV does not match.
     Mismatch(Rule),
-    /// It fits, and another comes first.
+    /// The PV matches, but another one is preferred.
     After(Preference),
 }
 
-/// What comes first among the volumes that fit.
+/// The criterion by which one matching PV is preferred over another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
 pub enum Preference {
-    /// What is reserved for the claim.
+    /// A PV that is reserved for the PVC comes first.
     #[strum(serialize = "reserved-first")]
     Reserved,
-    /// What has fewer modes, where no node is looked at.
+    /// A PV with fewer access modes comes first, unless the scheduler does the matching.
     #[strum(serialize = "fewer-modes-first")]
     FewerModes,
-    /// What is smaller.
+    /// A smaller PV comes first.
     #[strum(serialize = "smaller-first")]
     Smaller,
 }
 
 impl Preference {
-    /// All of them.
+    /// All preferences.
     pub const ALL: [Preference; 3] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 
-    /// Where it is written down.
+    /// Returns the upstream source of the preference.
     #[must_use]
     pub const fn source(self) -> Source {
         let place = match self {
@@ -202,7 +203,7 @@ impl Preference {
     }
 }
 
-/// The rules that can speak here: first of the claim, then of a volume.
+/// The rules that can apply in this lesson: first those about the PVC, then those about a PV.
 pub const RULES: [Rule; 15] = [
     Rule::InvalidModes,
     Rule::InvalidSize,
@@ -222,17 +223,17 @@ pub const RULES: [Rule; 15] = [
 ];
 
 const CLAIM: ClaimId = ClaimId::nth(0);
-/// The `provisioner` of a class whose volumes an administrator makes.
+/// The `provisioner` of a StorageClass whose PVs are created by an administrator.
 const BY_HAND: &str = "kubernetes.io/no-provisioner";
 
 impl Request {
-    /// The option that is chosen.
+    /// Returns the selected value of a field.
     #[must_use]
     pub fn written(&self, field: Field) -> &'static str {
         field.options()[self.chosen[field as usize]]
     }
 
-    /// What becomes of claim and pod, and what is said of each volume.
+    /// Returns what happens to the PVC and the pod, and the result for each PV.
     #[must_use]
     pub fn answer(&self) -> Answer {
         let unseen = [Fit::Unseen; VOLUMES.len()];
@@ -288,21 +289,22 @@ impl Request {
         Answer { outcome, fits, pod }
     }
 
-    /// Whether the claim waits for its pod. Without a class there is no binding mode, and nobody waits.
+    /// Returns `true` if the PVC waits for its first consumer. A PVC without a StorageClass has no
+    /// binding mode and never waits.
     #[must_use]
     pub fn waits(&self) -> bool {
         self.chosen[Field::Binding as usize] == 1 && self.written(Field::Class) != "\"\""
     }
 
-    /// The size. An object's field is read without the white space around it.
+    /// Parses the size. Surrounding whitespace is trimmed, as when an object's field is decoded.
     ///
     /// # Errors
-    /// When it is none.
+    /// Fails if the size is not a valid quantity.
     pub fn quantity(&self) -> Result<Quantity, BadQuantity> {
         Quantity::parse(self.size.trim())
     }
 
-    /// The [`VOLUMES`] in a cluster of two nodes, before the claim is written there.
+    /// Returns a two-node cluster with the [`VOLUMES`], before the PVC is created.
     #[must_use]
     pub fn cluster(&self) -> World {
         let class = |name, driver| Class {
@@ -315,7 +317,7 @@ impl Request {
             allowed: Vec::new(),
         };
         let node = |name| NodeSpec { room: 100, ..NodeSpec::new(Name::made(name)) };
-        // Every node can have a disk that is made.
+        // Provisioned volumes are accessible from every node.
         let disk = Driver { topology: None, ..Driver::disk(Name::made("disk")) };
         let none = Driver { provisions: false, ..Driver::disk(Name::made(BY_HAND)) };
         let given = Given {
@@ -325,11 +327,11 @@ impl Request {
             volumes: VOLUMES.iter().map(StaticVolume::spec).collect(),
             ..Given::default()
         };
-        // Nothing here is given twice or leads nowhere, so nothing is refused.
+        // This cannot fail, because there are no duplicate or unknown names.
         World::new(given).unwrap_or_else(|_| unreachable!())
     }
 
-    /// The pod that uses the claim.
+    /// Returns the pod that uses the PVC.
     #[must_use]
     pub fn pod(&self) -> PodSpec {
         let selector = [Label::new(HOSTNAME, self.written(Field::Node))].into();
@@ -339,7 +341,7 @@ impl Request {
         }
     }
 
-    /// The claim, with the default class where none is written.
+    /// Returns the PVC, with the default StorageClass if the field is omitted.
     #[must_use]
     pub fn claim(&self, size: Quantity) -> ClaimSpec {
         let class = match self.written(Field::Class) {
@@ -365,7 +367,7 @@ impl Request {
 }
 
 impl StaticVolume {
-    /// What an administrator writes.
+    /// Returns the spec of the PV.
     #[must_use]
     pub fn spec(&self) -> VolumeSpec {
         let named = |text: &str| (!text.is_empty()).then(|| Name::made(text));
@@ -388,7 +390,7 @@ impl StaticVolume {
         }
     }
 
-    /// Its size.
+    /// Returns the capacity of the PV.
     #[must_use]
     pub fn quantity(&self) -> Quantity {
         Quantity::parse(self.size).unwrap_or(Quantity::bytes(0))

@@ -1,5 +1,5 @@
-//! The chapter's own world: one claim `data` of 20 GiB, `node-a` and `node-b`, and what its
-//! page lets a reader choose and press. It can be written as a link.
+//! The scenario of the chapter's lesson: a 20 GiB PVC named `data`, the nodes `node-a` and
+//! `node-b`, and the reader's settings and actions. It can be encoded as a permalink.
 
 use serde::{Deserialize, Serialize};
 use tsunagu_model::place::{Name, NodeId, Zone};
@@ -13,37 +13,38 @@ pub const NODE_A: NodeId = NodeId::nth(0);
 /// The second node.
 pub const NODE_B: NodeId = NodeId::nth(1);
 
-/// What the reader chooses before the first move.
+/// The settings that the reader chooses before the first action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
-    /// The claim's access mode.
+    /// The PVC's access mode.
     pub mode: AccessMode,
-    /// The class's binding mode.
+    /// The binding mode of the StorageClass.
     pub binding: Binding,
-    /// Whether the nodes are in two zones. An `Immediate` class then provisions in node-a's.
+    /// Whether the nodes are in two different zones. An `Immediate` StorageClass then provisions in
+    /// the zone of node-a.
     pub zones: bool,
-    /// The class's reclaim policy.
+    /// The reclaim policy of the StorageClass.
     pub reclaim: Reclaim,
 }
 
-/// One press.
+/// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Press {
-    /// Attach the volume to this node.
+    /// Attaches the volume to this node.
     Attach(NodeId),
-    /// Show it to the next pod of this node.
+    /// Mounts the volume into the next pod on this node.
     Mount(NodeId),
-    /// Show it to nobody any more.
+    /// Unmounts the volume from all pods.
     UnmountAll,
-    /// Detach it from every node.
+    /// Detaches the volume from all nodes.
     Detach,
-    /// Detach it without waiting for an answer.
+    /// Detaches the volume without waiting for the node to confirm the unmount.
     ForceDetach,
-    /// Delete the claim.
+    /// Deletes the PVC.
     DeleteClaim,
-    /// Write the same claim again.
+    /// Recreates the PVC with the same spec.
     Request,
-    /// Give the oldest volume free that was kept after its claim.
+    /// Makes the oldest retained, Released PV available again.
     ClearClaimRef,
 }
 
@@ -59,13 +60,13 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// The world in which the claim was just written, and the claim.
+    /// Returns the state just after the PVC was created, and the PVC's ID.
     #[must_use]
     pub fn world(self) -> (World, ClaimId) {
         (self.given().afresh(), ClaimId::nth(0))
     }
 
-    /// The cluster and the claim, as what a history begins from.
+    /// Returns the cluster and the PVC as the initial state of a timeline.
     #[must_use]
     pub fn given(self) -> Given {
         let zone = |text: &str| self.zones.then(|| Zone::made(text));
@@ -96,13 +97,13 @@ impl Settings {
         &[Reclaim::ALL[0].as_str(), Reclaim::ALL[1].as_str()],
     ];
 
-    /// Which of the [`CHOICES`](Settings::CHOICES) are chosen.
+    /// Returns the index of each selected option in [`CHOICES`](Settings::CHOICES).
     #[must_use]
     pub const fn chosen(self) -> [usize; 4] {
         [self.mode as usize, self.binding as usize, self.zones as usize, self.reclaim as usize]
     }
 
-    /// The settings of these choices; `None` beyond what can be chosen.
+    /// Creates settings from option indices. Returns `None` if an index is out of range.
     #[must_use]
     pub fn choose([mode, binding, zones, reclaim]: [usize; 4]) -> Option<Settings> {
         Some(Settings {
@@ -114,15 +115,14 @@ impl Settings {
     }
 }
 
-/// The claim that the page is about: one that was written again takes the place of the one that
-/// is gone.
+/// Returns the PVC that the page shows. A recreated PVC replaces the deleted one.
 #[must_use]
 pub fn newest(world: &World) -> ClaimId {
     world.claim_ids().last().unwrap_or(ClaimId::nth(0))
 }
 
-/// The claim whose volume is to be detached: the newest, unless no node has its volume and an
-/// older claim, now gone, left one behind on a node.
+/// Returns the PVC whose volume a detach applies to. This is the latest PVC, unless its volume is
+/// not attached and a deleted PVC has left an attached volume behind.
 fn holder(world: &World) -> ClaimId {
     let newest = newest(world);
     let held = world.volume_of(newest).is_ok_and(|volume| !volume.attachments.is_empty());
@@ -131,7 +131,7 @@ fn holder(world: &World) -> ClaimId {
 }
 
 impl Press {
-    /// Every press there is.
+    /// All actions.
     pub const ALL: [Press; 10] = [
         Press::Attach(NODE_A),
         Press::Attach(NODE_B),
@@ -145,7 +145,7 @@ impl Press {
         Press::ClearClaimRef,
     ];
 
-    /// The command that this press means now.
+    /// Returns the command for this action in the current state.
     #[must_use]
     pub fn command(self, world: &World) -> Command {
         let claim = match self {
@@ -155,8 +155,8 @@ impl Press {
         self.about(claim, world)
     }
 
-    /// The command that this press means when it is about this claim. Without a claim there is
-    /// none to write again: whatever is asked of it is refused, for that reason.
+    /// Returns the command for this action on a specific PVC. An unknown PVC cannot be recreated,
+    /// so the returned command is then rejected.
     #[must_use]
     pub fn about(self, claim: ClaimId, world: &World) -> Command {
         match self {
@@ -178,7 +178,7 @@ impl Press {
         }
     }
 
-    /// The press that a step came from.
+    /// Returns the action that produces a command.
     #[must_use]
     pub fn of(command: &Command) -> Option<Press> {
         match command {
@@ -194,7 +194,7 @@ impl Press {
         }
     }
 
-    /// Asks the presses one after the other.
+    /// Applies the actions in order and returns the timeline.
     #[must_use]
     pub fn replay(settings: Settings, presses: impl IntoIterator<Item = Press>) -> Timeline<World, Given> {
         let mut timeline = Timeline::of(settings.given());

@@ -28,36 +28,36 @@ use tsunagu_model::volume::{Class, Command, Given, Node};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "EncodedScript", into = "EncodedScript")]
 pub struct Script {
-    /// What it is called.
+    /// The story's title.
     pub title: Title,
-    /// What it begins from.
+    /// The initial state.
     pub given: Given,
-    /// What is asked, in order. Refusals are steps too.
+    /// The commands, in order. Rejected commands are steps too.
     pub steps: Vec<Command>,
-    /// What it says is to be seen.
+    /// The expected results.
     pub expectations: Vec<Expectation>,
 }
 
 /// A title in both languages, which may be the same.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Title {
-    /// In Japanese.
+    /// The Japanese title.
     pub ja: String,
-    /// In English.
+    /// The English title.
     pub en: String,
 }
 
-/// What is to be seen after a step.
+/// An expected result after a step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Expectation {
-    /// After how many steps; 0 is the beginning.
+    /// The number of steps after which it applies. 0 is the initial state.
     pub step: usize,
-    /// One line in no language. `outcome: ` and the slug of what the step comes to can be held
-    /// against the step itself, see [`holds`](Expectation::holds).
+    /// One language-neutral line. If it is `outcome: ` followed by a slug,
+    /// [`matches_outcome`](Expectation::matches_outcome) can check it against the step.
     pub text: String,
 }
 
-/// What stands before the slug in an expectation of an outcome.
+/// The prefix of an expectation about a step's outcome.
 const OUTCOME: &str = "outcome: ";
 
 impl Script {
@@ -73,8 +73,8 @@ impl Script {
 }
 
 impl Expectation {
-    /// Whether a step that came to `outcome` is what was expected; `None` when it is no outcome
-    /// that is expected.
+    /// Returns whether `outcome` is the expected one, or `None` if this expectation is not about an
+    /// outcome.
     #[must_use]
     pub fn holds(&self, outcome: &str) -> Option<bool> {
         self.text.strip_prefix(OUTCOME).map(|expected| expected == outcome)

@@ -1,5 +1,8 @@
-//! The lesson `volumes` in a whole cluster: the same claims, volumes and pods, and the pod of the last
-//! step, if that was refused. What the lesson does by hand, the controllers do here.
+//! Converts a state of the `volumes` lesson into a full cluster, in which controllers perform the
+//! lesson's manual steps.
+//!
+//! The cluster has the same PVCs, PVs and pods. If the last step was rejected, it also has that
+//! step's pod.
 
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -12,13 +15,13 @@ use tsunagu_model::time::Millis;
 use tsunagu_model::volume::{self, ClaimPhase, VolumePhase};
 use tsunagu_model::{Model, Timeline};
 
-/// Long enough for all that follows by itself.
+/// Long enough for the cluster to become stable.
 const SOON: Millis = Millis::minutes(5);
-/// Long enough for the scheduler and the attach-detach controller to say what they wait for, and too
-/// short for a disk to be attached.
+/// Long enough for the scheduler and the attach/detach controller to report what they wait for, but
+/// too short for an attach to complete.
 const AT_ONCE: Millis = Millis::secs(1);
 
-/// The cluster, and all that happened in it.
+/// Returns the cluster and all events that occurred in it.
 #[must_use]
 pub fn cluster(lesson: &Timeline<volume::World, volume::Given>) -> (World, Vec<Event>) {
     let (start, now) = (lesson.start(), lesson.now());
@@ -60,7 +63,7 @@ pub fn cluster(lesson: &Timeline<volume::World, volume::Given>) -> (World, Vec<E
         && let Some(found) = now.claim(claim)
     {
         let claims = || [found.spec.name.clone()].into();
-        // A node that still has a disk for nobody had a pod a moment ago.
+        // A node with an attached but unused volume must have had a pod until just now.
         let held = now.volume_of(claim).ok().and_then(|volume| volume.attachments.first());
         let left = held.filter(|held| held.pods.is_empty() && held.node != node);
         if let Some(held) = left
@@ -102,7 +105,7 @@ fn empty(given: &volume::Given) -> World {
         drivers: [driver].into(),
         ..Given::default()
     };
-    // The lesson has looked for names that stand there twice.
+    // The lesson has already checked for duplicate names.
     World::new(given).unwrap_or_else(|_| unreachable!())
 }
 
@@ -113,11 +116,12 @@ struct Played {
 
 impl Played {
     fn then(&mut self, command: &Command) {
-        // What is refused changes nothing.
+        // A rejected command changes nothing.
         self.events.extend(self.world.apply(command).unwrap_or_default());
     }
 
-    /// Writes a claim with its volume, and deletes it if it is gone and its volume was kept.
+    /// Creates a PVC and its PV. If the lesson has deleted the PVC and retained the PV, deletes the
+    /// PVC again.
     fn claim(&mut self, now: &volume::World, id: volume::ClaimId, claim: &volume::Claim) {
         let of = |volume: &&volume::Volume| match volume.phase {
             VolumePhase::Bound { claim } => claim == id,
@@ -173,7 +177,8 @@ impl Played {
         }
     }
 
-    /// A pod that can run on one node only. In a cluster no two have one name.
+    /// Creates a pod that is pinned to one node. It is renamed if necessary, because pod names are
+    /// unique in a cluster.
     fn pod(&mut self, now: &volume::World, node: NodeId, pod: &Name, claims: Vec<Name>) -> Option<PodId> {
         let taken = |name: &Name| self.world.pods().any(|(_, pod)| pod.name == *name);
         let kind = pod.as_str().trim_end_matches(|letter: char| letter.is_ascii_digit());

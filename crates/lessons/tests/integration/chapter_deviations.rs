@@ -1,4 +1,4 @@
-//! Where Tsunagu answers otherwise than the chapter, on purpose: the table of DESIGN.md, row by row.
+//! Tests the intentional deviations from the chapter, one for each row of the table in DESIGN.md.
 
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Settings};
 use tsunagu_model::Model;
@@ -10,12 +10,12 @@ fn read_write_many_attaches_to_several_nodes_because_the_modes_table_says_so() {
     let mut stage = Stage::after(false, &["request data now ReadWriteMany", "attach data node-a"]);
     stage.ok("mount data node-a web-1");
     stage.ok("attach data node-b");
-    assert_eq!(stage.nodes_of("data"), ["node-a", "node-b"], "the second attach took nothing away");
+    assert_eq!(stage.nodes_of("data"), ["node-a", "node-b"], "the second attach keeps the first");
     assert_eq!(stage.pods_on("data", "node-a"), ["web-1"]);
     assert_eq!(stage.pods_on("data", "node-b"), [] as [&str; 0], "a pod stays on its own node");
     stage.ok("mount data node-b web-1");
     stage.ok("unmount data node-a web-1");
-    assert_eq!(stage.pods_on("data", "node-b"), ["web-1"], "the pods of each node are its own");
+    assert_eq!(stage.pods_on("data", "node-b"), ["web-1"], "each node has its own pods");
     stage.ok("detach data node-a");
     assert_eq!(stage.nodes_of("data"), ["node-b"]);
 }
@@ -61,7 +61,7 @@ fn an_unknown_claim_is_told_as_such_because_that_is_the_real_cause() {
     for command in moves {
         assert_eq!(stage.no(&format!("{command} data node-a web-1")), "unknown-claim", "{command}");
     }
-    // A claim that waits is known: only there is the missing volume the cause.
+    // A pending PVC exists, so only here is the missing volume the cause.
     stage.ok("request data late");
     assert_eq!(stage.no("mount data node-a web-1"), "not-provisioned");
     assert_eq!(stage.no("detach data"), "not-provisioned");
@@ -74,7 +74,7 @@ fn a_claim_asked_for_twice_is_refused_because_one_claim_has_one_volume() {
     assert_eq!(stage.volumes(), ["pv-1"]);
     stage.ok("delete-claim data");
     stage.ok("request data now");
-    assert_eq!(stage.volumes(), ["pv-2"], "a name is free again when its claim is gone");
+    assert_eq!(stage.volumes(), ["pv-2"], "the name can be reused once the PVC is deleted");
 }
 
 #[test]
@@ -84,12 +84,12 @@ fn a_claim_in_use_goes_to_terminating_because_pvc_protection_keeps_it_for_its_po
     stage.ok("mount data node-a web-2");
     let claim = stage.claim("data");
     assert_eq!(stage.ok("delete-claim data"), [Event::Terminating { claim, pods: 2 }]);
-    assert_eq!(stage.pods_on("data", "node-a"), ["web-1", "web-2"], "its readers read on");
-    assert_eq!(stage.no("mount data node-a web-3"), "claim-terminating", "and nobody new begins");
+    assert_eq!(stage.pods_on("data", "node-a"), ["web-1", "web-2"], "existing pods keep their mounts");
+    assert_eq!(stage.no("mount data node-a web-3"), "claim-terminating", "new pods cannot mount it");
     stage.ok("unmount data node-a web-1");
     assert!(matches!(stage.world.claim(claim).unwrap().phase, ClaimPhase::Terminating { .. }));
     let events = stage.ok("unmount data node-a web-2");
-    assert!(events.contains(&Event::ClaimDeleted { claim }), "it ends with the last pod: {events:?}");
+    assert!(events.contains(&Event::ClaimDeleted { claim }), "the PVC is deleted after the last unmount: {events:?}");
     assert_eq!(stage.no("attach data node-a"), "unknown-claim");
 }
 
@@ -104,7 +104,7 @@ fn a_delete_volume_goes_with_its_last_node_because_the_provisioner_refuses_while
     let phase = |stage: &Stage| stage.world.volume(volume).unwrap().phase;
     assert_eq!(phase(&stage), VolumePhase::Released { from: claim });
     let mut detach = |node| stage.world.apply(&Command::Detach { claim, node: Some(node) }).unwrap();
-    assert_eq!(detach(a), [Event::Detached { volume, node: a }], "node-b still has it");
+    assert_eq!(detach(a), [Event::Detached { volume, node: a }], "still attached to node-b");
     assert_eq!(detach(b), [Event::Detached { volume, node: b }, Event::VolumeDeleted { volume }]);
     assert_eq!(phase(&stage), VolumePhase::Deleted);
     assert_eq!(stage.volumes(), [] as [&str; 0]);
@@ -119,7 +119,7 @@ fn force_detach_leaves_unconfirmed_writers_because_they_are_the_reason_for_the_w
     assert_eq!(volume.attachments.len(), 0);
     let unconfirmed = volume.unconfirmed.iter().map(|other| (other.node, other.pod.as_str()));
     assert_eq!(unconfirmed.collect::<Vec<_>>(), [(stage.node("node-a"), "web-1")]);
-    assert!(!stage.volume_of("data").two_may_write(), "one alone is no danger yet");
+    assert!(!stage.volume_of("data").two_may_write(), "a single writer is safe");
 
     stage.ok("attach data node-b");
     let events = stage.ok("mount data node-b web-1");
@@ -129,7 +129,7 @@ fn force_detach_leaves_unconfirmed_writers_because_they_are_the_reason_for_the_w
     assert!(stage.volume_of("data").two_may_write());
 
     stage.ok("unmount data node-a web-1");
-    assert!(!stage.volume_of("data").two_may_write(), "its node answered: it has stopped");
+    assert!(!stage.volume_of("data").two_may_write(), "the node confirmed that the pod stopped");
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn volumes_are_in_natural_order_because_pv_2_comes_before_pv_10() {
     }
     let counted: Vec<String> = (1..=11).map(|number| format!("pv-{number}")).collect();
     assert_eq!(stage.volumes(), counted);
-    assert!(name("pv-2") < name("pv-10"), "and names compare so wherever they are sorted");
+    assert!(name("pv-2") < name("pv-10"), "names also compare in natural order");
 }
 
 #[test]

@@ -1,7 +1,8 @@
-//! What real Linux mounts, real NFS and the real removal did, row by row: the model's answer is
-//! the same, or the row is listed with the reason why the model does not speak of it.
+//! Compares the model with measurements of real Linux mounts, NFS and directory removal. Each row
+//! either matches the model or is listed with the reason why the model does not cover it.
 //!
-//! Each row is played on a bench: one pod, guards passed, and the moves of the experiment.
+//! Each row is replayed in a harness with one pod, all guards bypassed, and the steps of the
+//! experiment.
 
 mod harness;
 mod rows;
@@ -12,25 +13,25 @@ use std::collections::BTreeMap;
 
 const ROWS: &str = include_str!("../../../../tests/vectors/mounts.jsonl");
 
-/// Rows that the model does not speak of, by the beginning of their id, and why.
+/// The ID prefixes of the rows that the model does not cover, with the reason.
 const LEFT_OUT: [(&str, &str); 14] = [
-    ("RM-nested2", "a mount inside the volume: the daemon mounts at one place"),
-    ("PROP-out", "the agent mounts nothing: what it could unmount is in the model"),
-    ("BUSY-cwd-host", "no process of the node's own works in a volume"),
-    ("BUSY-force", "umount -f is no move: it answers as the strict one"),
-    ("LAZY-device", "a volume is a share, not a device of this node"),
-    ("STACK-mountpoint", "how a tool finds out that something is mounted"),
-    ("STACK-samedev", "how a tool finds out that something is mounted"),
-    ("STACK-same-device", "a volume is a share, not a device of this node"),
-    ("NFSv3-RM-openfile", "containers are stopped before the kubelet removes"),
-    ("NFSv4.1-RM-openfile", "containers are stopped before the kubelet removes"),
-    ("CHOWN-noop-syscalls", "system calls of a local disk"),
-    ("CHOWN-", "times of a local disk; the sessions' volumes are NFS"),
-    ("TIME-ext4-cold", "a volume is a share, not a device of this node"),
-    ("TIME-bind-", "more containers at the same mount; one pod has one"),
+    ("RM-nested2", "a mount inside the volume: the daemon has only one mount point"),
+    ("PROP-out", "the agent mounts nothing; what it could unmount is modeled"),
+    ("BUSY-cwd-host", "no host process uses a volume"),
+    ("BUSY-force", "umount -f is not modeled: it behaves like a plain umount"),
+    ("LAZY-device", "a volume is a share, not a local device"),
+    ("STACK-mountpoint", "how a tool detects a mount"),
+    ("STACK-samedev", "how a tool detects a mount"),
+    ("STACK-same-device", "a volume is a share, not a local device"),
+    ("NFSv3-RM-openfile", "containers are stopped before the kubelet removes the directory"),
+    ("NFSv4.1-RM-openfile", "containers are stopped before the kubelet removes the directory"),
+    ("CHOWN-noop-syscalls", "system calls on a local disk"),
+    ("CHOWN-", "timings on a local disk; session volumes are NFS"),
+    ("TIME-ext4-cold", "a volume is a share, not a local device"),
+    ("TIME-bind-", "several containers on one mount; a pod has only one"),
 ];
 
-/// Of those that begin alike one is played.
+/// The one row that is replayed although its prefix is skipped.
 const PLAYED: &str = "TIME-bind-0ctr";
 
 #[test]
@@ -45,17 +46,17 @@ fn every_row_is_answered_as_measured_or_left_out_for_a_reason() {
             continue;
         }
         let said = rows::play(id, &row["result"]);
-        assert!(!said.is_empty(), "{id}: the model says nothing, and the row is not left out");
+        assert!(!said.is_empty(), "{id}: the row is neither checked nor skipped");
         played += 1;
         compared += said.len();
         for (what, measured, seen) in said {
             if measured != seen {
-                faults.push(format!("{id}: {what}: measured {measured}, the model says {seen}"));
+                faults.push(format!("{id}: {what}: measured {measured}, modeled {seen}"));
             }
         }
     }
-    println!("{played} rows, {compared} answers compared; left out: {left:#?}");
+    println!("{played} rows, {compared} values compared; skipped: {left:#?}");
     assert!(faults.is_empty(), "{}", faults.join("\n"));
     let unused = LEFT_OUT.iter().filter(|(_, reason)| !left.contains_key(reason)).count();
-    assert_eq!((played, left.values().sum::<i32>(), unused), (172, 30, 0), "played, left out, idle reasons");
+    assert_eq!((played, left.values().sum::<i32>(), unused), (172, 30, 0), "replayed rows, skipped rows, unused reasons");
 }

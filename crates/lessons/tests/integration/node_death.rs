@@ -1,4 +1,4 @@
-//! What the lesson `node-death` draws is what the model's table of outcomes says.
+//! Checks that the diagram in the `node-death` lesson agrees with the model's outcome table.
 
 use tsunagu_lessons::node_death::LATEST;
 use tsunagu_lessons::node_death::history::{END, WAITS, Wait, scenes};
@@ -6,7 +6,7 @@ use tsunagu_model::cluster::Rule;
 use tsunagu_model::cluster::small::{Failure, Outage, Remedy, Workload};
 use tsunagu_model::time::Millis;
 
-/// Everything that a reader can come to.
+/// Returns every configuration that a reader can select.
 fn all() -> impl Iterator<Item = Outage> {
     let workloads = Workload::ALL.into_iter();
     let failures = workloads.flat_map(|workload| Failure::ALL.map(|failure| (workload, failure)));
@@ -27,13 +27,13 @@ fn a_pod_is_back_in_the_picture_when_the_table_says_so() {
         let stays = scenes.waits.last().is_some_and(|(_, wait)| *wait == Wait::Over);
         let outcome = outage.outcome();
         match outcome.back {
-            // It depends on luck, which the picture has not.
+            // The outcome depends on a race, which the diagram does not show.
             Some(_) if !outcome.sure => {
                 assert_eq!(outage.remedy, Remedy::Repair, "{outage:?}: {:?}", scenes.waits);
             }
             Some((from, to)) => {
-                // What takes less than a second is left out.
-                let at = over.map(|over| over.0).expect("a pod is back");
+                // The diagram omits anything shorter than a second.
+                let at = over.map(|over| over.0).expect("a pod recovers");
                 assert!(
                     from <= at + Millis::secs(1) && at <= to,
                     "{outage:?}: {at:?} not in {from:?} to {to:?}"
@@ -52,7 +52,7 @@ fn a_pod_is_back_in_the_picture_when_the_table_says_so() {
 
 #[test]
 fn two_pods_run_in_the_picture_where_two_write() {
-    // At the very moment of the failure it depends on whether the node hears of it.
+    // At the instant of the failure, the outcome depends on whether the node receives the action.
     for outage in all().filter(|outage| outage.acts > Millis::ZERO) {
         let [one, other] = scenes(&outage).runs;
         let runs = |course: &[(Millis, bool)], moment| {
@@ -79,7 +79,8 @@ fn states_go_forward_from_the_failure_and_end_before_the_picture_does() {
     }
 }
 
-/// The six minutes have not begun: what everything waits for is that somebody says the pod ended.
+/// The six-minute timer has not started: everything waits for confirmation that the pod has
+/// terminated.
 #[test]
 fn who_only_waits_waits_for_an_end_that_nobody_confirms() {
     for workload in [Workload::Deployment, Workload::StatefulSet] {
@@ -90,7 +91,7 @@ fn who_only_waits_waits_for_an_end_that_nobody_confirms() {
     }
 }
 
-/// A new pod is placed where the old one was as long as the node counts as healthy.
+/// While the node still counts as healthy, the new pod is scheduled onto the same node.
 #[test]
 fn who_force_deletes_at_once_waits_for_ever_too() {
     let outage = Outage::new(Workload::StatefulSet, Failure::Power, Remedy::ForceDelete);

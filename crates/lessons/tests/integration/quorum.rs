@@ -1,4 +1,5 @@
-//! Every rule of `quorum` provoked, in order of precedence; etcd's guards; and what is lost by force.
+//! Triggers every `quorum` rule in order of precedence, and tests etcd's reconfiguration checks and
+//! the writes lost in a forced recovery.
 
 use std::collections::BTreeSet;
 use tsunagu_lessons::quorum::Text;
@@ -11,7 +12,8 @@ use tsunagu_model::testing::Explorable;
 use tsunagu_model::time::Millis;
 use tsunagu_tests::placements::{member, mesh, set};
 
-/// A world of so many voters and learners, each of which can be lost by its name, and each way by its pair.
+/// A cluster of voting members and learners. A member can be failed by its name, and a link by its
+/// pair of member numbers.
 struct Stage {
     world: World,
 }
@@ -33,7 +35,7 @@ impl Stage {
     #[track_caller]
     fn ok(&mut self, command: &Command) -> Vec<Event> {
         let events = self.world.apply(command).unwrap_or_else(|refusal| panic!("{command:?}: {refusal:?}"));
-        assert!(!events.is_empty(), "{command:?} tells nothing");
+        assert!(!events.is_empty(), "{command:?} emitted no event");
         assert_eq!(self.world.broken(), None, "after {command:?}: {events:?}");
         events
     }
@@ -42,7 +44,7 @@ impl Stage {
     fn no(&mut self, command: &Command) -> &'static str {
         let before = self.world.clone();
         let refusal = self.world.apply(command).expect_err(&format!("{command:?}"));
-        assert_eq!(before, self.world, "a refusal changed the world");
+        assert_eq!(before, self.world, "a rejected command changed the state");
         World::slug(&refusal)
     }
 
@@ -72,8 +74,8 @@ fn add(name: &str, learner: bool) -> Command {
     Command::Add { name: name.into(), needs: Needs::default(), learner, links: Vec::new() }
 }
 
-/// What provokes a rule, and the rule that comes next. No wildcard: a new rule does not compile
-/// until it has its scene and its place.
+/// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
+/// arm, so a new rule does not compile until it has a scenario and a position.
 fn scene(rule: Rule) -> (Stage, Command, Option<Rule>) {
     let mut stage = Stage::new(3, &[]);
     let (command, next) = match rule {
@@ -117,7 +119,8 @@ fn scene(rule: Rule) -> (Stage, Command, Option<Rule>) {
             (Command::Promote(member(4)), Some(Rule::NotEnoughStarted))
         }
         Rule::NotEnoughStarted => {
-            // Added and never started: a phantom. Of two that would be left one is started.
+            // m3 is added but never started, so only one of the two remaining members would be
+            // started.
             stage = Stage::new(2, &[]);
             stage.ok(&add("m3", false));
             (Command::Remove(member(2)), Some(Rule::UnhealthyCluster))
@@ -142,16 +145,16 @@ fn every_rule_is_provoked_in_order_of_precedence() {
         told.push(rule);
         next = follows;
     }
-    assert_eq!(told, Rule::ALL, "Rule::ALL holds every rule, by precedence");
-    assert!(Rule::ALL.is_sorted(), "the rules compare by precedence");
+    assert_eq!(told, Rule::ALL, "Rule::ALL lists every rule in order of precedence");
+    assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
     let slugs: BTreeSet<&str> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
     assert_eq!(slugs.len(), Rule::ALL.len());
     let sourced = |rule: &Rule| !rule.source().document.is_empty() && !rule.source().place.is_empty();
     assert!(Rule::ALL.iter().all(sourced));
 }
 
-/// `unstarted-no-quorum-*` of the real outputs: one member, `member add`, and the quorum is gone until
-/// the second starts.
+/// Matches the captured `unstarted-no-quorum-*` outputs: after `member add` on a single member, the
+/// quorum is lost until the second member starts.
 #[test]
 fn one_member_that_adds_a_second_waits_for_it() {
     let mut stage = Stage::new(1, &[]);
@@ -167,24 +170,24 @@ fn one_member_that_adds_a_second_waits_for_it() {
     stage.ok(&write(2));
 }
 
-/// Add before remove, and the guard that stands before it.
+/// Adding before removing, and the strict reconfiguration check that prevents it.
 #[test]
 fn a_dead_member_is_removed_before_another_is_added() {
     let strict = Settings::default();
     let mut stage = Stage::with(3, &[], strict);
     stage.fail(&["m3"]);
     assert_eq!(stage.no(&add("m4", false)), "unhealthy-cluster");
-    assert_eq!(stage.no(&add("m4", true)), "unhealthy-cluster", "nor as a learner");
-    assert_eq!(stage.no(&Command::Remove(member(2))), "unhealthy-cluster", "the living one stays");
+    assert_eq!(stage.no(&add("m4", true)), "unhealthy-cluster", "a learner is rejected too");
+    assert_eq!(stage.no(&Command::Remove(member(2))), "unhealthy-cluster", "a healthy member cannot be removed");
     stage.ok(&Command::Remove(member(3)));
     stage.ok(&add("m3", false));
     assert_eq!(stage.world.placement().voters().len(), 3);
     assert_eq!(stage.leader(), Some(1), "two of three");
     stage.ok(&Command::Start(member(4)));
     stage.fail(&["m2"]);
-    assert_eq!(stage.leader(), Some(1), "the new one counts");
+    assert_eq!(stage.leader(), Some(1), "the new member counts");
 
-    // Without the guard the phantom takes the last spare vote, and cannot be taken back.
+    // Without the check, the unstarted member costs the quorum and cannot be removed again.
     let mut stage = Stage::with(3, &[], Settings { strict_reconfig: false, ..strict });
     stage.fail(&["m3"]);
     let events = stage.ok(&add("m4", false));
@@ -192,12 +195,12 @@ fn a_dead_member_is_removed_before_another_is_added() {
     assert_eq!(stage.no(&Command::Remove(member(4))), "no-leader");
 }
 
-/// kubeadm's way: learner, start, promote.
+/// kubeadm's procedure: add a learner, start it, promote it.
 #[test]
 fn a_learner_costs_nothing_until_it_is_promoted() {
     let mut stage = Stage::new(2, &[]);
     stage.ok(&add("m3", true));
-    assert_eq!(stage.leader(), Some(1), "it does not count");
+    assert_eq!(stage.leader(), Some(1), "a learner does not count");
     assert_eq!(stage.no(&Command::Promote(member(3))), "learner-not-ready");
     stage.ok(&Command::Start(member(3)));
     stage.ok(&Command::Promote(member(3)));
@@ -207,7 +210,7 @@ fn a_learner_costs_nothing_until_it_is_promoted() {
     assert!(answer.writes && !answer.stale);
 }
 
-/// R70: two of three machines destroyed at once, or taken out one at a time.
+/// R70: two of three machines are either destroyed at once or removed one at a time.
 #[test]
 fn machines_are_taken_out_one_at_a_time_or_lost() {
     let mut stage = Stage::new(3, &[]);
@@ -216,7 +219,7 @@ fn machines_are_taken_out_one_at_a_time_or_lost() {
     stage.ok(&Command::LoseDisk(member(3)));
     assert_eq!((stage.leader(), stage.no(&write(1))), (None, "no-leader"));
     assert_eq!(stage.no(&Command::Remove(member(2))), "no-leader");
-    assert_eq!(stage.no(&Command::Start(member(2))), "member-down", "not under its old identity");
+    assert_eq!(stage.no(&Command::Start(member(2))), "member-down", "it cannot restart with its old identity");
     let events = stage.ok(&Command::ForceNewCluster(member(1)));
     assert!(matches!(events[0], Event::Forced { lost: 0, .. }));
     stage.ok(&add("m2", false));
@@ -228,7 +231,7 @@ fn machines_are_taken_out_one_at_a_time_or_lost() {
     stage.ok(&Command::Remove(member(2)));
     stage.fail(&["m2"]);
     stage.ok(&write(1));
-    assert_eq!(stage.no(&Command::Remove(member(1))), "not-enough-started", "the last one stays");
+    assert_eq!(stage.no(&Command::Remove(member(1))), "not-enough-started", "the last member cannot be removed");
     assert_eq!(stage.no(&write(2)), "unknown-member");
 }
 
@@ -243,7 +246,7 @@ fn the_leader_may_remove_itself() {
     assert_eq!(stage.leader(), Some(2));
 }
 
-/// Facts section 6: what only site A had is lost with it; with the leader in B nothing is.
+/// Writes that only site A has are lost with it. With the leader in site B, nothing is lost.
 #[test]
 fn what_is_lost_by_force_depends_on_where_the_leader_was() {
     let a = |stage: &Stage| stage.domains(&["m1", "m2"]);
@@ -251,14 +254,14 @@ fn what_is_lost_by_force_depends_on_where_the_leader_was() {
     stage.ok(&write(1));
     stage.ok(&only(1, &[2]));
     stage.ok(&only(1, &[2]));
-    assert!(!stage.world.have_all(Members::one(member(3))), "the quick voters were both in A");
+    assert!(!stage.world.have_all(Members::one(member(3))), "both members that acknowledged are in A");
     assert!(stage.world.have_all([member(1), member(2)].into_iter().collect()));
     stage.ok(&Command::Fail(a(&stage)));
     assert_eq!(stage.no(&write(3)), "no-leader");
     let events = stage.ok(&Command::ForceNewCluster(member(3)));
     assert!(matches!(events[0], Event::Forced { lost: 2, .. }), "{events:?}");
     assert_eq!(stage.world.confirmed_writes(), 1);
-    // A comes back: its two are a cluster as well, of the old membership.
+    // When site A returns, its two members form a second cluster with the old membership.
     let events = stage.repair(&["m1", "m2"]);
     assert!(matches!(events.last(), Some(Event::TwoHistories { leaders }) if set(*leaders) == [1, 2].into()));
 
@@ -291,7 +294,7 @@ fn a_restore_loses_what_came_after_the_snapshot() {
     assert_eq!((stage.leader(), stage.world.confirmed_writes()), (Some(1), 1));
     stage.ok(&write(1));
     let events = stage.repair(&["m3"]);
-    assert!(stage.world.other_history().is_empty(), "one of three leads nothing: {events:?}");
+    assert!(stage.world.other_history().is_empty(), "one member of three cannot elect a leader: {events:?}");
 }
 
 #[test]
@@ -306,7 +309,7 @@ fn a_snapshot_may_have_more_than_was_left_after_a_loss_by_force() {
     assert_eq!(stage.world.confirmed_writes(), 0);
     let events = stage.ok(&Command::Restore);
     assert!(matches!(events[0], Event::Restored { lost: 0, .. }), "{events:?}");
-    assert_eq!(stage.world.confirmed_writes(), 1, "the write is back");
+    assert_eq!(stage.world.confirmed_writes(), 1, "the write is recovered");
 }
 
 #[test]
@@ -319,11 +322,11 @@ fn an_entry_that_nobody_confirmed_is_dropped_by_who_comes_back() {
     let events = stage.repair(&cut);
     let dropped = events.iter().any(|event| matches!(event, Event::CaughtUp { dropped: 1, .. }));
     assert!(dropped, "{events:?}");
-    assert_eq!(stage.leader(), Some(2), "pre-vote: nobody is disturbed");
+    assert_eq!(stage.leader(), Some(2), "pre-vote prevents a disruption");
 }
 
-/// Facts section 7: with stacked members an API server is as good as its own member; with an external
-/// etcd it asks them all.
+/// With stacked etcd, an API server depends on its local member. With external etcd, it uses all
+/// members.
 #[test]
 fn an_api_server_serves_when_a_member_that_it_asks_does() {
     let mut stage = Stage::new(3, &[]);
@@ -348,13 +351,13 @@ fn an_api_server_serves_when_a_member_that_it_asks_does() {
     assert_eq!(on, [Work::RunningPods, Work::ContainerRestarts, Work::ServicesAsTheyStood]);
 }
 
-/// Facts section 9: the leader's place decides what a write costs.
+/// The leader's location determines the write latency.
 #[test]
 fn a_write_costs_the_way_to_who_completes_the_quorum() {
     let placement = Text::TwoSites.placement();
     let [a, b] = ["site-a", "site-b"].map(|name| Domains::one(placement.domain_named(name).unwrap()));
     let cost = |leader, failed| placement.commit_latency(member(leader), failed);
-    assert_eq!(cost(1, Domains::EMPTY), Some(Millis::ZERO), "the other voter of A is near");
+    assert_eq!(cost(1, Domains::EMPTY), Some(Millis::ZERO), "the other member in A is local");
     assert_eq!(cost(3, Domains::EMPTY), Some(Millis(20)), "every write crosses the tunnel");
     assert_eq!((cost(1, b), cost(3, a)), (Some(Millis::ZERO), None));
     let hub = Text::HubAndSpoke.placement();
@@ -379,12 +382,12 @@ fn the_article_s_pictures_have_the_single_points_that_the_facts_name() {
         let change = placement.change_for(Kind::Site).unwrap();
         (change.moved + change.added + change.removed, change.carrying.len())
     };
-    assert_eq!(carrying(Text::HubAndSpoke), (0, 1), "its voters are spread, its lines are not");
+    assert_eq!(carrying(Text::HubAndSpoke), (0, 1), "its members are spread out, but its links are not");
     assert_eq!(carrying(Text::TwoSites), (1, 0));
     assert_eq!(Text::ThreeSites.placement().change_for(Kind::Site), None);
 }
 
-/// Every move that is offered, in worlds of every setting, two thousand moves deep.
+/// Applies 2000 random candidate commands under every combination of settings.
 #[test]
 fn no_walk_breaks_a_world() {
     let (mut refused, mut told) = (BTreeSet::new(), BTreeSet::new());
@@ -419,7 +422,7 @@ fn no_walk_breaks_a_world() {
                         let disk = matches!(command, Command::LoseDisk(_));
                         assert!(
                             began_again || disk || stage.world.confirmed_writes() >= safe,
-                            "{command:?} lost what was confirmed: {events:?}"
+                            "{command:?} lost committed writes: {events:?}"
                         );
                         told.extend(
                             events.iter().map(|event| {
@@ -435,12 +438,12 @@ fn no_walk_breaks_a_world() {
             }
         }
     }
-    println!("told {told:?}\nrefused {refused:?}");
-    // With three voters logs block nobody; the rest of what can happen does.
+    println!("events {told:?}\nrejections {refused:?}");
+    // With three voting members, log recency never blocks an election; everything else occurs.
     assert_eq!((told.len(), refused.len()), (24, 10));
 }
 
-/// What the page does with a link: the same history again.
+/// Decodes and replays a link as the page does.
 #[test]
 fn a_link_leads_to_the_same_history() {
     use tsunagu_lessons::permalink;

@@ -1,4 +1,5 @@
-//! What the lesson `rule-book` says of a claim before static volumes is what a whole cluster does with it.
+//! Checks that the `rule-book` lesson binds a PVC to static PVs in the same way as the full cluster
+//! model.
 
 use tsunagu_lessons::rule_book::static_provisioning::{Field, Fit, Outcome, RULES, Request, VOLUMES};
 use tsunagu_model::Model;
@@ -6,7 +7,7 @@ use tsunagu_model::cluster::{ClaimId, Command, Modes, Rule};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
 
-/// Everything that can be written, with one size.
+/// Returns every possible request with the given size.
 fn requests(size: &str) -> Vec<Request> {
     let mut all = vec![Request { size: size.into(), ..Request::default() }];
     for field in Field::ALL {
@@ -52,13 +53,13 @@ fn a_claim_gets_what_it_gets_in_a_cluster() {
                 seen.push(rule);
             }
         }
-        // Every seventh is run: 7 has no part in how many options there are.
+        // Run every seventh request; 7 is coprime to the option counts.
         if at % 7 != 0 {
             continue;
         }
         let mut world = request.cluster();
         let mut spec = request.claim(request.quantity().unwrap());
-        // Only a claim in which no class is written is given the default.
+        // Only a PVC without a `storageClassName` gets the default StorageClass.
         if request.written(Field::Class).is_empty() {
             spec.class = None;
         }
@@ -68,7 +69,7 @@ fn a_claim_gets_what_it_gets_in_a_cluster() {
             continue;
         }
         created.unwrap();
-        // An Immediate claim is bound before there is a pod.
+        // With Immediate binding, the PVC is bound before the pod exists.
         world.apply(&Command::Advance(Millis::minutes(1))).unwrap();
         world.apply(&Command::CreatePod(request.pod())).unwrap();
         world.apply(&Command::Advance(Millis::minutes(2))).unwrap();
@@ -80,7 +81,7 @@ fn a_claim_gets_what_it_gets_in_a_cluster() {
             Outcome::Bound(place) => assert_eq!(volume, Some(place), "{request:?}"),
             Outcome::Provisioned => assert_eq!(volume, Some(VOLUMES.len()), "{request:?}"),
             Outcome::Pending(_) => assert_eq!(volume, None, "{request:?}"),
-            Outcome::Invalid(_) | Outcome::Unreadable(_) => unreachable!("it was written"),
+            Outcome::Invalid(_) | Outcome::Unreadable(_) => unreachable!("the PVC was created"),
         }
         if let Err(rule) = answer.pod {
             let of_pod = matches!(rule, Rule::NoVolumeToBind | Rule::VolumeAffinity);
@@ -89,5 +90,5 @@ fn a_claim_gets_what_it_gets_in_a_cluster() {
         }
     }
     let missing: Vec<&Rule> = RULES.iter().filter(|rule| !seen.contains(rule)).collect();
-    assert!(missing.is_empty() && seen.len() == RULES.len(), "never said: {missing:?}; said: {seen:?}");
+    assert!(missing.is_empty() && seen.len() == RULES.len(), "not covered: {missing:?}; covered: {seen:?}");
 }

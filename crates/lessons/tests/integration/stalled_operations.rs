@@ -1,4 +1,4 @@
-//! An operation that fails keeps a goal away until it is repaired, and is named as the reason.
+//! A failing operation blocks its goal until it is repaired, and is reported as the blocker.
 
 use tsunagu_lessons::reclaim;
 use tsunagu_model::Model;

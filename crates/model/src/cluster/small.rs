@@ -1,4 +1,4 @@
-//! A small cluster whose node dies: two nodes, one disk, one workload; and what comes of it.
+//! A node failure scenario with two nodes, one volume and one workload.
 
 use crate::Model;
 use crate::cluster::api::access_modes::Modes;
@@ -18,7 +18,7 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 
-/// What the pod belongs to.
+/// The kind of workload that owns the pod.
 #[derive(
     Clone,
     Copy,
@@ -34,18 +34,18 @@ use strum::{IntoStaticStr, VariantArray};
     VariantArray,
 )]
 pub enum Workload {
-    /// A Deployment, with the default strategy.
+    /// A Deployment with the default strategy.
     #[strum(serialize = "Deployment")]
     Deployment,
     /// A StatefulSet.
     #[strum(serialize = "StatefulSet")]
     StatefulSet,
-    /// A pod by itself: nothing makes another.
+    /// A bare pod, which no controller replaces.
     #[strum(serialize = "Pod")]
     Pod,
 }
 
-/// What happens to the node.
+/// How the node fails.
 #[derive(
     Clone,
     Copy,
@@ -61,15 +61,15 @@ pub enum Workload {
     VariantArray,
 )]
 pub enum Failure {
-    /// It loses power.
+    /// The node loses power.
     #[strum(serialize = "power")]
     Power,
-    /// It loses only the network to the API server: what runs there runs on.
+    /// The node loses its connection to the API server, and its pods keep running.
     #[strum(serialize = "network")]
     Network,
 }
 
-/// What somebody does about it.
+/// How the user responds to the failure.
 #[derive(
     Clone,
     Copy,
@@ -85,16 +85,16 @@ pub enum Failure {
     VariantArray,
 )]
 pub enum Remedy {
-    /// Nothing.
+    /// Do nothing.
     #[strum(serialize = "wait")]
     Wait,
     /// Delete the pod with `--force`.
     #[strum(serialize = "force delete")]
     ForceDelete,
-    /// Taint the node as out of service.
+    /// Add the out-of-service taint to the node.
     #[strum(serialize = "out-of-service")]
     Taint,
-    /// Delete the Node.
+    /// Delete the Node object.
     #[strum(serialize = "delete Node")]
     DeleteNode,
     /// Bring the node back.
@@ -103,10 +103,10 @@ pub enum Remedy {
 }
 
 impl Workload {
-    /// All of them.
+    /// All workload kinds.
     pub const ALL: [Workload; 3] = variants();
 
-    /// The stable name.
+    /// Returns the stable name.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -114,10 +114,10 @@ impl Workload {
 }
 
 impl Failure {
-    /// Both.
+    /// All failures.
     pub const ALL: [Failure; 2] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -125,61 +125,61 @@ impl Failure {
 }
 
 impl Remedy {
-    /// All of them.
+    /// All fixes.
     pub const ALL: [Remedy; 5] = variants();
 
-    /// The stable name.
+    /// Returns the stable name.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 }
 
-/// When somebody does something about it, unless another moment is asked for: late enough that the
-/// pod is being deleted by then.
+/// The default time from the failure to the fix. It is late enough that the pod is Terminating by
+/// then.
 pub const ACTS_AFTER: Millis = Millis::minutes(10);
 
-/// Nothing moves after so long.
+/// How long to simulate. Nothing changes after this time.
 pub const HORIZON: Millis = Millis::hours(24);
 
-/// A node that fails, and what somebody does about it.
+/// A node failure and the user's response.
 ///
 /// ```
 /// use tsunagu_model::cluster::small::{Failure, Outage, Remedy, Workload};
 ///
 /// let wait = Outage::new(Workload::StatefulSet, Failure::Power, Remedy::Wait);
-/// assert_eq!(wait.outcome().back, None, "a StatefulSet's pod does not come back by itself");
+/// assert_eq!(wait.outcome().back, None, "a StatefulSet pod does not recover without action");
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Outage {
-    /// What the pod belongs to.
+    /// The kind of workload that owns the pod.
     pub workload: Workload,
-    /// Whether its volume can be used on several nodes at once (ReadWriteMany, a file share), and is
-    /// not a disk for one.
+    /// `true` for a ReadWriteMany file share, `false` for a ReadWriteOnce disk.
     pub shared: bool,
-    /// What happens to the node.
+    /// How the node fails.
     pub failure: Failure,
-    /// What somebody does about it.
+    /// How the user responds.
     pub remedy: Remedy,
-    /// When, counted from the failure.
+    /// The time from the failure to the fix.
     pub acts: Millis,
 }
 
-/// What came of it. Times are counted from the failure.
+/// The result of an outage. Times are relative to the failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Outcome {
-    /// When the pod, or its replacement, runs and is Ready: at the earliest and at the latest;
-    /// `None`: never.
+    /// The earliest and latest time at which the pod or its replacement is Ready, or `None` if it
+    /// never is.
     pub back: Option<(Millis, Millis)>,
-    /// Whether that is so at every pace, and not only when all goes quickly, or slowly, enough.
+    /// Whether the result is the same with early, typical and late timing.
     pub sure: bool,
-    /// How many processes could write to the volume at one time.
+    /// The maximum number of processes that could write to the volume at the same time.
     pub writers: usize,
-    /// What may have happened to its contents.
+    /// The possible damage to the volume's contents.
     pub damage: Option<Damage>,
 }
 
-/// Two nodes, a class of disks for one node, a claim and its pod, running and quiet.
+/// Returns a stable cluster with two nodes, a StorageClass for single-node disks, and one running
+/// pod with its PVC.
 #[must_use]
 pub fn world(workload: Workload, pace: Pace) -> World {
     settled(written(workload, pace, false))
@@ -190,7 +190,7 @@ fn settled(mut world: World) -> World {
     world
 }
 
-/// The class `disk`: a disk of one node, made where the first pod goes.
+/// Returns the StorageClass `disk`, which provisions single-node disks with WaitForFirstConsumer.
 #[must_use]
 pub fn class() -> Class {
     Class {
@@ -204,7 +204,7 @@ pub fn class() -> Class {
     }
 }
 
-/// A claim to a disk of that class for one node.
+/// Returns a ReadWriteOnce PVC of the StorageClass `disk`.
 #[must_use]
 pub fn claim(name: &str) -> ClaimSpec {
     ClaimSpec {
@@ -222,7 +222,7 @@ pub fn claim(name: &str) -> ClaimSpec {
     }
 }
 
-/// The same as it is written, with nothing done about it yet. `never_force` is
+/// Returns the same cluster as `world`, before any controller has run. `disable_force_detach` is
 /// `--disable-force-detach-on-timeout`.
 #[must_use]
 pub fn written(workload: Workload, pace: Pace, never_force: bool) -> World {
@@ -268,7 +268,7 @@ fn with(workload: Workload, shared: bool, pace: Pace, never_force: bool) -> Worl
             (Some(claim), Command::CreatePod(pod))
         }
     };
-    // Nothing here is given twice or leads nowhere, so nothing is refused.
+    // This cannot fail, because there are no duplicate or unknown names.
     let mut world = World::new(given).unwrap_or_else(|_| unreachable!());
     let claim = shared.map(Command::CreateClaim);
     for command in claim.into_iter().chain([made]) {
@@ -278,19 +278,19 @@ fn with(workload: Workload, shared: bool, pace: Pace, never_force: bool) -> Worl
 }
 
 impl Outage {
-    /// With a disk for one node, and somebody who acts after [`ACTS_AFTER`].
+    /// Creates an outage with a ReadWriteOnce disk and a fix after [`DEFAULT_FIX_DELAY`].
     #[must_use]
     pub const fn new(workload: Workload, failure: Failure, remedy: Remedy) -> Outage {
         Outage { workload, shared: false, failure, remedy, acts: ACTS_AFTER }
     }
 
-    /// The world before: a pod runs on node-a, and node-b is free.
+    /// Returns the cluster before the failure. The pod runs on node-a, and node-b is empty.
     #[must_use]
     pub fn world(&self, pace: Pace) -> World {
         settled(with(self.workload, self.shared, pace, false))
     }
 
-    /// The commands of the failure and of the remedy, with the time between them.
+    /// Returns the commands for the failure, the delay and the fix.
     #[must_use]
     pub fn commands(&self, world: &World) -> Vec<Command> {
         let Some((pod, node)) = world.pods().next().and_then(|(id, pod)| Some((id, pod.on()?))) else {
@@ -310,7 +310,7 @@ impl Outage {
         [fails, Command::Advance(self.acts)].into_iter().chain(done).collect()
     }
 
-    /// What comes of it, at every pace.
+    /// Returns the result, combined over all timings.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
         let all = Pace::ALL.map(|pace| self.at(pace));
@@ -331,7 +331,7 @@ impl Outage {
             let _ = world.apply(&command);
         }
         let _ = world.apply(&Command::Advance(HORIZON));
-        // A pod that never stopped is back when its node answers again.
+        // A pod that never stopped recovers when its node is reachable again.
         let runs = |(_, pod): (PodId, &Pod)| {
             let since = pod.running_since.filter(|_| pod.active() && pod.ready)?;
             Some(if since > failed { since - failed } else { self.acts })

@@ -1,9 +1,9 @@
-//! Sets as sorted lists. A list that is kept in order needs no sorting, which is 2 to 5 kB of
-//! code for each type that is sorted.
+//! Sets stored as sorted vectors. Keeping them in order avoids sorting, which adds 2 to 5 kB of
+//! code for each element type.
 
 use alloc::vec::Vec;
 
-/// Puts one in its place; whether it was not there.
+/// Inserts a value in order. Returns `true` if it was not already present.
 pub(crate) fn add<T: Ord>(set: &mut Vec<T>, one: T) -> bool {
     let at = set.binary_search(&one);
     if let Err(at) = at {
@@ -12,7 +12,7 @@ pub(crate) fn add<T: Ord>(set: &mut Vec<T>, one: T) -> bool {
     at.is_err()
 }
 
-/// Takes one away; whether it was there.
+/// Removes a value. Returns `true` if it was present.
 pub(crate) fn take<T: Ord>(set: &mut Vec<T>, one: &T) -> bool {
     let at = set.binary_search(one);
     if let Ok(at) = at {

@@ -1,34 +1,37 @@
-//! The smallest change after which any one site (or host, or feed) may be lost.
+//! Finds the smallest change that lets the cluster tolerate the loss of any one site, host or power
+//! feed.
 
 use super::placement::{Domains, Kind, MemberId, Placement};
 use super::tally::tolerance;
 use alloc::vec::Vec;
 
-/// What has to change so that any one domain of a kind may be lost while writes go on. Of several
-/// ways the one that touches fewest voters, then needs fewest new domains, then has fewest voters.
+/// The change needed to keep quorum when any single domain of one kind fails. The best option
+/// changes the fewest voting members, then needs the fewest new domains, then has the fewest voting
+/// members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Change {
-    /// How many voters there are then.
+    /// The number of voting members after the change.
     pub voters: usize,
-    /// How many move to another domain.
+    /// The number of members that move to another domain.
     pub moved: usize,
-    /// How many are added.
+    /// The number of members that are added.
     pub added: usize,
-    /// How many are removed.
+    /// The number of members that are removed.
     pub removed: usize,
-    /// How many domains are needed that hold no voter today.
+    /// The number of additional domains that must host a voting member.
     pub new_domains: usize,
-    /// Domains that hold few enough voters and still stop all: the ways of the others pass
-    /// through them. Those need ways of their own.
+    /// The domains that host few enough members but still break quorum, because the other members'
+    /// traffic passes through them. Those members need direct links.
     pub carrying: Domains,
 }
 
 impl Placement {
-    /// What has to change; `None` when any one domain of the kind may be lost today.
+    /// Returns the recommended change, or `None` if the cluster already tolerates the loss of any
+    /// one domain of this kind.
     ///
-    /// It counts: no domain may hold more voters than can be lost. Where the new voters' links
-    /// run is for whoever builds them; a placement that was changed is to be asked again. A voter
-    /// bound to no domain of the kind stands for itself.
+    /// The recommendation only counts members: no domain may host more than the cluster can lose.
+    /// It does not plan the links of new members, so check the placement again after changing it. A
+    /// member that is not bound to a domain of this kind counts as its own domain.
     #[must_use]
     pub fn change_for(&self, kind: Kind) -> Option<Change> {
         let all = self.of_kind(kind);
@@ -46,7 +49,8 @@ impl Placement {
             .map(|way| Change { carrying, ..way })
     }
 
-    /// How many voters each domain of the kind holds, and 1 for each voter that none does.
+    /// Returns the number of voting members in each domain of the kind, plus a 1 for each member
+    /// outside all of them.
     fn held(&self, kind: Kind) -> Vec<usize> {
         let domains = self.of_kind(kind);
         let home = |id: MemberId| {
@@ -60,8 +64,8 @@ impl Placement {
     }
 }
 
-/// From these counts to so many voters: each domain gives what it has too much, the others take
-/// what they may.
+/// Plans the change from these per-domain counts to `target` voting members. Domains give up their
+/// excess members, and others take as many as they can.
 fn way(held: &[usize], voters: usize, target: usize) -> Option<Change> {
     let may = tolerance(target);
     if may == 0 {

@@ -1,4 +1,4 @@
-//! What can be asked of the world.
+//! The commands of the quorum model.
 
 use super::placement::{Domains, MemberId, Members, Needs};
 use crate::time::Millis;
@@ -6,63 +6,65 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// One move.
+/// A failure, client request or administrative action.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Command {
-    /// Domains are lost, at once.
+    /// These domains fail at the same time.
     Fail(Domains),
-    /// Domains come back. Whoever has its data comes back with them.
+    /// These domains recover, along with the members that still have their data.
     Repair(Domains),
-    /// A member's data is gone for good.
+    /// A member permanently loses its data.
     LoseDisk(MemberId),
     /// A client writes through a member.
     Write {
-        /// The member that is asked.
+        /// The member that receives the request.
         via: MemberId,
-        /// Whom the entry gets to before the next move; `None`: all whom the leader reaches. With
-        /// fewer than a quorum it is handed out and not confirmed.
+        /// The members that receive the entry before the next command. `None` means all that the
+        /// leader can reach. With fewer than a quorum, the entry is replicated but not committed.
         reaches: Option<Members>,
     },
-    /// `etcdctl member add`, with `--learner` or without. The member counts before it starts.
+    /// `etcdctl member add`, with or without `--learner`. The member counts toward the cluster size
+    /// before it starts.
     Add {
-        /// Its name.
+        /// The member's name.
         name: Arc<str>,
-        /// What it needs to live.
+        /// The failure domains that the member depends on.
         needs: Needs,
-        /// Whether it begins without a vote.
+        /// Whether the member joins as a non-voting learner.
         learner: bool,
-        /// Its ways to others, beyond the links between domains.
+        /// Direct links to other members, in addition to the links between domains.
         links: Vec<(MemberId, Needs, Millis)>,
     },
-    /// The process of a member that was added starts.
+    /// Starts the process of a newly added member.
     Start(MemberId),
-    /// `etcdctl member promote`: a learner gets a vote.
+    /// `etcdctl member promote`: turns a learner into a voting member.
     Promote(MemberId),
     /// `etcdctl member remove`.
     Remove(MemberId),
     /// `etcdctl move-leader`.
     MoveLeader(MemberId),
-    /// `etcdctl snapshot save`, at a member: what that one has.
+    /// `etcdctl snapshot save`: saves the data of this member.
     Snapshot(MemberId),
-    /// `etcd --force-new-cluster` on one survivor: a cluster of one, from its data.
+    /// `etcd --force-new-cluster`: starts a single-member cluster from a survivor's data.
     ForceNewCluster(MemberId),
-    /// `etcdutl snapshot restore` on every voter that can run: a new cluster from the snapshot.
+    /// `etcdutl snapshot restore` on every voting member that can run, which creates a new cluster
+    /// from the snapshot.
     Restore,
 }
 
-/// Who moves.
+/// Who issues a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Actor {
-    /// What happens to people.
+    /// Hardware and the network.
     Fate,
-    /// A client, as an API server is.
+    /// A client, such as an API server.
     Client,
-    /// Somebody with `etcdctl`.
+    /// An administrator with `etcdctl`.
     Operator,
 }
 
 impl Command {
-    /// Who makes this move.
+    /// Returns who issues this command.
     #[must_use]
     pub const fn actor(&self) -> Actor {
         match self {

@@ -1,12 +1,14 @@
-//! What stops all writes: single points first, then pairs and triples.
+//! Finds the sets of failures that lose quorum: single points of failure, then pairs and triples.
 
 use super::placement::{DomainId, Domains, Kind, Placement};
 use alloc::vec::Vec;
 
 impl Placement {
-    /// The minimal sets of up to `size` further domains whose loss leaves nobody who can lead, on
-    /// top of what has failed: smallest first, each size in order of the domains. None is inside
-    /// another. One empty set, when nobody can lead already.
+    /// Returns the minimal sets of up to `size` domains whose failure, in addition to `failed`,
+    /// leaves no member that can become leader.
+    ///
+    /// The sets are sorted by size and then by domain, and none contains another. If quorum is
+    /// already lost, the result is one empty set.
     #[must_use]
     pub fn minimal_cuts(&self, failed: Domains, size: usize) -> Vec<Domains> {
         let mut cuts = Vec::new();
@@ -17,14 +19,16 @@ impl Placement {
         cuts
     }
 
-    /// Those of the minimal cuts that take fewest domains; none, when it takes more than three.
+    /// Returns the minimal cuts with the fewest domains, or nothing if they would need more than
+    /// three.
     #[must_use]
     pub fn smallest_cuts(&self, failed: Domains) -> Vec<Domains> {
         let cuts = |size| self.minimal_cuts(failed, size);
         (0..=3).map(cuts).find(|cuts| !cuts.is_empty()).unwrap_or_default()
     }
 
-    /// Adds `left` domains, each after the last, and asks.
+    /// Extends `cut` by `depth` more domains in ascending order, and collects the sets that lose
+    /// quorum.
     fn cuts_of(&self, failed: Domains, rest: Domains, lost: Domains, left: usize, cuts: &mut Vec<Domains>) {
         if cuts.iter().any(|known| known.inside(lost)) {
             return;
@@ -42,7 +46,8 @@ impl Placement {
         }
     }
 
-    /// The domains that a voter or a link needs: the others are in no cut.
+    /// Returns the domains that a voting member or link depends on. No other domain can be part of
+    /// a cut.
     fn used(&self) -> Domains {
         let voters = self.voters();
         let of_voters = voters.iter().map(|id| &self.members[id.index()].needs);
@@ -50,14 +55,15 @@ impl Placement {
         groups.fold(Domains::EMPTY, |all, &group| all.and(group))
     }
 
-    /// How many living voters the loss of a domain takes down.
+    /// Returns the number of running voting members that fail along with a domain.
     #[must_use]
     pub fn weight(&self, failed: Domains, domain: DomainId) -> usize {
         let up = |failed| self.up(failed).within(self.voters());
         up(failed).without(up(failed.with(domain))).len()
     }
 
-    /// The domain of a kind that takes most voters with it, and how many; the first of several.
+    /// Returns the domain of a kind whose failure takes down the most voting members, and their
+    /// number. The first domain wins a tie.
     #[must_use]
     pub fn heaviest(&self, failed: Domains, kind: Kind) -> Option<(DomainId, usize)> {
         let mut heaviest: Option<(DomainId, usize)> = None;
@@ -70,7 +76,7 @@ impl Placement {
         heaviest
     }
 
-    /// The domains of a kind of which any one may be lost while writes go on.
+    /// Returns the domains of a kind that can each fail without losing quorum.
     #[must_use]
     pub fn spared(&self, failed: Domains, kind: Kind) -> Domains {
         let live = self.of_kind(kind).without(failed);

@@ -1,7 +1,8 @@
-//! What the rules answer.
+//! Validates commands and derives their events.
 //!
-//! An answer is drafted on a copy: whether the lead changes depends on what just failed. Each
-//! event changes the draft as it is told, so the events are still the only way a world changes.
+//! Commands run on a draft copy of the state, because leadership depends on what has just failed.
+//! Each event is applied to the draft as it is emitted, so events remain the only way in which the
+//! state changes.
 
 use super::command::Command;
 use super::election::Pause;
@@ -14,7 +15,7 @@ use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A world in which a move is half done, and what happened so far.
+/// The state in the middle of a command, and the events emitted so far.
 pub(super) struct Draft {
     pub(super) world: World,
     events: Vec<Event>,
@@ -25,7 +26,7 @@ type Answer = Result<(), Refusal>;
 impl World {
     pub(super) fn answer(&self, command: &Command) -> Result<(World, Vec<Event>), Refusal> {
         let mut draft = Draft { world: self.clone(), events: Vec::new() };
-        // How the lead stands is told by this move, or not at all.
+        // The write pause describes only the current command.
         draft.world.pause = Pause::Kept;
         match command {
             Command::Fail(domains) => draft.fail(*domains)?,
@@ -54,7 +55,7 @@ impl World {
         Ok((draft.world, draft.events))
     }
 
-    /// The member, unless it is none any more.
+    /// Returns the member, unless it is unknown or has been removed.
     fn known(&self, id: MemberId) -> Result<&Member, Refusal> {
         let member = self.placement.member(id).ok_or(Refusal::UnknownMember { name: None })?;
         match member.role {
@@ -63,7 +64,7 @@ impl World {
         }
     }
 
-    /// A member that runs and answers more than reads.
+    /// Checks that the member is running and is not a learner, which serves only reads.
     fn serves(&self, id: MemberId) -> Answer {
         let learner = self.known(id)?.role == Role::Learner;
         if !self.reach().up.has(id) {
@@ -72,28 +73,28 @@ impl World {
         if learner { Err(Refusal::LearnerOnlyReads { member: id }) } else { Ok(()) }
     }
 
-    /// Who leads, for what only a quorum can do.
+    /// Returns the leader, for operations that need a quorum.
     fn led(&self) -> Result<MemberId, Refusal> {
         let voters = self.placement.voters();
         let up = self.reach().up.within(voters).len() as u8;
         self.leader.ok_or(Refusal::NoLeader { up, voters: voters.len() as u8 })
     }
 
-    /// The voters that do not answer the leader.
+    /// Returns the voting members that the leader cannot reach.
     fn silent(&self, leader: MemberId) -> Members {
         self.placement.voters().without(self.reach().of(leader))
     }
 
-    /// How many of these voters were ever started.
+    /// Returns how many of these members have ever been started.
     fn started(&self, voters: Members) -> usize {
         let started = |id: &MemberId| self.placement.members[id.index()].process != Process::Unstarted;
         voters.iter().filter(started).count()
     }
 
-    /// `--strict-reconfig-check`: enough of the voters to be must be started.
+    /// `--strict-reconfig-check`: a quorum of the new configuration must have been started.
     fn enough_started(&self, started: usize, voters: usize) -> Answer {
         let (quorum, short) = (quorum(voters), started < quorum(voters));
-        // Raft itself keeps the last voter.
+        // Raft itself refuses to remove the last voting member.
         if short && (self.settings.strict_reconfig || voters == 0) {
             return Err(Refusal::NotEnoughStarted { started: started as u8, quorum: quorum as u8 });
         }
@@ -178,7 +179,8 @@ impl Draft {
             return Err(Refusal::TooManyLearners { learner: other });
         }
         let started = self.world.started(voters);
-        // One that runs alone may have a second added: that is how a cluster is built up again.
+        // A single-member cluster may always add a second member, which is how a cluster is
+        // rebuilt.
         if !learner && (started, voters.len()) != (1, 1) {
             self.world.enough_started(started, voters.len() + 1)?;
         }
@@ -208,7 +210,7 @@ impl Draft {
         if !learner {
             return Err(Refusal::NotALearner { member: id });
         }
-        // Nine tenths of the leader's log will do.
+        // The learner needs at least 90% of the leader's log.
         let length = |id: MemberId| self.world.logs[id.index()].len();
         if length(id) * 10 < length(leader) * 9 {
             return Err(Refusal::LearnerNotReady { member: id });
@@ -226,7 +228,7 @@ impl Draft {
             let rest = self.world.placement.voters().without(Members::one(id));
             self.world.enough_started(self.world.started(rest), rest.len())?;
             let silent = self.world.silent(leader);
-            // One that is silent is in no quorum, so it may go.
+            // An unreachable member is not part of any quorum, so removing it is safe.
             let answering = rest.len() + 1 - silent.len();
             let bad = !silent.has(id) && answering - 1 < 1 + rest.len() / 2;
             self.world.unhealthy(silent, bad)?;
@@ -272,7 +274,7 @@ impl Draft {
             return Err(Refusal::MemberDown { member });
         }
         let snapshot = self.world.snapshot.as_ref().ok_or(Refusal::NoSnapshot)?;
-        // Its own writes may be more: some that were lost by force come back with it.
+        // The snapshot may have additional writes that an earlier forced recovery discarded.
         let has = writes(common(snapshot, &self.world.confirmed));
         self.tell(Event::Restored { onto, lost: self.world.confirmed_writes() - has });
         Ok(())

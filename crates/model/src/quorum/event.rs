@@ -1,4 +1,4 @@
-//! What happened.
+//! The events of the quorum model.
 
 use super::election::Pause;
 use super::placement::{DomainId, MemberId, Members, Needs};
@@ -6,126 +6,127 @@ use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// One thing that happened.
+/// Something that happened in the etcd cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Event {
-    /// A domain was lost.
+    /// A domain failed.
     Failed(DomainId),
-    /// It was lost already; nothing was to do.
+    /// The domain had already failed, so nothing changed.
     AlreadyFailed(DomainId),
-    /// A domain is back.
+    /// A domain recovered.
     Repaired(DomainId),
-    /// It was not lost; nothing was to do.
+    /// The domain had not failed, so nothing changed.
     NotFailed(DomainId),
-    /// A member is down.
+    /// A member went down.
     Down(MemberId),
-    /// A member is up again.
+    /// A member came back up.
     Up(MemberId),
-    /// A member's data is gone.
+    /// A member lost its data.
     DiskLost(MemberId),
-    /// The leader is down.
+    /// The leader went down.
     LeaderDied(MemberId),
-    /// The leader lives and reaches no quorum; it steps down, after
+    /// The leader is running but cannot reach a quorum. It steps down after
     /// [`Timers::step_down`](super::Timers::step_down).
     LeaderCutOff(MemberId),
-    /// Until it stepped down the leader handed out entries that nobody will confirm. Told only
-    /// where clients write all the time.
+    /// Before stepping down, the leader replicated entries that will not be committed. Reported
+    /// only if clients write continuously.
     Appended {
-        /// Those who have them.
+        /// The members that have the entries.
         holders: Members,
     },
-    /// There is a leader again.
+    /// A leader was elected.
     Elected {
-        /// Who.
+        /// The new leader.
         leader: MemberId,
-        /// Why, and so how long nobody could write.
+        /// The kind of election, which determines how long writes were unavailable.
         pause: Pause,
     },
-    /// Nobody reaches a quorum.
+    /// No member can reach a quorum.
     NoQuorum {
-        /// How many voters live.
+        /// The number of running voting members.
         up: u8,
-        /// How many would have to reach each other.
+        /// The number of members needed for a quorum.
         quorum: u8,
     },
-    /// Some reach a quorum, but each is refused for its older log. It stays so until another comes back.
+    /// Some members can reach a quorum, but each is denied votes because its log is out of date.
+    /// This lasts until another member returns.
     LogsBlock {
-        /// Those who reach a quorum.
+        /// The members that can reach a quorum.
         possible: Members,
     },
-    /// A member that had campaigned in vain came back with a higher term, and the leader stepped
-    /// down. Never told with pre-vote.
+    /// A member rejoined with a higher term after failed campaigns, and the leader stepped down.
+    /// This never happens with pre-vote.
     Disturbed {
-        /// By whom.
+        /// The member that rejoined.
         by: MemberId,
     },
-    /// A member that was behind has the leader's log.
+    /// A lagging member caught up with the leader's log.
     CaughtUp {
-        /// Who.
+        /// The member that caught up.
         member: MemberId,
-        /// How many entries of its own, never confirmed, it dropped for it.
+        /// The number of its own uncommitted entries that it discarded.
         dropped: u32,
     },
-    /// A quorum has the entry; the client was told.
+    /// A quorum has the entry, and the write was acknowledged.
     Committed {
-        /// Those who have it.
+        /// The members that have the entry.
         holders: Members,
     },
-    /// Fewer than a quorum have the entry; the client does not know.
+    /// Fewer than a quorum have the entry, so the client does not know the outcome.
     HandedOut {
-        /// Those who have it.
+        /// The members that have the entry.
         holders: Members,
     },
-    /// A member was added. It counts from now on.
+    /// A member was added, and counts toward the cluster size from now on.
     Added {
-        /// Who.
+        /// The new member.
         member: MemberId,
-        /// Its name.
+        /// The member's name.
         name: Arc<str>,
-        /// What it needs.
+        /// The failure domains that the member depends on.
         needs: Needs,
-        /// Whether it has no vote.
+        /// Whether the member is a non-voting learner.
         learner: bool,
-        /// Its ways to others.
+        /// The member's direct links to other members.
         links: Vec<(MemberId, Needs, Millis)>,
     },
-    /// A member that was added runs.
+    /// A newly added member started.
     Started(MemberId),
-    /// It ran already; nothing was to do.
+    /// The member had already started, so nothing changed.
     AlreadyStarted(MemberId),
-    /// A learner has a vote.
+    /// A learner became a voting member.
     Promoted(MemberId),
-    /// A member is none any more.
+    /// A member was removed.
     Removed(MemberId),
-    /// The leader gave the lead away.
+    /// Leadership was transferred to this member.
     Moved(MemberId),
-    /// It leads already; nothing was to do.
+    /// The member was already the leader, so nothing changed.
     AlreadyLeads(MemberId),
     /// A snapshot was taken.
     SnapshotTaken {
-        /// Of whose data.
+        /// The member whose data was saved.
         member: MemberId,
-        /// How many entries of those that clients were told of it has.
+        /// The number of acknowledged writes in the snapshot.
         writes: u32,
     },
-    /// A member became a cluster of its own.
+    /// A member was restarted as a single-member cluster.
     Forced {
-        /// Who.
+        /// The surviving member.
         survivor: MemberId,
-        /// How many writes that clients were told of are lost.
+        /// The number of acknowledged writes that were lost.
         lost: u32,
     },
-    /// A new cluster began from the snapshot.
+    /// A new cluster was restored from the snapshot.
     Restored {
-        /// Its members.
+        /// The members of the new cluster.
         onto: Members,
-        /// How many writes that clients were told of are lost.
+        /// The number of acknowledged writes that were lost.
         lost: u32,
     },
-    /// The members that were left behind can serve by themselves: two clusters, with the same
-    /// clients and certificates, and two histories.
+    /// The members left behind can form their own quorum. There are now two diverging clusters with
+    /// the same clients and certificates.
     TwoHistories {
-        /// Those who could lead the other one.
+        /// The members that could lead the old cluster.
         leaders: Members,
     },
 }

@@ -1,4 +1,4 @@
-//! How an event changes the world. Nothing here can fail: `decide` said yes.
+//! Applies events to the state. Nothing here can fail, because `decide` has accepted the command.
 
 use super::election::Pause;
 use super::event::Event;
@@ -38,7 +38,7 @@ impl World {
             Event::Added { member, name, needs, learner, links } => {
                 let role = if *learner { Role::Learner } else { Role::Voter };
                 let (name, needs) = (name.clone(), needs.clone());
-                // Who is added under an old name was wiped before.
+                // A member that is added under an old name must have been wiped first.
                 if let Some(left) = &mut self.left {
                     let same = |old: &&mut Member| old.name == name;
                     if let Some(old) = left.members.iter_mut().find(same) {
@@ -94,7 +94,7 @@ impl World {
         &mut self.placement.members[id.index()]
     }
 
-    /// Gives the leader's log to these; a quorum that has it confirms it.
+    /// Replicates the leader's log to these members. The log is committed once a quorum has it.
     fn replicate(&mut self, to: Members) {
         let Some(leader) = self.leader else { return };
         let log = self.logs[leader.index()].clone();
@@ -115,7 +115,7 @@ impl World {
         }
     }
 
-    /// A new cluster of these, with this data; the old one is left behind as it is.
+    /// Starts a new cluster with these members and this data. The old cluster is left as it is.
     fn begin_again(&mut self, onto: Members, data: Vec<Entry>) {
         let mut left = self.placement.clone();
         for id in Members::first(self.logs.len()).iter() {

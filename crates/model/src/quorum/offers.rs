@@ -1,4 +1,4 @@
-//! Every move worth a button now, allowed or not.
+//! The commands worth offering in the current state. Some of them may be rejected.
 
 use super::command::Command;
 use super::placement::{Domains, Members, Process};
@@ -7,8 +7,8 @@ use crate::testing::Explorable;
 use alloc::vec::Vec;
 
 impl Explorable for World {
-    /// For each domain: lose it, or bring it back; for each member: write through it, and what can
-    /// be done with it; at last what is left when nothing else is.
+    /// Returns a failure or repair for each domain, a write and the administrative commands for
+    /// each member, and disaster recovery if there is no leader.
     fn offers(&self) -> Vec<Command> {
         let mut moves = Vec::new();
         for domain in self.placement.domain_ids().iter() {

@@ -1,4 +1,5 @@
-//! Who votes, and what each vote and each way between two needs to live.
+//! The members of an etcd cluster, and the failure domains that each member and network link
+//! depends on.
 
 use super::set::{Numbered, Set};
 use crate::time::Millis;
@@ -8,19 +9,20 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Deserializer, Serialize, de};
 use strum::{VariantArray, VariantNames};
 
-/// A domain of one placement: numbers start at 0 in the order in which domains were given.
+/// The ID of a failure domain in a placement. IDs start at 0, in the order in which the domains
+/// were given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct DomainId(pub(super) u8);
 
-/// A member of one placement. A member that is removed keeps its number; one that is added again
-/// gets a new one, as in etcd.
+/// The ID of a member in a placement. As in etcd, a removed member keeps its ID, and a member that
+/// is added again gets a new one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct MemberId(pub(super) u8);
 
-/// Domains.
+/// A set of failure domains.
 pub type Domains = Set<DomainId>;
 
-/// Members.
+/// A set of members.
 pub type Members = Set<MemberId>;
 
 macro_rules! numbered {
@@ -49,7 +51,7 @@ macro_rules! numbered {
 numbered!(DomainId MemberId);
 
 impl DomainId {
-    /// Its place in the order in which the domains were given, from 0.
+    /// Returns the position of the domain in its placement, counting from 0.
     #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
@@ -57,14 +59,14 @@ impl DomainId {
 }
 
 impl MemberId {
-    /// Its place in the order in which the members came, from 0.
+    /// Returns the position at which the member joined, counting from 0.
     #[must_use]
     pub const fn index(self) -> usize {
         self.0 as usize
     }
 }
 
-/// What a domain is. The model treats all alike; answers are given by kind.
+/// The kind of a failure domain. The model treats all kinds alike, but groups its results by kind.
 #[derive(
     Clone,
     Copy,
@@ -80,7 +82,7 @@ impl MemberId {
     VariantArray,
 )]
 pub enum Kind {
-    /// A building, a region, a zone.
+    /// A building, region or zone.
     #[strum(serialize = "site")]
     Site,
     /// A machine or a hypervisor.
@@ -89,19 +91,19 @@ pub enum Kind {
     /// A rack.
     #[strum(serialize = "rack")]
     Rack,
-    /// A feed, a UPS, a PDU.
+    /// A power feed, UPS or PDU.
     #[strum(serialize = "power")]
     Power,
-    /// A switch or another part of the network inside a site.
+    /// A switch or other network equipment inside a site.
     #[strum(serialize = "switch")]
     Switch,
     /// A storage array.
     #[strum(serialize = "storage")]
     Storage,
-    /// A line, a tunnel or an uplink between sites.
+    /// A leased line, tunnel or uplink between sites.
     #[strum(serialize = "link")]
     Link,
-    /// A version, a certificate, a configuration that several run.
+    /// A software version, certificate or configuration that several members share.
     #[strum(serialize = "software")]
     Software,
 }
@@ -110,130 +112,132 @@ impl Kind {
     /// All kinds.
     pub const ALL: [Kind; 8] = variants();
 
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// What can be lost as one.
+/// A failure domain: something that fails as a unit.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Domain {
-    /// Its name.
+    /// The domain's name.
     pub name: Arc<str>,
-    /// What it is.
+    /// The kind of domain.
     pub kind: Kind,
 }
 
-/// Groups of domains, of which each must have one that lives: a host with two cords needs its
-/// site, and PDU A or PDU B. No group: it never fails.
+/// The failure domains that something depends on, as groups of alternatives. At least one domain in
+/// each group must be up. For example, a host with redundant power needs its site, and either PDU A
+/// or PDU B. With no groups, it never fails.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Needs(pub Vec<Domains>);
 
 impl Needs {
-    /// All of these, each without a substitute.
+    /// Creates dependencies on all of these domains, without alternatives.
     pub fn all(domains: impl IntoIterator<Item = DomainId>) -> Needs {
         Needs(domains.into_iter().map(Set::one).collect())
     }
 
-    /// Whether each group still has one that lives.
+    /// Returns `true` if each group still has a domain that is up.
     #[must_use]
     pub fn met(&self, failed: Domains) -> bool {
         self.0.iter().all(|group| !group.inside(failed))
     }
 
-    /// What has to come back before each group has one that lives again; nothing, when it is [met](Needs::met).
+    /// Returns the domains of all groups that have failed entirely. It is empty if the dependencies
+    /// are [satisfied](Needs::met).
     #[must_use]
     pub fn missing(&self, failed: Domains) -> Domains {
         let lost = self.0.iter().filter(|group| group.inside(failed));
         lost.fold(Domains::EMPTY, |all, &group| all.and(group))
     }
 
-    /// Whether it cannot do without this domain.
+    /// Returns `true` if this domain is required and has no alternative.
     #[must_use]
     pub fn bound_to(&self, domain: DomainId) -> bool {
         self.0.contains(&Set::one(domain))
     }
 }
 
-/// What a member is to the others.
+/// The role of a member in the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Role {
-    /// It has a vote and counts, living or not.
+    /// A voting member. It counts toward the quorum size whether or not it is running.
     Voter,
-    /// It gets the log and has no vote.
+    /// A non-voting member that replicates the log.
     Learner,
-    /// It is no member any more.
+    /// The member has been removed from the cluster.
     Removed,
 }
 
-/// Where a member's process stands, apart from what it needs.
+/// The state of a member's process, apart from its dependencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Process {
-    /// Added, and never started: it counts all the same.
+    /// The member was added but never started. It still counts toward the cluster size.
     Unstarted,
-    /// It runs whenever what it needs lives.
+    /// The member runs whenever its dependencies are up.
     Started,
-    /// Its data is gone. etcd does not take it back under its old identity.
+    /// The member has lost its data. etcd does not let it rejoin under its old ID.
     DiskLost,
 }
 
 /// A member of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Member {
-    /// Its name.
+    /// The member's name.
     pub name: Arc<str>,
-    /// What it needs to live.
+    /// The failure domains that the member depends on.
     pub needs: Needs,
-    /// Voter, learner or gone.
+    /// Whether the member is a voting member, a learner or removed.
     pub role: Role,
-    /// Whether it was ever started, and has its data.
+    /// Whether the member was ever started and still has its data.
     pub process: Process,
 }
 
 impl Member {
-    /// A started voter.
+    /// Creates a started voting member.
     #[must_use]
     pub fn voter(name: &str, needs: Needs) -> Member {
         Member { name: name.into(), needs, role: Role::Voter, process: Process::Started }
     }
 
-    /// A started learner.
+    /// Creates a started learner.
     #[must_use]
     pub fn learner(name: &str, needs: Needs) -> Member {
         Member { role: Role::Learner, ..Member::voter(name, needs) }
     }
 }
 
-/// Which pairs of members a link joins.
+/// The pairs of members that a link connects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Ends {
     /// Two members.
     Members(MemberId, MemberId),
-    /// Every member bound to the one domain with every member bound to the other.
+    /// Every member that requires the first domain, with every member that requires the second.
     Domains(DomainId, DomainId),
 }
 
-/// The way between members. A pair that no link joins reaches each other always, at no cost; of
-/// several links that join a pair, each must live.
+/// A network link between members. Members with no link between them can always reach each other,
+/// with no latency. If several links connect a pair, all of them must be up.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Link {
-    /// Whom it joins.
+    /// The members that the link connects.
     pub ends: Ends,
-    /// What it passes.
+    /// The failure domains that the link passes through.
     pub needs: Needs,
-    /// There and back.
+    /// The round-trip time.
     pub round_trip: Millis,
 }
 
-/// Members, links and domains: what the answers are computed from.
+/// The members, links and failure domains of an etcd cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Placement {
     pub(super) domains: Vec<Domain>,
     pub(super) members: Vec<Member>,
     pub(super) links: Vec<Link>,
-    /// The links as pairs of members, ready to be asked.
+    /// The links, expanded into pairs of members for fast lookup.
     pub(super) ways: Vec<MemberLink>,
 }
 
@@ -245,24 +249,25 @@ pub(super) struct MemberLink {
     pub(super) link: u16,
 }
 
-/// Why there is no such placement.
+/// The reason why a placement is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BadPlacement {
     /// Two domains or two members have this name.
     NameTwice(Arc<str>),
-    /// More than 64 domains or members, or more links than can be counted.
+    /// There are more than 64 domains or members, or too many links.
     TooMany,
-    /// A need or a link names what is not there, or a group is empty.
+    /// A dependency or link refers to something that does not exist, or a group is empty.
     Unknown,
-    /// Nobody votes.
+    /// There is no voting member.
     NoVoter,
 }
 
 impl Placement {
-    /// A placement.
+    /// Creates a placement.
     ///
     /// # Errors
-    /// Two of one name, too many, a number that is nobody's, an empty group, or no voter.
+    /// Fails on a duplicate name, too many items, an unknown ID, an empty group, or no voting
+    /// member.
     pub fn new(
         domains: Vec<Domain>,
         members: Vec<Member>,
@@ -291,7 +296,7 @@ impl Placement {
         Ok(placement)
     }
 
-    /// Lays every link out as pairs of members.
+    /// Expands every link into pairs of members.
     pub(super) fn find_ways(&mut self) {
         self.ways.clear();
         for (number, link) in self.links.iter().enumerate() {
@@ -311,74 +316,74 @@ impl Placement {
         }
     }
 
-    /// The domains, in order.
+    /// Returns the domains in order.
     #[must_use]
     pub fn domains(&self) -> &[Domain] {
         &self.domains
     }
 
-    /// All members that ever were, in order.
+    /// Returns all members in order, including removed ones.
     #[must_use]
     pub fn members(&self) -> &[Member] {
         &self.members
     }
 
-    /// The links, in order.
+    /// Returns the links in order.
     #[must_use]
     pub fn links(&self) -> &[Link] {
         &self.links
     }
 
-    /// The domain of this number.
+    /// Returns the domain with this ID.
     #[must_use]
     pub fn domain(&self, id: DomainId) -> Option<&Domain> {
         self.domains.get(id.index())
     }
 
-    /// The member of this number, removed or not.
+    /// Returns the member with this ID, even if it has been removed.
     #[must_use]
     pub fn member(&self, id: MemberId) -> Option<&Member> {
         self.members.get(id.index())
     }
 
-    /// The domain of this name.
+    /// Returns the domain with this name.
     #[must_use]
     pub fn domain_named(&self, name: &str) -> Option<DomainId> {
         self.domain_ids().iter().find(|id| &*self.domains[id.index()].name == name)
     }
 
-    /// The member of this name; one that was removed has none.
+    /// Returns the current member with this name.
     #[must_use]
     pub fn member_named(&self, name: &str) -> Option<MemberId> {
         let mut ids = self.present().iter();
         ids.find(|id| &*self.members[id.index()].name == name)
     }
 
-    /// All domains.
+    /// Returns the IDs of all domains.
     #[must_use]
     pub fn domain_ids(&self) -> Domains {
         Domains::first(self.domains.len())
     }
 
-    /// The domains of a kind.
+    /// Returns the domains of a kind.
     #[must_use]
     pub fn of_kind(&self, kind: Kind) -> Domains {
         self.domain_ids().iter().filter(|id| self.domains[id.index()].kind == kind).collect()
     }
 
-    /// The voters, living or not.
+    /// Returns the voting members, whether or not they are running.
     #[must_use]
     pub fn voters(&self) -> Members {
         self.of_role(Role::Voter)
     }
 
-    /// The learners, living or not.
+    /// Returns the learners, whether or not they are running.
     #[must_use]
     pub fn learners(&self) -> Members {
         self.of_role(Role::Learner)
     }
 
-    /// Voters and learners.
+    /// Returns the voting members and learners.
     #[must_use]
     pub fn present(&self) -> Members {
         self.voters().and(self.learners())
@@ -389,13 +394,13 @@ impl Placement {
     }
 }
 
-/// Every pair among so many members.
+/// Returns every pair among this many members.
 pub(super) fn pairs(members: usize) -> impl Iterator<Item = (MemberId, MemberId)> {
     let members = members as u8;
     (0..members).flat_map(move |a| (a + 1..members).map(move |b| (MemberId(a), MemberId(b))))
 }
 
-/// Compares each with those before it, once in a placement's life.
+/// Checks for duplicate names. Quadratic time is fine, because this runs once per placement.
 fn unique<'a>(names: impl Iterator<Item = &'a Arc<str>> + Clone) -> Result<(), BadPlacement> {
     for (at, name) in names.clone().enumerate() {
         if names.clone().take(at).any(|other| other == name) {

@@ -1,4 +1,4 @@
-//! Who lives, who reaches whom, and who can lead.
+//! Determines which members are up, which can reach each other, and which can become leader.
 
 use super::placement::{Domains, MemberId, Members, Placement, Process, Role};
 use super::tally::quorum;
@@ -10,14 +10,15 @@ use super::world::World;
 /// Left out: ways that carry only one direction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reach {
-    /// The members that live.
+    /// The members that are up.
     pub up: Members,
     voters: Members,
     reached: [Members; Members::MOST],
 }
 
 impl Placement {
-    /// The members that live: what they need does, they were started, and they have their data.
+    /// Returns the members that are up: they have been started, have their data, and their
+    /// dependencies are satisfied.
     #[must_use]
     pub fn up(&self, failed: Domains) -> Members {
         let lives = |id: &MemberId| {
@@ -28,7 +29,7 @@ impl Placement {
         Members::first(self.members.len()).iter().filter(lives).collect()
     }
 
-    /// Who reaches whom when these domains have failed.
+    /// Returns which members can reach each other while these domains are down.
     #[must_use]
     pub fn reach(&self, failed: Domains) -> Reach {
         let up = self.up(failed);
@@ -47,30 +48,33 @@ impl Placement {
         Reach { up, voters: self.voters(), reached }
     }
 
-    /// The members that can lead when these domains have failed: living voters with a direct
-    /// two-way link to a quorum, counting themselves. While logs are equal one of them will; 630
-    /// situations of etcd's own raft agree exactly.
+    /// Returns the members that can become leader while these domains are down: the running voting
+    /// members with direct two-way links to a quorum, counting themselves.
+    ///
+    /// If the logs are equal, one of them is elected. This matches etcd's own Raft library in all
+    /// 630 tested scenarios.
     #[must_use]
     pub fn possible_leaders(&self, failed: Domains) -> Members {
         self.reach(failed).possible_leaders()
     }
 }
 
-/// Votes as they stand: what counts is how many come together, not how many live.
+/// The current vote count. What matters is how many members are connected, not how many are up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Votes {
-    /// How many there are, living or not.
+    /// The number of voting members, running or not.
     pub all: usize,
-    /// How many decide.
+    /// The quorum size.
     pub needed: usize,
-    /// Those that reach the leader; without one, the most that reach any one of them.
+    /// The voting members that reach the leader. Without a leader, the largest group that reaches
+    /// any one member.
     pub together: Members,
-    /// Those that live and are not among them.
+    /// The voting members that are running but not in `connected`.
     pub apart: Members,
 }
 
 impl World {
-    /// How the votes stand.
+    /// Returns the current vote count.
     #[must_use]
     pub fn votes(&self) -> Votes {
         let (reach, voters) = (self.reach(), self.placement().voters());
@@ -83,13 +87,14 @@ impl World {
 }
 
 impl Reach {
-    /// Those whom a member reaches, itself included; nobody when it is down.
+    /// Returns the members that a member can reach, including itself. The set is empty if it is
+    /// down.
     #[must_use]
     pub fn of(&self, id: MemberId) -> Members {
         self.reached[id.index()]
     }
 
-    /// Whether a voter reaches a quorum.
+    /// Returns `true` if the member is a voting member that can reach a quorum.
     #[must_use]
     pub fn leads(&self, id: MemberId) -> bool {
         self.voters.has(id) && self.of(id).within(self.voters).len() >= quorum(self.voters.len())
@@ -101,8 +106,9 @@ impl Reach {
         self.voters.within(self.up).iter().filter(|&id| self.leads(id)).collect()
     }
 
-    /// The possible leaders that enough voters would vote for: a voter votes for nobody whose log
-    /// is behind its own. `older(w, v)`: w's log is not ahead of v's.
+    /// Returns the possible leaders that would win an election. A member never votes for a
+    /// candidate whose log is behind its own. `is_not_ahead(w, v)` returns whether the log of `w`
+    /// is not ahead of that of `v`.
     #[must_use]
     pub fn electable(&self, older: impl Fn(MemberId, MemberId) -> bool) -> Members {
         let votes =
@@ -111,8 +117,8 @@ impl Reach {
         self.possible_leaders().iter().filter(|&id| votes(id) >= enough).collect()
     }
 
-    /// Whether some possible leader has a quorum of which nobody hears the old leader any more.
-    /// Where not, that one's lease holds the others back until it steps down by itself.
+    /// Returns `true` if some electable member has a quorum in which nobody still hears from the
+    /// old leader. Otherwise the old leader's lease blocks the election until it steps down.
     #[must_use]
     pub fn free_of(&self, old: MemberId, electable: Members) -> bool {
         let held = self.of(old);

@@ -1,4 +1,4 @@
-//! Why a move is refused: each rule with its slug, its place in the order and its source.
+//! The rules that reject a command, with their slugs, precedence and upstream sources.
 
 use super::placement::{MemberId, Members};
 use crate::rules;
@@ -11,112 +11,112 @@ rules! {
     /// Source paths refer to etcd v3.5.
     pub enum Rule;
 
-    /// There is no such domain.
-    UnknownDomain "unknown-domain" "Tsunagu" "the placement as it was given";
-    /// There is no such member, or no longer.
+    /// The domain does not exist.
+    UnknownDomain "unknown-domain" "Tsunagu" "the configured placement";
+    /// The member does not exist or has been removed.
     UnknownMember "unknown-member" "etcd" "server/etcdserver/api/membership/errors.go, ErrIDNotFound";
-    /// A member of this name is there.
+    /// A member with this name already exists.
     MemberExists "member-exists" "etcd" "server/etcdserver/api/membership/errors.go, ErrIDExists";
-    /// More members than a world can number.
-    TooManyMembers "too-many-members" "Tsunagu" "64 members in the life of a world; etcd advises at most 7";
-    /// The member that is asked is down, was never started or has no data.
+    /// The model has run out of member IDs.
+    TooManyMembers "too-many-members" "Tsunagu" "at most 64 members per simulation; etcd recommends at most 7";
+    /// The member is down, was never started, or has lost its data.
     MemberDown "member-down" "etcd" "client/v3: connection refused, context deadline exceeded";
-    /// A learner serves serializable reads and nothing else.
+    /// A learner serves only serializable reads.
     LearnerOnlyReads "learner-only-reads" "etcd" "server/etcdserver/api/v3rpc/util.go, isRPCSupportedForLearner";
-    /// Nobody leads.
+    /// The cluster has no leader.
     NoLeader "no-leader" "etcd" "server/etcdserver/errors.go, ErrNoLeader and ErrTimeout";
-    /// The member that is asked does not reach the leader, or the leader not it.
+    /// The member and the leader cannot reach each other.
     LeaderNotReached "leader-not-reached" "etcd" "docs: failure modes, network partition";
     /// Only a learner can be promoted.
     NotALearner "not-a-learner" "etcd" "server/etcdserver/api/membership/errors.go, ErrMemberNotLearner";
-    /// Only a voter can lead or survive.
+    /// Only a voting member can become leader or force a new cluster.
     NotAVoter "not-a-voter" "etcd" "server/etcdserver/errors.go, ErrBadLeaderTransferee";
-    /// There is a learner already.
+    /// The cluster already has the maximum number of learners.
     TooManyLearners "too-many-learners" "etcd" "server/etcdserver/api/membership/errors.go, ErrTooManyLearners";
-    /// The learner does not have the leader's log yet.
+    /// The learner has not caught up with the leader's log.
     LearnerNotReady "learner-not-ready" "etcd" "server/etcdserver/server.go, isLearnerReady";
-    /// Fewer members would be started than decide.
+    /// After the change, fewer than a quorum of members would be started.
     NotEnoughStarted "not-enough-started" "etcd" "server/etcdserver/api/membership/cluster.go, IsReadyTo… under --strict-reconfig-check";
-    /// A member does not answer, and the change would cost the quorum.
+    /// A member is unreachable, so the change would risk the quorum.
     UnhealthyCluster "unhealthy-cluster" "etcd" "server/etcdserver/server.go, mayAddMember and mayRemoveMember";
-    /// There is no snapshot.
+    /// No snapshot has been saved.
     NoSnapshot "no-snapshot" "etcd" "docs: disaster recovery";
 }
 
-/// A refusal: the rule, with the facts that made it speak.
+/// The reason why a command was rejected, with its details.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Refusal {
     /// See [`Rule::UnknownDomain`].
     UnknownDomain {
-        /// Its name, if it was asked for by name.
+        /// The name of the domain, if it was specified by name.
         name: Option<Arc<str>>,
     },
     /// See [`Rule::UnknownMember`].
     UnknownMember {
-        /// Its name, if it ever had one here.
+        /// The name of the member, if it is known.
         name: Option<Arc<str>>,
     },
     /// See [`Rule::MemberExists`].
     MemberExists {
-        /// Who.
+        /// The existing member.
         member: MemberId,
     },
     /// See [`Rule::TooManyMembers`].
     TooManyMembers,
     /// See [`Rule::MemberDown`].
     MemberDown {
-        /// Who.
+        /// The member that is down.
         member: MemberId,
     },
     /// See [`Rule::LearnerOnlyReads`].
     LearnerOnlyReads {
-        /// Who.
+        /// The learner.
         member: MemberId,
     },
     /// See [`Rule::NoLeader`].
     NoLeader {
-        /// How many voters live.
+        /// The number of running voting members.
         up: u8,
-        /// How many voters there are.
+        /// The total number of voting members.
         voters: u8,
     },
-    /// See [`Rule::LeaderNotReached`].
+    /// See [`Rule::LeaderUnreachable`].
     LeaderNotReached {
-        /// Who was asked.
+        /// The member that received the request.
         member: MemberId,
-        /// Who leads.
+        /// The leader.
         leader: MemberId,
     },
     /// See [`Rule::NotALearner`].
     NotALearner {
-        /// Who.
+        /// The member that is not a learner.
         member: MemberId,
     },
     /// See [`Rule::NotAVoter`].
     NotAVoter {
-        /// Who.
+        /// The member that is not a voting member.
         member: MemberId,
     },
     /// See [`Rule::TooManyLearners`].
     TooManyLearners {
-        /// The learner that is there.
+        /// An existing learner.
         learner: MemberId,
     },
     /// See [`Rule::LearnerNotReady`].
     LearnerNotReady {
-        /// Who.
+        /// The learner.
         member: MemberId,
     },
-    /// See [`Rule::NotEnoughStarted`].
+    /// See [`Rule::NotEnoughStartedMembers`].
     NotEnoughStarted {
-        /// How many voters would be started.
+        /// The number of voting members that would be started.
         started: u8,
-        /// How many would be needed.
+        /// The number needed for a quorum.
         quorum: u8,
     },
     /// See [`Rule::UnhealthyCluster`].
     UnhealthyCluster {
-        /// The voters that do not answer the leader.
+        /// The voting members that the leader cannot reach.
         silent: Members,
     },
     /// See [`Rule::NoSnapshot`].
@@ -124,7 +124,7 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// The rule behind it.
+    /// Returns the rule that caused the rejection.
     #[must_use]
     pub const fn rule(&self) -> Rule {
         match self {

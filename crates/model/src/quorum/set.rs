@@ -1,18 +1,19 @@
-//! A set of up to 64 numbered things, as bits: a placement is asked thousands of times.
+//! A bit set of up to 64 items. It needs to be fast, because a placement is queried thousands of
+//! times.
 
 use core::fmt;
 use core::marker::PhantomData;
 use serde::{Deserialize, Serialize};
 
-/// Something that a world numbers from 0 and never numbers again.
+/// An ID that is numbered from 0 and never reused.
 pub trait Numbered: Copy {
-    /// Its number.
+    /// Returns the ID's number.
     fn number(self) -> u8;
-    /// The thing of this number.
+    /// Returns the ID with this number.
     fn numbered(number: u8) -> Self;
 }
 
-/// A set of numbered things, in the order of their numbers.
+/// A set of IDs, ordered by number.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Set<T> {
@@ -21,53 +22,53 @@ pub struct Set<T> {
 }
 
 impl<T> Set<T> {
-    /// How many things there may be.
+    /// The maximum number of items.
     pub const MOST: usize = 64;
 
-    /// Nothing.
+    /// The empty set.
     pub const EMPTY: Set<T> = Set::of_bits(0);
 
     const fn of_bits(bits: u64) -> Set<T> {
         Set { bits, of: PhantomData }
     }
 
-    /// The first so many things.
+    /// Returns the set of the first `count` items.
     #[must_use]
     pub const fn first(count: usize) -> Set<T> {
         Set::of_bits(if count >= Set::<T>::MOST { u64::MAX } else { (1 << count) - 1 })
     }
 
-    /// How many are in it.
+    /// Returns the number of items in the set.
     #[must_use]
     pub const fn len(self) -> usize {
         self.bits.count_ones() as usize
     }
 
-    /// Whether nothing is.
+    /// Returns `true` if the set has no items.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.bits == 0
     }
 
-    /// What is in either.
+    /// Returns the items that are in either set.
     #[must_use]
     pub const fn and(self, other: Set<T>) -> Set<T> {
         Set::of_bits(self.bits | other.bits)
     }
 
-    /// What is in both.
+    /// Returns the items that are in both sets.
     #[must_use]
     pub const fn within(self, other: Set<T>) -> Set<T> {
         Set::of_bits(self.bits & other.bits)
     }
 
-    /// What is in this and not in the other.
+    /// Returns the items that are in `self` but not in `other`.
     #[must_use]
     pub const fn without(self, other: Set<T>) -> Set<T> {
         Set::of_bits(self.bits & !other.bits)
     }
 
-    /// Whether all of this is in the other.
+    /// Returns `true` if all items of `self` are in `other`.
     #[must_use]
     pub const fn inside(self, other: Set<T>) -> bool {
         self.bits & !other.bits == 0
@@ -75,38 +76,38 @@ impl<T> Set<T> {
 }
 
 impl<T: Numbered> Set<T> {
-    /// Only this.
+    /// Returns the set that contains only this item.
     #[must_use]
     pub fn one(thing: T) -> Set<T> {
         Set::of_bits(1 << (thing.number() & 63))
     }
 
-    /// This and one more.
+    /// Returns the set with the item added.
     #[must_use]
     pub fn with(self, thing: T) -> Set<T> {
         self.and(Set::one(thing))
     }
 
-    /// Whether it is in it.
+    /// Returns `true` if the set contains the item.
     #[must_use]
     pub fn has(self, thing: T) -> bool {
         Set::one(thing).inside(self)
     }
 
-    /// The same when that thing is gone and those behind it are numbered anew.
+    /// Returns the set without the item, with all higher numbers shifted down by one.
     #[must_use]
     pub fn closed(self, gone: T) -> Set<T> {
         let before = Set::first(usize::from(gone.number()));
         self.within(before).and(Set::of_bits(self.without(before).bits >> 1 & !before.bits))
     }
 
-    /// The first.
+    /// Returns the item with the lowest number.
     #[must_use]
     pub fn least(self) -> Option<T> {
         (self.bits != 0).then(|| T::numbered(self.bits.trailing_zeros() as u8))
     }
 
-    /// All, in order.
+    /// Returns the items in ascending order.
     pub fn iter(self) -> impl Iterator<Item = T> + Clone {
         let mut rest = self.bits;
         core::iter::from_fn(move || {

@@ -1,4 +1,4 @@
-//! What follows from a move: who is down, who leads, who catches up.
+//! The consequences of a command: members going down or up, elections and log catch-up.
 
 use super::decide::Draft;
 use super::election::{self, Pause};
@@ -10,7 +10,7 @@ use super::world::{World, common};
 use alloc::vec::Vec;
 
 impl Draft {
-    /// What follows from what just happened: who is down, who leads, who catches up.
+    /// Emits the events that follow from the change since `before`.
     pub(super) fn settle(&mut self, before: &World) {
         let (was, reach) = (before.reach(), self.world.reach());
         let members = self.world.placement.present();
@@ -36,7 +36,7 @@ impl Draft {
     }
 
     fn keep(&mut self, before: &World, was: &Reach, reach: &Reach, leader: MemberId) {
-        // Those who lived without the leader campaigned all the while.
+        // Members that were running without a leader have been campaigning the whole time.
         let voters = before.placement.voters();
         let led = before.leader.map_or(Members::EMPTY, |old| was.of(old));
         let alone = was.up.within(voters).without(led);
@@ -58,7 +58,7 @@ impl Draft {
     fn lose(&mut self, reach: &Reach, leader: MemberId) {
         let removed = self.world.placement.members[leader.index()].role == Role::Removed;
         if removed {
-            // Its removal was told.
+            // The leader's removal has already been reported.
             self.world.leader = None;
         } else if !reach.up.has(leader) {
             self.tell(Event::LeaderDied(leader));
@@ -90,7 +90,8 @@ impl Draft {
         }
     }
 
-    /// Those whom a new leader reaches and who do not have its log, and how much each has that it has not.
+    /// Returns the members that a new leader reaches and whose logs differ from its own, each with
+    /// the number of entries that it will discard.
     fn behind(&self, reach: &Reach, leader: MemberId) -> Vec<(MemberId, u32)> {
         let log = &self.world.logs[leader.index()];
         let mut behind = Vec::new();

@@ -1,4 +1,4 @@
-//! The world: a placement, what has failed, who leads, and what each has.
+//! The state of an etcd cluster: its placement, failed domains, leader and logs.
 
 use super::command::Command;
 use super::election::{Pause, Timers};
@@ -12,18 +12,18 @@ use alloc::vec;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 
-/// How the members are run.
+/// The configuration of the members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Settings {
     /// `--strict-reconfig-check`, on by default.
     pub strict_reconfig: bool,
     /// `--pre-vote`, on by default since etcd 3.5.
     pub pre_vote: bool,
-    /// Whether clients write all the time, so that a leader that is cut off goes on handing out entries.
+    /// Whether clients write continuously, so that a partitioned leader keeps appending entries.
     pub traffic: bool,
     /// `--max-learners`, 1 by default.
     pub max_learners: u8,
-    /// The intervals.
+    /// The heartbeat interval and election timeout.
     pub timers: Timers,
 }
 
@@ -39,26 +39,27 @@ impl Default for Settings {
     }
 }
 
-/// An entry of a log.
+/// An entry in a Raft log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Entry {
     pub(super) term: u32,
-    /// Whether a client wrote it; else a leader did, when it began.
+    /// `true` for a client's write, `false` for the entry that a new leader appends.
     pub(super) write: bool,
 }
 
-/// An API server of Kubernetes.
+/// A Kubernetes API server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ApiServer {
-    /// Its name.
+    /// The API server's name.
     pub name: Arc<str>,
-    /// What it needs to live.
+    /// The failure domains that the API server depends on.
     pub needs: Needs,
-    /// The members that it asks, and what the way to each needs. Stacked: the one of its own node.
+    /// The etcd members that it uses, each with the dependencies of the network path. In a stacked
+    /// topology, this is only the member on the same node.
     pub asks: Vec<(MemberId, Needs)>,
 }
 
-/// A cluster of etcd at one moment.
+/// The state of an etcd cluster at one instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(super) placement: Placement,
@@ -67,23 +68,25 @@ pub struct World {
     pub(super) failed: Domains,
     pub(super) leader: Option<MemberId>,
     pub(super) term: u32,
-    /// By member.
+    /// The log of each member.
     pub(super) logs: Vec<Vec<Entry>>,
-    /// What a quorum had.
+    /// The entries that a quorum has stored.
     pub(super) confirmed: Vec<Entry>,
     pub(super) snapshot: Option<Vec<Entry>>,
-    /// The cluster that was left behind by force or by a restore, as it was.
+    /// The cluster that was left behind by `--force-new-cluster` or a restore, as it was at that
+    /// time.
     pub(super) left: Option<Placement>,
-    /// How the last election came about.
+    /// The write pause caused by the last election.
     pub(super) pause: Pause,
 }
 
 impl World {
-    /// A world in which nothing failed, led by a member, or by the first that can lead; with
-    /// API servers as kubeadm stacks them, one on the node of each voter.
+    /// Creates a cluster with no failures, led by `leader` or else by the first member that can
+    /// lead. The API servers use kubeadm's stacked topology, with one on the node of each voting
+    /// member.
     ///
     /// # Errors
-    /// When that member does not exist or cannot lead.
+    /// Fails if the requested leader does not exist or cannot lead.
     pub fn new(placement: Placement, settings: Settings, leader: Option<MemberId>) -> Result<World, Refusal> {
         let reach = placement.reach(Domains::EMPTY);
         let possible = reach.possible_leaders();
@@ -96,7 +99,7 @@ impl World {
         Ok(World::of(placement, settings, leader))
     }
 
-    /// A world led by one that can lead.
+    /// Creates a cluster without checking that `leader` can lead.
     pub(super) fn of(placement: Placement, settings: Settings, leader: Option<MemberId>) -> World {
         let reach = placement.reach(Domains::EMPTY);
         let leader = leader.or(reach.possible_leaders().least());
@@ -119,56 +122,57 @@ impl World {
         }
     }
 
-    /// With other API servers: an external etcd is asked by machines of its own.
+    /// Replaces the API servers, for example with separate machines that use an external etcd.
     #[must_use]
     pub fn with_api(mut self, api: Vec<ApiServer>) -> World {
         self.api = api;
         self
     }
 
-    /// Who is a member, and what each needs.
+    /// Returns the members and their dependencies.
     #[must_use]
     pub fn placement(&self) -> &Placement {
         &self.placement
     }
 
-    /// How the members are run.
+    /// Returns the configuration of the members.
     #[must_use]
     pub fn settings(&self) -> Settings {
         self.settings
     }
 
-    /// The API servers, in order.
+    /// Returns the API servers in order.
     #[must_use]
     pub fn api_servers(&self) -> &[ApiServer] {
         &self.api
     }
 
-    /// The domains that have failed.
+    /// Returns the domains that have failed.
     #[must_use]
     pub fn failed(&self) -> Domains {
         self.failed
     }
 
-    /// Who leads, with a quorum.
+    /// Returns the leader, if there is one with a quorum.
     #[must_use]
     pub fn leader(&self) -> Option<MemberId> {
         self.leader
     }
 
-    /// How the last move left the lead, and so how long nobody could write.
+    /// Returns how the last command affected leadership, which determines how long writes were
+    /// unavailable.
     #[must_use]
     pub fn pause(&self) -> Pause {
         self.pause
     }
 
-    /// Who reaches whom now.
+    /// Returns which members can currently reach each other.
     #[must_use]
     pub fn reach(&self) -> Reach {
         self.placement.reach(self.failed)
     }
 
-    /// Those who reach a quorum and whose log is new enough for it.
+    /// Returns the members that reach a quorum and whose logs are recent enough to win its votes.
     #[must_use]
     pub fn electable(&self, reach: &Reach) -> Members {
         let end = |id: MemberId| {
@@ -178,27 +182,28 @@ impl World {
         reach.electable(|voter, candidate| end(voter) <= end(candidate))
     }
 
-    /// How many writes were confirmed to clients.
+    /// Returns the number of writes that were acknowledged to clients.
     #[must_use]
     pub fn confirmed_writes(&self) -> u32 {
         writes(&self.confirmed)
     }
 
-    /// How many of the writes confirmed to clients a member has.
+    /// Returns how many of the acknowledged writes a member has.
     #[must_use]
     pub fn has_writes(&self, id: MemberId) -> u32 {
         self.logs.get(id.index()).map_or(0, |log| writes(common(log, &self.confirmed)))
     }
 
-    /// How many confirmed writes the snapshot has; `None` without one.
+    /// Returns the number of acknowledged writes in the snapshot, or `None` if there is no
+    /// snapshot.
     #[must_use]
     pub fn snapshot_writes(&self) -> Option<u32> {
         self.snapshot.as_ref().map(|log| writes(log))
     }
 
-    /// Whether these members have every confirmed write for certain, whichever voters were the
-    /// quick ones: the leader is one of them, or the others are too few for a quorum. Otherwise
-    /// what they lack is how far they lag, which has no bound on a slow link.
+    /// Returns `true` if these members are guaranteed to have every committed write, because they
+    /// include the leader or the other members are too few for a quorum. Otherwise they may lag
+    /// behind, without any bound on a slow link.
     #[must_use]
     pub fn have_all(&self, survivors: Members) -> bool {
         let voters = self.placement.voters();
@@ -206,25 +211,25 @@ impl World {
         self.leader.is_some_and(|leader| survivors.has(leader)) || others < super::tally::quorum(voters.len())
     }
 
-    /// Those who could lead the cluster that was left behind.
+    /// Returns the members that could lead the cluster that was left behind.
     #[must_use]
     pub fn other_history(&self) -> Members {
         self.left.as_ref().map_or(Members::EMPTY, |left| left.possible_leaders(self.failed))
     }
 
-    /// The domain of this name.
+    /// Returns the failure domain with the given name.
     ///
     /// # Errors
-    /// [`Refusal::UnknownDomain`].
+    /// Returns [`Refusal::UnknownDomain`] if there is no such domain.
     pub fn domain_named(&self, name: &str) -> Result<DomainId, Refusal> {
         let missing = || Refusal::UnknownDomain { name: Some(name.into()) };
         self.placement.domain_named(name).ok_or_else(missing)
     }
 
-    /// The member of this name.
+    /// Returns the member with this name.
     ///
     /// # Errors
-    /// [`Refusal::UnknownMember`].
+    /// Returns [`Refusal::UnknownMember`] if there is no such member.
     pub fn member_named(&self, name: &str) -> Result<MemberId, Refusal> {
         let missing = || Refusal::UnknownMember { name: Some(name.into()) };
         self.placement.member_named(name).ok_or_else(missing)
@@ -233,11 +238,11 @@ impl World {
     fn fault(&self) -> Option<&'static str> {
         let reach = self.reach();
         match self.leader {
-            Some(leader) if !reach.leads(leader) => return Some("a leader has no quorum"),
+            Some(leader) if !reach.leads(leader) => return Some("the leader has no quorum"),
             Some(leader) if common(&self.logs[leader.index()], &self.confirmed) != &self.confirmed[..] => {
-                return Some("a leader lacks what was confirmed");
+                return Some("the leader is missing committed entries");
             }
-            None if !self.electable(&reach).is_empty() => return Some("nobody leads, and somebody could"),
+            None if !self.electable(&reach).is_empty() => return Some("there is no leader although a member is electable"),
             _ => {}
         }
         if self.logs.len() != self.placement.members.len() {
@@ -248,11 +253,11 @@ impl World {
                 && !self.logs[id.index()].is_empty()
         };
         let any = Members::first(self.logs.len()).iter().any(|id| unstarted(&id));
-        any.then_some("a member without a disk has a log")
+        any.then_some("a member without data has a log")
     }
 }
 
-/// An API server on the node of each voter, that asks only the member beside it.
+/// Returns an API server for the node of each voting member. Each uses only its local member.
 fn stacked(placement: &Placement) -> Vec<ApiServer> {
     let on = |id: MemberId| {
         let member = &placement.members[id.index()];
@@ -262,12 +267,12 @@ fn stacked(placement: &Placement) -> Vec<ApiServer> {
     placement.voters().iter().map(on).collect()
 }
 
-/// How many of these were written by clients.
+/// Returns the number of client writes in a log.
 pub(super) fn writes(log: &[Entry]) -> u32 {
     log.iter().filter(|entry| entry.write).count() as u32
 }
 
-/// How far two logs agree.
+/// Returns the longest common prefix of two logs.
 pub(super) fn common<'l>(log: &'l [Entry], other: &[Entry]) -> &'l [Entry] {
     let same = log.iter().zip(other).take_while(|(one, two)| one == two).count();
     &log[..same]

@@ -1,5 +1,4 @@
-//! The text's own board: two nodes, a pool of two warm sandboxes, and the volume that lies
-//! outside.
+//! The article's example: two nodes, a pool of two warm sandboxes, and a volume outside the pool.
 
 use super::api::command::Command;
 use super::api::object::{Agent, Containers, Node, Pool, Storage, VolumePhase};
@@ -11,16 +10,16 @@ use super::state::world::{Setup, World};
 use crate::Model;
 use crate::place::Name;
 
-/// The first claim of a board.
+/// The first claim in the example.
 pub const SESSION: ClaimId = ClaimId(0);
-/// The first volume of a board.
+/// The first volume in the example.
 pub const VOLUME: VolumeId = VolumeId(0);
-/// The first member of the pool.
+/// The first sandbox in the pool.
 pub const SANDBOX: SandboxId = SandboxId(0);
-/// The first member's first pod.
+/// The first pod of the first sandbox.
 pub const POD: PodId = PodId(0);
 
-/// The text's setup, with the daemon that mounts each volume by itself.
+/// Returns the article's setup, in which the daemon mounts each volume individually.
 #[must_use]
 pub fn setup() -> Setup {
     Setup {
@@ -31,7 +30,7 @@ pub fn setup() -> Setup {
     }
 }
 
-/// The text's board, with both sandboxes warm.
+/// Returns the article's example with both sandboxes warm.
 #[must_use]
 pub fn board() -> World {
     let mut world = World::new(setup());
@@ -39,27 +38,30 @@ pub fn board() -> World {
     world
 }
 
-/// The claim of a session, as the text writes it: `session-1`.
+/// Returns the command that creates a session's claim, named `session-1` and so on as in the
+/// article.
 #[must_use]
 pub fn claim(session: usize) -> Command {
     Command::Claim { spec: ClaimSpec::new(Name::numbered("session-", session)) }
 }
 
-/// The volume of a session: `session-1-pvc` in the text, here `data-1`.
+/// Returns the command that provisions a session's volume. It is named `data-1` here, and
+/// `session-1-pvc` in the article.
 #[must_use]
 pub fn volume(session: usize) -> Command {
     Command::Provision { spec: VolumeSpec::new(Name::numbered("data-", session)) }
 }
 
 impl World {
-    /// Everything that is due has happened.
+    /// Runs all actions that are due.
     pub fn settled(&mut self) {
-        // Nothing refuses it.
+        // This command is never rejected.
         let _ = self.apply(&Command::Settle);
     }
 
-    /// What a careful orchestrator does next for a claim that is in use: choose, protect, bind,
-    /// signal; `None` while it waits for others or all is done.
+    /// Returns a careful orchestrator's next step to start a session: select a volume, add the
+    /// finalizer, mount, then signal. Returns `None` while it waits for other components, and when
+    /// it is done.
     #[must_use]
     pub fn next_to_use(&self, claim: ClaimId, volume: VolumeId) -> Option<Command> {
         let known = self.claims.get(claim.index()).filter(|claim| !claim.gone && claim.deleting.is_none())?;
@@ -82,8 +84,9 @@ impl World {
         })
     }
 
-    /// What a careful orchestrator does next to pause a session: delete the claim, stop the
-    /// agent, unmount, release; `None` when only others are left to act.
+    /// Returns a careful orchestrator's next step to pause a session: delete the claim, stop the
+    /// agent, unmount, then remove the finalizers. Returns `None` when only other components have
+    /// work left.
     #[must_use]
     pub fn next_to_pause(&self, claim: ClaimId) -> Option<Command> {
         let known = self.claims.get(claim.index()).filter(|claim| !claim.gone)?;

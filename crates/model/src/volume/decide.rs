@@ -1,4 +1,5 @@
-//! What the rules answer. Checks stand in the order of [`Rule::ALL`](super::Rule::ALL).
+//! Validates commands and derives their events. Checks run in the order of
+//! [`Rule::ALL`](super::Rule::ALL).
 
 use super::command::Command;
 use super::event::Event;
@@ -13,11 +14,11 @@ use alloc::vec::Vec;
 
 type Answer = Result<(), Refusal>;
 
-/// What is told so far.
+/// The events emitted so far.
 struct Events(Vec<Event>);
 
 impl Events {
-    /// In one place, because to make room is code wherever it stands.
+    /// Not inlined, because each inlined `push` adds its own growth code.
     #[inline(never)]
     fn tell(&mut self, event: Event) {
         self.0.push(event);
@@ -86,7 +87,7 @@ impl World {
         match self.classes[index].binding {
             Binding::WaitForFirstConsumer => events.tell(Event::WaitsForFirstConsumer { claim }),
             Binding::Immediate => {
-                // Nodes are of no concern yet, and so no free volume is out of reach.
+                // No node is known yet, so available PVs in any zone are eligible.
                 self.bind(claim, spec, class, [None, spec.zone.as_ref()], events);
             }
         }
@@ -101,7 +102,8 @@ impl World {
             None => self.bind(id, &claim.spec, claim.class, [node_zone; 2], events),
         };
         let Some(found) = self.volume(volume) else {
-            // Provisioned by this very move: no node has it, and it is in this node's zone.
+            // This command has just provisioned the volume, so it is unattached and in this node's
+            // zone.
             events.tell(Event::Attached { volume, node });
             return Ok(());
         };
@@ -166,7 +168,7 @@ impl World {
     }
 
     fn unmount(&self, id: ClaimId, node: NodeId, pod: &Name, events: &mut Events) -> Answer {
-        // A pod may outlive its claim: the answer that was missing still comes.
+        // An unconfirmed pod can outlive its PVC, and can still be confirmed as stopped.
         let left = self.left_by(id);
         if left.is_none() {
             self.living_claim(id)?;
@@ -268,8 +270,8 @@ impl World {
         Ok(())
     }
 
-    /// A free volume that fits and can be reached from the first zone, which a node may still
-    /// have, or one that is still to be made in the second.
+    /// Binds an available PV that is accessible from the first zone, or else provisions one in the
+    /// second zone. An available PV may still be attached to a node.
     fn bind(
         &self,
         claim: ClaimId,
@@ -291,11 +293,11 @@ impl World {
         }
     }
 
-    /// Of the free volumes that fit, the smallest; of several the oldest.
+    /// Returns the smallest available PV that matches. The oldest wins a tie.
     ///
-    /// Source: kubernetes `pkg/controller/volume/persistentvolume/index.go`, which looks at one after
-    /// the other as well. Real volumes and claims list several modes and labels; here a volume fits when
-    /// class and mode are the same, it is large enough, and it can be reached from the zone.
+    /// Source: Kubernetes `pkg/controller/volume/persistentvolume/index.go`, which also scans
+    /// linearly. Real PVs and PVCs have multiple access modes and labels. Here a PV matches if it
+    /// has the same StorageClass and access mode, is large enough, and is accessible from the zone.
     fn smallest(&self, spec: &ClaimSpec, class: ClassId, reach: Option<&Zone>) -> Option<VolumeId> {
         let mut best: Option<(u32, VolumeId)> = None;
         for &id in &self.free {
@@ -309,8 +311,8 @@ impl World {
         best.map(|(_, id)| id)
     }
 
-    /// The claim's volume, and the attachments that a detach of `node` concerns. A claim that is
-    /// gone still leads to the volume that it left, while a node has it.
+    /// Returns the PVC's volume and the attachments that a detach from `node` affects. A deleted
+    /// PVC still refers to its volume while that is attached.
     fn holders(&self, id: ClaimId, node: Option<NodeId>) -> Result<(VolumeId, &[Attachment]), Refusal> {
         let gone = self.left_on_a_node(id);
         if gone.is_none() {
@@ -326,13 +328,14 @@ impl World {
         Ok((volume, here.map_or(&[], |at| &attachments[at..=at])))
     }
 
-    /// The volume that a claim which is gone left on a node, while it is no other claim's.
+    /// Returns the volume that a deleted PVC left attached to a node, unless another PVC has bound
+    /// it.
     #[must_use]
     pub fn left_on_a_node(&self, id: ClaimId) -> Option<VolumeId> {
         self.left_by(id).filter(|&volume| !self.at(volume).attachments.is_empty())
     }
 
-    /// The volume that a claim which is gone left, while it is no other claim's.
+    /// Returns the volume that a deleted PVC left behind, unless another PVC has bound it.
     fn left_by(&self, id: ClaimId) -> Option<VolumeId> {
         let ClaimPhase::Deleted { left } = self.claim(id)?.phase else { return None };
         left.filter(|&volume| match self.at(volume).phase {
@@ -341,12 +344,12 @@ impl World {
         })
     }
 
-    /// The zone of a node that exists.
+    /// Returns the zone of a node, or a rejection if the node does not exist.
     fn checked(&self, node: NodeId) -> Result<Option<&Zone>, Refusal> {
         self.node(node).map(|node| node.zone.as_ref()).ok_or(Refusal::UnknownNode { node: None })
     }
 
-    /// `kubernetes.io/pvc-protection` ends when the last pod is gone.
+    /// Removes a Terminating PVC after its last pod is gone (`kubernetes.io/pvc-protection`).
     fn finish_claim(&self, id: ClaimId, attached: usize, events: &mut Events) {
         if let Some(ClaimPhase::Terminating { volume }) = self.claim(id).map(|claim| claim.phase) {
             self.end_claim(id, volume, attached, events);
@@ -361,8 +364,8 @@ impl World {
         }
     }
 
-    /// The provisioner deletes a released volume when the last of its nodes has let go. When none
-    /// was to, that is told.
+    /// Deletes a Released volume after its last detach, as the provisioner does. Emits an event if
+    /// there was nothing to detach.
     fn finish_volume(&self, id: VolumeId, letting_go: usize, events: &mut Events) {
         let volume = self.at(id);
         if letting_go == 0 {
@@ -376,7 +379,7 @@ impl World {
     }
 }
 
-/// The answer of a node for a pod that was unconfirmed; whether there was one.
+/// Emits the confirmation for an unconfirmed pod. Returns `false` if the pod was not unconfirmed.
 fn answered(found: &Volume, volume: VolumeId, node: NodeId, pod: &Name, events: &mut Events) -> bool {
     let missed = found.unconfirmed.iter().any(|other| other.node == node && other.pod == *pod);
     if missed {

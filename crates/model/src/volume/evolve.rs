@@ -1,4 +1,4 @@
-//! How an event changes the world. Nothing here can fail: `decide` said yes.
+//! Applies events to the state. Nothing here can fail, because `decide` has accepted the command.
 
 use super::event::Event;
 use super::persistent::{Attachment, PodAt, Volume, VolumeId, VolumePhase};
@@ -106,7 +106,8 @@ impl World {
         }
     }
 
-    /// In one place, as `volume_mut` is: each look into a list has a way out for an id that is not in it.
+    /// Not inlined, like `volume_mut`, because each inlined index adds its own bounds check and
+    /// panic code.
     #[inline(never)]
     fn claim_mut(&mut self, id: ClaimId) -> &mut Claim {
         &mut self.claims[id.0 as usize]
@@ -118,7 +119,7 @@ impl World {
     }
 }
 
-/// Takes out the one that is meant. (`retain` goes on to the end, and is twice the code.)
+/// Removes the first matching item. `retain` would scan the whole list and generate twice the code.
 fn take<T>(list: &mut Vec<T>, meant: impl Fn(&T) -> bool) {
     if let Some(at) = list.iter().position(meant) {
         list.remove(at);

@@ -1,4 +1,4 @@
-//! What a history begins from.
+//! The initial state of a timeline.
 
 use super::command::Command;
 use super::event::Event;
@@ -7,8 +7,8 @@ use super::world::{NameTwice, World};
 use crate::{Model, Start};
 use alloc::vec::Vec;
 
-/// Classes, nodes, and what was asked before the first step. It can make its world again and
-/// again, so undo stops here.
+/// The StorageClasses, nodes and commands that precede the first step. The state can be rebuilt
+/// from them at any time, and undo stops here.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Given {
     pub(crate) classes: Vec<Class>,
@@ -17,11 +17,11 @@ pub struct Given {
 }
 
 impl Given {
-    /// A world in which these commands were asked, usually the writing of claims. One that is
-    /// refused leaves nothing.
+    /// Creates an initial state in which these commands have been applied, usually to create PVCs.
+    /// Rejected commands are ignored.
     ///
     /// # Errors
-    /// When two classes or two nodes have the same name.
+    /// Fails if two StorageClasses or two nodes have the same name.
     pub fn new(classes: Vec<Class>, nodes: Vec<Node>, commands: Vec<Command>) -> Result<Given, NameTwice> {
         super::world::differ(&classes, &nodes)?;
         Ok(Given { classes, nodes, commands })
@@ -45,7 +45,7 @@ impl Given {
         &self.commands
     }
 
-    /// What happened before the first step.
+    /// Returns the events that precede the first step.
     #[must_use]
     pub fn opening(&self) -> Vec<Event> {
         self.begin().1

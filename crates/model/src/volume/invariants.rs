@@ -1,4 +1,5 @@
-//! What holds in every world that can be reached. It looks at everything and is for tests.
+//! Invariants that hold in every reachable state. The checks cover the entire state and are
+//! intended for tests.
 
 use super::persistent::{Volume, VolumePhase};
 use super::spec::{AccessMode, Claim, ClaimPhase, Reclaim};
@@ -11,7 +12,7 @@ pub(super) fn broken(world: &World) -> Option<&'static str> {
             world.claim_fault(claim).or_else(|| {
                 let lives = claim.phase.lives();
                 let listed = world.living(&claim.spec.name) == Some(id);
-                (lives != listed).then_some("the index of living claims has gone wrong")
+                (lives != listed).then_some("the index of existing PVCs is inconsistent")
             })
         })
     };
@@ -22,10 +23,10 @@ impl World {
     fn volume_fault(&self, volume: &Volume) -> Option<&'static str> {
         let attached = volume.attachments.len();
         if attached > 1 && !volume.mode.many_nodes() {
-            return Some("a volume of one node is attached to two");
+            return Some("a single-node volume is attached to two nodes");
         }
         if volume.mode == AccessMode::ReadWriteOncePod && volume.mounts() > 1 {
-            return Some("a volume of one pod is seen by two");
+            return Some("a ReadWriteOncePod volume is mounted by two pods");
         }
         let outside = |zone| volume.zone.as_ref().is_some_and(|own| own != zone);
         let zones = volume.attachments.iter().filter_map(|at| self.nodes.get(at.node.index())?.zone.as_ref());
@@ -41,10 +42,10 @@ impl World {
                     }
                     _ => false,
                 };
-                (!bound).then_some("a volume is bound to a claim that does not know it")
+                (!bound).then_some("a PV is bound to a PVC that does not refer back to it")
             }
             VolumePhase::Released { .. } if volume.reclaim == Reclaim::Delete && attached == 0 => {
-                Some("a released Delete volume that no node has was not deleted")
+                Some("a Released, detached volume with the Delete policy was not deleted")
             }
             VolumePhase::Available { .. } if volume.mounts() > 0 => Some("an available volume is in use"),
             VolumePhase::Deleted if attached > 0 => Some("a deleted volume is attached"),
@@ -56,12 +57,12 @@ impl World {
     fn claim_fault(&self, claim: &Claim) -> Option<&'static str> {
         match claim.phase {
             ClaimPhase::Terminating { volume } if self.at(volume).mounts() == 0 => {
-                Some("a claim that no pod uses is still terminating")
+                Some("an unused PVC is still Terminating")
             }
             ClaimPhase::Bound { volume } | ClaimPhase::Terminating { volume }
                 if !matches!(self.at(volume).phase, VolumePhase::Bound { .. }) =>
             {
-                Some("a claim is bound to a volume that is not")
+                Some("a PVC is bound to a PV that is not Bound")
             }
             _ => None,
         }

@@ -1,4 +1,4 @@
-//! Every move worth a button now, allowed or not.
+//! The commands worth offering in the current state. Some of them may be rejected.
 
 use super::command::Command;
 use super::world::World;
@@ -6,8 +6,9 @@ use crate::testing::Explorable;
 use alloc::vec::Vec;
 
 impl Explorable for World {
-    /// For each claim: request it again if it is gone, else attach, mount, unmount, detach and
-    /// delete; then each volume that was kept after its claim.
+    /// Returns the commands for each PVC: recreate it if it is gone, or else attach, mount,
+    /// unmount, delete and detach. These are followed by clearing the `claimRef` of each retained
+    /// PV.
     fn offers(&self) -> Vec<Command> {
         let mut moves = Vec::new();
         for (claim, found) in self.claim_ids().zip(&self.claims) {

@@ -1,4 +1,4 @@
-//! Why a move is refused: each rule with its slug, its place in the order and its source.
+//! The rules that reject a command, with their slugs, precedence and upstream sources.
 
 use super::persistent::VolumeId;
 use super::spec::ClaimId;
@@ -12,122 +12,122 @@ rules! {
     /// Source paths refer to Kubernetes v1.36.
     pub enum Rule;
 
-    /// A claim asks for a class that nobody provides.
+    /// The PVC requests a StorageClass that does not exist.
     UnknownClass "unknown-class" "kubernetes" "PersistentVolumeClaim spec.storageClassName";
-    /// A claim asks for no space at all.
+    /// The PVC requests a size of zero.
     InvalidSize "invalid-size" "kubernetes" "pkg/apis/core/validation/validation.go, storage request";
-    /// A claim of this name lives already.
+    /// A PVC with this name already exists.
     ClaimExists "claim-exists" "kubernetes API conventions" "409 AlreadyExists";
-    /// There is no such claim, or no longer.
+    /// The PVC does not exist.
     UnknownClaim "unknown-claim" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
-    /// There is no such node.
+    /// The node does not exist.
     UnknownNode "unknown-node" "CSI" "ControllerPublishVolume, NOT_FOUND";
-    /// There is no such volume, or no longer.
+    /// The PV does not exist.
     UnknownVolume "unknown-volume" "kubernetes API conventions" "404 NotFound";
-    /// The claim is being deleted; no new consumer may begin.
+    /// The PVC is being deleted, so it cannot get new consumers.
     ClaimTerminating "claim-terminating" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
-    /// The claim has no volume yet.
+    /// The PVC has no volume yet.
     NotProvisioned "not-provisioned" "CSI" "volume lifecycle: CREATED comes first";
-    /// The volume is in another zone than the node.
+    /// The volume and the node are in different zones.
     ZoneMismatch "zone-mismatch" "kubernetes" "PersistentVolume spec.nodeAffinity";
-    /// The mode allows one node, and another node has the volume.
+    /// The access mode allows one node, and the volume is attached to another.
     AttachedElsewhere "attached-elsewhere" "kubernetes" "pkg/volume/util/util.go, IsMultiAttachAllowed";
-    /// A pod can see only what its own node has.
+    /// The volume is not attached to the pod's node.
     NotAttachedHere "not-attached-here" "CSI" "volume lifecycle: NODE_READY comes before PUBLISHED";
-    /// `ReadWriteOncePod`: another pod uses the claim.
+    /// Another pod is using the `ReadWriteOncePod` PVC.
     SinglePodOnly "single-pod-only" "kubernetes" "pkg/scheduler/framework/plugins/volumerestrictions, and the kubelet's operation_generator.go";
-    /// Pods still see the volume.
+    /// Pods still have the volume mounted.
     StillMounted "still-mounted" "CSI" "ControllerUnpublishVolume, after all NodeUnpublishVolume and NodeUnstageVolume";
-    /// Only a released volume can be given free.
+    /// Only a retained, Released PV can be made available.
     NotReleased "not-released" "kubernetes" "Persistent Volumes, Reclaiming, Retain";
 }
 
-/// A refusal: the rule, with the facts that made it speak.
+/// The reason why a command was rejected, with its details.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Refusal {
-    /// See [`Rule::UnknownClass`].
+    /// See [`Rule::UnknownStorageClass`].
     UnknownClass {
-        /// What was asked for.
+        /// The requested StorageClass.
         class: Name,
     },
     /// See [`Rule::InvalidSize`].
     InvalidSize {
-        /// The claim's name.
+        /// The PVC's name.
         claim: Name,
     },
     /// See [`Rule::ClaimExists`].
     ClaimExists {
-        /// The claim that lives.
+        /// The existing PVC.
         claim: ClaimId,
     },
     /// See [`Rule::UnknownClaim`].
     UnknownClaim {
-        /// Its name, if it ever had one here.
+        /// The PVC's name, if it is known.
         claim: Option<Name>,
     },
     /// See [`Rule::UnknownNode`].
     UnknownNode {
-        /// Its name, if it was asked for by name.
+        /// The node's name, if it was specified by name.
         node: Option<Name>,
     },
     /// See [`Rule::UnknownVolume`].
     UnknownVolume {
-        /// Its name, if it ever had one here.
+        /// The PV's name, if it is known.
         volume: Option<Name>,
     },
     /// See [`Rule::ClaimTerminating`].
     ClaimTerminating {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
     /// See [`Rule::NotProvisioned`].
     NotProvisioned {
-        /// The claim.
+        /// The PVC.
         claim: ClaimId,
     },
     /// See [`Rule::ZoneMismatch`].
     ZoneMismatch {
         /// The volume.
         volume: VolumeId,
-        /// Where it is.
+        /// The volume's zone.
         zone: Zone,
         /// The node.
         node: NodeId,
-        /// Where that is.
+        /// The node's zone.
         node_zone: Zone,
     },
     /// See [`Rule::AttachedElsewhere`].
     AttachedElsewhere {
         /// The volume.
         volume: VolumeId,
-        /// The node that has it.
+        /// The node to which the volume is attached.
         holder: NodeId,
-        /// The node that wants it.
+        /// The node that requested the attach.
         node: NodeId,
     },
-    /// See [`Rule::NotAttachedHere`].
+    /// See [`Rule::NotAttachedToNode`].
     NotAttachedHere {
         /// The volume.
         volume: VolumeId,
         /// The pod's node.
         node: NodeId,
-        /// The first node that has it, if any has.
+        /// The first node to which the volume is attached, if any.
         holder: Option<NodeId>,
     },
-    /// See [`Rule::SinglePodOnly`].
+    /// See [`Rule::ReadWriteOncePodConflict`].
     SinglePodOnly {
         /// The volume.
         volume: VolumeId,
-        /// The pod that uses it.
+        /// The pod that is using the volume.
         user: Name,
-        /// The pod that wants to.
+        /// The pod that requested the mount.
         pod: Name,
     },
     /// See [`Rule::StillMounted`].
     StillMounted {
         /// The volume.
         volume: VolumeId,
-        /// How many pods see it on the nodes that were to let go.
+        /// The number of pods that have it mounted on the nodes being detached.
         pods: u32,
     },
     /// See [`Rule::NotReleased`].
@@ -138,7 +138,7 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// The rule behind it.
+    /// Returns the rule that caused the rejection.
     #[must_use]
     pub const fn rule(&self) -> Rule {
         match self {

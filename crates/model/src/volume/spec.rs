@@ -1,4 +1,4 @@
-//! What people write: modes, classes, claims and nodes.
+//! The API types of the volume model: access modes, StorageClasses, PVCs and nodes.
 
 use super::persistent::VolumeId;
 use crate::id::ids;
@@ -7,11 +7,11 @@ use crate::variants::variants;
 use serde::{Deserialize, Serialize};
 use strum::{Display, EnumString, VariantArray, VariantNames};
 
-/// How a volume may be used at one time. The unit is the *node* for all but
+/// How a volume may be used concurrently. The modes count *nodes*, except for
 /// [`ReadWriteOncePod`](AccessMode::ReadWriteOncePod).
 ///
-/// Kubernetes looks at modes when it attaches and matches; they are no write protection, so
-/// `ReadOnlyMany` keeps nobody from writing unless the driver does.
+/// Kubernetes uses access modes for matching and attaching. They do not enforce write protection,
+/// so `ReadOnlyMany` prevents writes only if the driver does.
 #[derive(
     Clone,
     Copy,
@@ -28,29 +28,29 @@ use strum::{Display, EnumString, VariantArray, VariantNames};
     VariantArray,
 )]
 pub enum AccessMode {
-    /// One node, any number of pods on it.
+    /// Read-write on one node, by any number of pods.
     ReadWriteOnce,
-    /// Many nodes.
+    /// Read-only on multiple nodes.
     ReadOnlyMany,
-    /// Many nodes.
+    /// Read-write on multiple nodes.
     ReadWriteMany,
-    /// One node, and exactly one pod in the whole cluster.
+    /// Read-write by one pod in the whole cluster.
     ReadWriteOncePod,
 }
 
 impl AccessMode {
-    /// All four, in the order in which Kubernetes documents them.
+    /// All access modes, in the order of the Kubernetes documentation.
     pub const ALL: [AccessMode; 4] = variants();
 
-    /// The mode as Kubernetes spells it.
+    /// Returns the name used in the Kubernetes API.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 
-    /// Whether several nodes may have the volume attached at once.
+    /// Returns `true` if the volume may be attached to several nodes at once.
     ///
-    /// Source: kubernetes `pkg/volume/util/util.go`, `IsMultiAttachAllowed`.
+    /// Source: Kubernetes `pkg/volume/util/util.go`, `IsMultiAttachAllowed`.
     #[must_use]
     pub const fn many_nodes(self) -> bool {
         matches!(self, AccessMode::ReadOnlyMany | AccessMode::ReadWriteMany)
@@ -73,24 +73,24 @@ impl AccessMode {
     VariantArray,
 )]
 pub enum Binding {
-    /// As soon as the claim is there.
+    /// As soon as the PVC is created.
     Immediate,
-    /// When the node of the first pod is known, in that node's zone.
+    /// Once the first pod's node is known, in that node's zone.
     WaitForFirstConsumer,
 }
 
 impl Binding {
-    /// Both.
+    /// All binding modes.
     pub const ALL: [Binding; 2] = variants();
 
-    /// The binding mode as Kubernetes spells it.
+    /// Returns the name used in the Kubernetes API.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// What becomes of a volume whose claim is gone (`persistentVolumeReclaimPolicy`).
+/// What happens to a PV when its PVC is deleted (`persistentVolumeReclaimPolicy`).
 #[derive(
     Clone,
     Copy,
@@ -106,17 +106,17 @@ impl Binding {
     VariantArray,
 )]
 pub enum Reclaim {
-    /// It is deleted, once no node has it attached.
+    /// The volume is deleted once it is detached from all nodes.
     Delete,
-    /// It stays, with its contents, and belongs to nobody until a person says so.
+    /// The volume and its data are kept. It stays Released until an administrator reclaims it.
     Retain,
 }
 
 impl Reclaim {
-    /// Both.
+    /// All reclaim policies.
     pub const ALL: [Reclaim; 2] = variants();
 
-    /// The policy as Kubernetes spells it.
+    /// Returns the name used in the Kubernetes API.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
@@ -124,89 +124,92 @@ impl Reclaim {
 }
 
 ids! {
-    /// A class of one world.
+    /// The ID of a StorageClass.
     ClassId;
 }
 
-/// A StorageClass: how volumes are made. Whoever runs the cluster provides it.
+/// A StorageClass, which describes how volumes are provisioned. The cluster administrator provides
+/// it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Class {
-    /// Its name.
+    /// The name of the StorageClass.
     pub name: Name,
     /// When volumes are provisioned.
     pub binding: Binding,
-    /// What becomes of them.
+    /// What happens to a volume when its PVC is deleted.
     pub reclaim: Reclaim,
 }
 
-/// A node: where pods run and volumes are attached.
+/// A node, on which pods run and to which volumes are attached.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Node {
-    /// Its name.
+    /// The node's name.
     pub name: Name,
-    /// Its zone; `None` where the cluster has no zones.
+    /// The node's zone, or `None` if the cluster has no zones.
     pub zone: Option<Zone>,
 }
 
 ids! {
-    /// A claim of one world. A claim made again under the same name is another claim.
+    /// The ID of a PVC. A PVC recreated with the same name has a new ID.
     ClaimId;
 }
 
-/// A PersistentVolumeClaim as somebody wrote it: what is wanted, never which disk.
+/// The spec of a PersistentVolumeClaim. It describes the required storage, not a specific disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ClaimSpec {
-    /// Its name.
+    /// The PVC's name.
     pub name: Name,
-    /// The class, by name: it may not exist.
+    /// The name of the StorageClass, which may not exist.
     pub class: Name,
-    /// Size in GiB.
+    /// The size in GiB.
     pub size_gib: u32,
-    /// The access mode. Real claims list several; here it is one.
+    /// The access mode. Real PVCs can list several, but this model uses one.
     pub mode: AccessMode,
-    /// The zone in which an `Immediate` class is to provision. Stands for the class's
-    /// `allowedTopologies`, which bind `WaitForFirstConsumer` as well; here the node decides there.
+    /// The zone in which an `Immediate` StorageClass provisions. It stands in for
+    /// `allowedTopologies`. In Kubernetes these also restrict `WaitForFirstConsumer`, but here the
+    /// node alone decides in that case.
     pub zone: Option<Zone>,
 }
 
 impl ClaimSpec {
-    /// A claim that leaves the zone open.
+    /// Creates a PVC without a zone.
     #[must_use]
     pub const fn new(name: Name, class: Name, size_gib: u32, mode: AccessMode) -> ClaimSpec {
         ClaimSpec { name, class, size_gib, mode, zone: None }
     }
 }
 
-/// A claim in the world. It stays after it is gone, so that history can still be told.
+/// A PVC. It stays in the state after it is deleted, so that past events can still refer to it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Claim {
-    /// What was written.
+    /// The PVC's spec.
     pub spec: ClaimSpec,
-    /// The class that was found.
+    /// The resolved StorageClass.
     pub class: ClassId,
-    /// Where it stands.
+    /// The PVC's phase.
     pub phase: ClaimPhase,
 }
 
-/// Where a claim stands.
+/// The phase of a PVC.
 ///
-/// `Terminating` is a deletion timestamp in Kubernetes and no phase of its own; here it is one,
-/// because it owns a fact of its own: pods still hold on.
+/// In Kubernetes, `Terminating` is a deletion timestamp rather than a phase. It is a phase here
+/// because it has its own invariant: pods still use the PVC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ClaimPhase {
-    /// Written, and waiting for its first consumer.
+    /// The PVC is waiting for its first consumer.
     Pending,
-    /// Bound to a volume.
+    /// The PVC is bound to a PV.
     Bound {
         /// The volume.
         volume: VolumeId,
     },
-    /// Deleted by somebody, and kept by `kubernetes.io/pvc-protection` while a pod uses it.
+    /// The PVC is marked for deletion, and `kubernetes.io/pvc-protection` keeps it while a pod uses
+    /// it.
     Terminating {
         /// The volume.
         volume: VolumeId,
     },
-    /// Gone.
+    /// The PVC has been removed.
     Deleted {
         /// The volume that it left behind, which may still be attached.
         left: Option<VolumeId>,
@@ -214,7 +217,7 @@ pub enum ClaimPhase {
 }
 
 impl ClaimPhase {
-    /// The volume that the claim is bound to.
+    /// Returns the PV to which the PVC is bound.
     #[must_use]
     pub const fn volume(self) -> Option<VolumeId> {
         match self {
@@ -223,7 +226,7 @@ impl ClaimPhase {
         }
     }
 
-    /// Whether the claim is not gone.
+    /// Returns `true` if the PVC has not been removed.
     #[must_use]
     pub const fn lives(self) -> bool {
         !matches!(self, ClaimPhase::Deleted { .. })

@@ -1,4 +1,4 @@
-//! The world: what exists, and how to find it.
+//! The state of the volume model, and lookups of its objects.
 
 use super::command::Command;
 use super::persistent::{Volume, VolumeId};
@@ -8,34 +8,34 @@ use crate::place::{Name, NodeId};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 
-/// Classes, nodes, claims and volumes.
+/// The state of the StorageClasses, nodes, PVCs and PVs.
 ///
-/// Claims and volumes that are gone stay in their place, so that an id means one thing for
-/// ever and history can be told. Nothing that a command does looks through all of them.
+/// Deleted PVCs and PVs stay in their lists, so that IDs remain stable and past events can still
+/// refer to them. No command scans all of them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(super) classes: Vec<Class>,
     pub(super) nodes: Vec<Node>,
     pub(super) claims: Vec<Claim>,
     pub(super) volumes: Vec<Volume>,
-    /// The last claim of each name, living or not.
+    /// The most recent PVC with each name, whether or not it still exists.
     pub(super) names: BTreeMap<Name, ClaimId>,
-    /// The available volumes, in the order of their making. Each was given free by hand.
+    /// The Available PVs, in creation order. Each was made available by clearing its `claimRef`.
     pub(super) free: Vec<VolumeId>,
 }
 
-/// Two classes or two nodes with one name.
+/// The error for two StorageClasses or two nodes with the same name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NameTwice(
-    /// The name.
+    /// The duplicate name.
     pub Name,
 );
 
 impl World {
-    /// A world in which nothing was asked yet.
+    /// Creates a cluster with no PVCs or PVs.
     ///
     /// # Errors
-    /// When two classes or two nodes have the same name.
+    /// Fails if two StorageClasses or two nodes have the same name.
     pub fn new(
         classes: impl IntoIterator<Item = Class>,
         nodes: impl IntoIterator<Item = Node>,
@@ -46,7 +46,7 @@ impl World {
         Ok(World::of(classes, nodes))
     }
 
-    /// A world of classes and nodes whose names are known to differ.
+    /// Creates a cluster from StorageClasses and nodes whose names are known to be unique.
     pub(super) fn of(classes: Vec<Class>, nodes: Vec<Node>) -> World {
         World {
             classes,
@@ -58,78 +58,80 @@ impl World {
         }
     }
 
-    /// The living claim of this name. A claim that is gone has no name any more.
+    /// Returns the existing PVC with this name.
     ///
     /// # Errors
-    /// [`Refusal::UnknownClaim`].
+    /// Returns [`Refusal::UnknownClaim`] if there is none, or if it has been removed.
     pub fn claim_named(&self, name: &Name) -> Result<ClaimId, Refusal> {
         let missing = || Refusal::UnknownClaim { claim: Some(name.clone()) };
         self.living(name).ok_or_else(missing)
     }
 
-    /// The node of this name.
+    /// Returns the node with this name.
     ///
     /// # Errors
-    /// [`Refusal::UnknownNode`].
+    /// Returns [`Refusal::UnknownNode`] if there is none.
     pub fn node_named(&self, name: &Name) -> Result<NodeId, Refusal> {
         let missing = || Refusal::UnknownNode { node: Some(name.clone()) };
         self.node_ids().find(|&id| self.nodes[id.index()].name == *name).ok_or_else(missing)
     }
 
-    /// The volume that a living claim is bound to.
+    /// Returns the PV to which an existing PVC is bound.
     ///
     /// # Errors
-    /// [`Refusal::UnknownClaim`] and [`Refusal::NotProvisioned`].
+    /// Returns [`Refusal::UnknownClaim`] if the PVC does not exist, and [`Refusal::NotProvisioned`]
+    /// if it is unbound.
     pub fn volume_of(&self, claim: ClaimId) -> Result<&Volume, Refusal> {
         self.bound(claim).map(|id| self.at(id))
     }
 
-    /// The claim, gone or not.
+    /// Returns the PVC with this ID, even if it has been deleted.
     #[must_use]
     pub fn claim(&self, id: ClaimId) -> Option<&Claim> {
         self.claims.get(id.0 as usize)
     }
 
-    /// The volume, gone or not.
+    /// Returns the PV with this ID, even if it has been deleted.
     #[must_use]
     pub fn volume(&self, id: VolumeId) -> Option<&Volume> {
         self.volumes.get(id.0 as usize)
     }
 
-    /// The node.
+    /// Returns the node with this ID.
     #[must_use]
     pub fn node(&self, id: NodeId) -> Option<&Node> {
         self.nodes.get(id.index())
     }
 
-    /// The class.
+    /// Returns the StorageClass with this ID.
     #[must_use]
     pub fn class(&self, id: ClassId) -> Option<&Class> {
         self.classes.get(id.0 as usize)
     }
 
-    /// All nodes, in the order in which they were given.
+    /// Returns the IDs of all nodes, in their configured order.
     pub fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         ids(self.nodes.len(), NodeId)
     }
 
-    /// All claims, gone ones as well, in the order of their making.
+    /// Returns the IDs of all PVCs in creation order, including deleted ones.
     pub fn claim_ids(&self) -> impl Iterator<Item = ClaimId> + use<> {
         ids(self.claims.len(), ClaimId)
     }
 
-    /// All volumes, deleted ones as well, in the order of their making.
+    /// Returns the IDs of all PVs in creation order, including deleted ones.
     pub fn volume_ids(&self) -> impl Iterator<Item = VolumeId> + use<> {
         ids(self.volumes.len(), VolumeId)
     }
 
-    /// The volumes that exist, in natural order of their names.
+    /// Returns the existing PVs, in natural order of their names.
     pub fn volumes(&self) -> impl Iterator<Item = &Volume> {
         self.volumes.iter().filter(|volume| volume.exists())
     }
 
-    /// The move that shows the claim's volume to the next pod of a node: `web-N`, N being one
-    /// more than the pods on that node, unconfirmed ones included.
+    /// Returns the command that mounts the PVC's volume into the next pod on a node. The pod is
+    /// named `web-N`, where N is one more than the number of pods on that node, including
+    /// unconfirmed ones.
     #[must_use]
     pub fn next_mount(&self, claim: ClaimId, node: NodeId) -> Command {
         let pods = self.volume_of(claim).map_or(0, |volume| {
@@ -139,7 +141,7 @@ impl World {
         Command::Mount { claim, node, pod: Name::numbered("web-", pods + 1) }
     }
 
-    /// The living claim's volume.
+    /// Returns the ID of the PV to which an existing PVC is bound.
     pub(super) fn bound(&self, id: ClaimId) -> Result<VolumeId, Refusal> {
         self.living_claim(id)?.phase.volume().ok_or(Refusal::NotProvisioned { claim: id })
     }
@@ -156,7 +158,7 @@ impl World {
         }
     }
 
-    /// A volume that this world minted itself.
+    /// Returns a PV whose ID is known to come from this cluster.
     pub(super) fn at(&self, id: VolumeId) -> &Volume {
         &self.volumes[id.0 as usize]
     }
@@ -166,13 +168,13 @@ fn ids<T>(count: usize, id: fn(u32) -> T) -> impl Iterator<Item = T> + use<T> {
     (0..count as u32).map(id)
 }
 
-/// Whether no two classes and no two nodes have one name.
+/// Checks that the names of the StorageClasses and of the nodes are unique.
 pub(super) fn differ(classes: &[Class], nodes: &[Node]) -> Result<(), NameTwice> {
     unique(classes.iter().map(|class| &class.name))?;
     unique(nodes.iter().map(|node| &node.name))
 }
 
-/// Compares each with those before it, once in a world's life.
+/// Checks for duplicate names. Quadratic time is fine, because this runs once per cluster.
 fn unique<'a>(names: impl Iterator<Item = &'a Name> + Clone) -> Result<(), NameTwice> {
     for (at, name) in names.clone().enumerate() {
         if names.clone().take(at).any(|other| other == name) {

@@ -1,5 +1,6 @@
-//! Random placements against an oracle that was written apart from the model: sets instead of
-//! bits, every subset instead of a search, votes counted one by one. And what holds for all.
+//! Checks random placements against an oracle that was written independently of the model: it uses
+//! sets instead of bitmasks, tries every subset instead of searching, and counts votes one by one.
+//! Also checks properties that hold for every placement.
 
 use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
@@ -12,7 +13,7 @@ use tsunagu_model::time::Millis;
 
 type Groups = Vec<BTreeSet<u8>>;
 
-/// A placement in plain words.
+/// A placement as plain data.
 #[derive(Clone, Debug)]
 struct Plan {
     domains: u8,
@@ -39,7 +40,7 @@ fn needs(groups: &Groups) -> Needs {
 }
 
 impl Plan {
-    /// With the members' numbers taken from a table, so that they can be dealt out otherwise.
+    /// Builds the placement, taking the member numbers from `order` so that they can be permuted.
     fn placement(&self, place: &[usize]) -> Placement {
         let count = self.voters.len() + self.learners.len();
         let mut members = vec![None; count];
@@ -65,7 +66,7 @@ impl Plan {
         self.placement(&(0..self.voters.len() + self.learners.len()).collect::<Vec<_>>())
     }
 
-    /// The oracle: who can lead when these domains are lost.
+    /// The oracle for the members that can lead when these domains are lost.
     fn leaders(&self, lost: &BTreeSet<u8>) -> BTreeSet<usize> {
         let lives = |groups: &Groups| groups.iter().all(|group| group.iter().any(|one| !lost.contains(one)));
         let all = self.voters.len();
@@ -88,7 +89,8 @@ impl Plan {
         leaders
     }
 
-    /// The oracle: the smallest sets of at most three domains without which nobody can lead.
+    /// The oracle for the minimal sets of at most three domains whose loss leaves no possible
+    /// leader.
     fn cuts(&self) -> BTreeSet<BTreeSet<u8>> {
         let subsets = (0_u32..1 << self.domains)
             .map(|bits| (0..self.domains).filter(|at| bits >> at & 1 == 1).collect::<BTreeSet<u8>>());
@@ -117,7 +119,8 @@ fn config(full_cases: u32) -> ProptestConfig {
 }
 
 proptest! {
-    // A failure prints its smallest case, which then becomes a test of its own; no file is written.
+    // A failure prints its minimal case, which should become a separate test; no regression file is
+    // written.
     #![proptest_config(config(10_000))]
 
     #[test]
@@ -174,7 +177,8 @@ proptest! {
         prop_assert_eq!(with.minimal_cuts(lost, 3), without.minimal_cuts(lost, 3));
     }
 
-    /// Two who each see a quorum may both be able to lead, but never by quorums of nobody in common.
+    /// Two members that each reach a quorum may both be able to lead, but their quorums always
+    /// overlap.
     #[test]
     fn no_two_majorities_are_apart(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
         let placement = plan.plain();
@@ -197,8 +201,8 @@ proptest! {
             _ => Tally::Pending,
         };
         prop_assert_eq!(joint(old, new, yes, no), expected);
-        prop_assert_eq!(joint(old, Members::EMPTY, yes, no), tally(old, yes, no), "half a joint vote is a vote");
-        // Won, lost and pending are what the missing can still make of it.
+        prop_assert_eq!(joint(old, Members::EMPTY, yes, no), tally(old, yes, no), "a joint vote with one empty half is a plain vote");
+        // The result depends on what the missing votes can still change.
         let missing = old.without(yes).without(no);
         let won = |yes: Members| 2 * yes.within(old).len() > old.len() || old.is_empty();
         let can = (won(yes), won(yes.and(missing)));
@@ -210,7 +214,6 @@ proptest! {
     }
 }
 
-/// Facts section 1.
 #[test]
 fn the_arithmetic_is_raft_s() {
     let table =
@@ -224,7 +227,7 @@ fn the_arithmetic_is_raft_s() {
     assert_eq!(joint(old, new, members(0b0_0111), Members::EMPTY), Tally::Pending);
 }
 
-/// So many voters in each site, all sites linked to each other.
+/// Builds a placement with `counts[i]` voting members in site `i`, with all sites connected.
 fn sites(counts: &[usize]) -> Placement {
     let domain = |at| Domain { name: format!("s{at}").into(), kind: Kind::Site };
     let mut members = Vec::new();
@@ -237,7 +240,7 @@ fn sites(counts: &[usize]) -> Placement {
     Placement::new((0..counts.len()).map(domain).collect(), members, Vec::new()).expect("sound")
 }
 
-/// Every way to put so many voters into so many sites.
+/// Returns every distribution of `voters` members over `sites` sites.
 fn all_counts(voters: usize, sites: usize) -> Vec<Vec<usize>> {
     if sites == 0 {
         return if voters == 0 { vec![vec![]] } else { vec![] };
@@ -249,7 +252,7 @@ fn all_counts(voters: usize, sites: usize) -> Vec<Vec<usize>> {
     (0..=voters).flat_map(with).collect()
 }
 
-/// The change that is advised is the smallest that any redistribution could be: every one is tried.
+/// Tries every redistribution to check that none is smaller than the recommended change.
 #[test]
 fn the_change_advised_is_the_smallest_there_is() {
     for counts in (1..=6).flat_map(|voters| (1..=4).flat_map(move |sites| all_counts(voters, sites))) {
@@ -285,12 +288,12 @@ fn the_change_advised_is_the_smallest_there_is() {
     }
 }
 
-/// Facts section 8: the article's placement needs one voter moved to a third site, four voters over
-/// three sites one taken away.
+/// The article's placement needs one voting member moved to a third site; four members across three
+/// sites need one removed.
 #[test]
 fn the_changes_that_the_facts_name() {
     let change = |counts: &[usize]| {
-        let change = sites(counts).change_for(Kind::Site).expect("a change");
+        let change = sites(counts).change_for(Kind::Site).expect("a change is recommended");
         (change.moved, change.added, change.removed, change.new_domains)
     };
     assert_eq!(change(&[2, 1]), (1, 0, 0, 1));

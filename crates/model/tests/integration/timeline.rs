@@ -1,4 +1,4 @@
-//! The laws of undo, redo, seek, replay and branch, on random histories.
+//! Property tests of undo, redo, seek, replay and branch on random histories.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -7,7 +7,7 @@ use tsunagu_model::volume::{Command, World};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_tests::volume_fixture::Stage;
 
-/// What somebody does with a timeline.
+/// An operation on a timeline.
 #[derive(Clone, Debug)]
 enum Act {
     Ask(Command),
@@ -16,8 +16,8 @@ enum Act {
     Seek(usize),
 }
 
-/// Commands that meet each other often: two names, every kind of class, two nodes, two pods.
-/// Ids that are not there yet are among them, so there are refusals of every kind.
+/// Returns commands that often interact: two names, every kind of StorageClass, two nodes and two
+/// pods. Some use IDs that do not exist yet, so every kind of rejection occurs.
 fn commands() -> Vec<Command> {
     let mut scout = Stage::new(true);
     let mut lines = Vec::new();
@@ -63,7 +63,7 @@ fn start() -> World {
     Stage::new(true).world
 }
 
-/// The world after these commands, without a timeline.
+/// Returns the state after these commands, computed without a timeline.
 fn by_hand<'a>(commands: impl IntoIterator<Item = &'a Command>) -> World {
     let mut world = start();
     for command in commands {
@@ -77,10 +77,11 @@ fn asked(steps: &[tsunagu_model::Step<World>]) -> Vec<Command> {
 }
 
 proptest! {
-    // A failure prints its smallest case, which then becomes a test of its own; no file is written.
+    // A failure prints its minimal case, which should become a separate test; no regression file is
+    // written.
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
-    /// A timeline is a list of commands and a place in it; everything else follows.
+    /// A timeline is equivalent to a list of commands and a cursor into it.
     #[test]
     fn a_timeline_is_a_list_of_commands_and_a_place_in_it(acts in acts()) {
         let mut timeline = Timeline::new(start());
@@ -162,7 +163,7 @@ proptest! {
     }
 }
 
-/// The laws above would hold of histories in which nothing ever works.
+/// The properties above would hold vacuously if every command were rejected.
 #[test]
 fn random_histories_are_accepted_and_refused() {
     use proptest::strategy::ValueTree;
@@ -170,12 +171,12 @@ fn random_histories_are_accepted_and_refused() {
     let mut runner = TestRunner::deterministic();
     let mut slugs = std::collections::BTreeSet::new();
     for _ in 0..256 {
-        let history = history().new_tree(&mut runner).expect("a list is always made").current();
+        let history = history().new_tree(&mut runner).expect("the strategy always yields a value").current();
         let timeline = Timeline::replay(start(), history);
         slugs.extend(timeline.past().iter().map(|step| step.slug()));
     }
     for slug in ["ok", "unknown-class", "claim-exists", "unknown-claim", "zone-mismatch", "not-attached-here"]
     {
-        assert!(slugs.contains(slug), "never {slug}: {slugs:?}");
+        assert!(slugs.contains(slug), "{slug} never occurred: {slugs:?}");
     }
 }

@@ -1,4 +1,4 @@
-//! The answer line by line, in the order in which a tired person wants it.
+//! Renders the outage report line by line, most urgent findings first.
 
 use super::sentences::{Joint, Phrase, Served as Gets, Standing as Stood};
 use super::{back, listed, machine, node_name, nodes, works};
@@ -9,7 +9,7 @@ use tsunagu_lessons::blackout::{
 };
 use tsunagu_model::{Model, cluster, quorum};
 
-/// Each sentence, and after it why it is so, from what is seen down to what everything waits for.
+/// Returns each finding followed by its reasons, from the symptom down to the root cause.
 pub(super) fn lines(world: &World, answer: &Answer, lang: Lang) -> Vec<String> {
     let writer = Writer { world, answer, lang };
     let sessions = answer.sessions.iter().enumerate();
@@ -21,18 +21,18 @@ pub(super) fn lines(world: &World, answer: &Answer, lang: Lang) -> Vec<String> {
     lines
 }
 
-/// What there is to say of one thing.
+/// The finding for one object.
 struct Line {
     name: String,
-    /// With a hole for the name.
+    /// The message, with the name placeholder still unfilled.
     says: String,
     why: Vec<String>,
 }
 
-/// Keeps that hole while others are filled.
+/// Preserves the name placeholder while the others are filled.
 const HOLE: (&str, &str) = ("what", "{what}");
 
-/// Those of whom the same is said get one line.
+/// Merges objects with identical findings into one line.
 fn together(all: impl Iterator<Item = Line>, lang: Lang) -> Vec<String> {
     let mut groups: Vec<(Vec<String>, Line)> = Vec::new();
     for line in all {
@@ -60,7 +60,8 @@ impl Writer<'_> {
         super::rule(rule, self.lang).into()
     }
 
-    /// Whether anything can be written and from when, and which API servers live in vain.
+    /// Reports whether and when the API accepts writes, and which API servers are running but
+    /// cannot serve.
     fn writes(&self) -> Vec<String> {
         let (answer, lang) = (self.answer, self.lang);
         let quorum = &answer.dark.quorum;
@@ -87,7 +88,7 @@ impl Writer<'_> {
         lines
     }
 
-    /// How many stayed, when all are back and where, and what they wait for.
+    /// Reports how many replicas survive, when and where all of them recover, and what blocks them.
     fn app(&self, app: &App) -> Line {
         let (answer, lang) = (self.answer, self.lang);
         let name = works(answer, app).to_string();
@@ -104,7 +105,7 @@ impl Writer<'_> {
             says += Joint::Space.text(lang);
             says += &fill(Phrase::AppOn.text(lang), &[("nodes", &nodes(answer, &app.on.end, lang))]);
         }
-        // The cluster knows of no end where its writes are gone; the answer does.
+        // Without writes, the cluster model cannot predict a recovery. The outage result can.
         let ends = |link: &cluster::Link| if app.full.comes() { cluster::Ends::WithNext } else { link.ends };
         let link = |link: &cluster::Link| {
             let link = cluster::Link { ends: ends(link), ..link.clone() };
@@ -112,13 +113,13 @@ impl Writer<'_> {
         };
         let mut why: Vec<String> = app.why.dark.iter().map(link).collect();
         if why.is_empty() {
-            // The cluster has all of its pods: they run, and wait for a disk.
+            // No pods are missing: they are running, but blocked on disk I/O.
             why.push(self.rule(Rule::StoreDown));
         }
         Line { name, says, why }
     }
 
-    /// At which nodes it is in the dark, and what it risks.
+    /// Reports where a volume is attached during the outage, and the risk to its data.
     fn volume(&self, volume: &Volume) -> Line {
         let (answer, lang) = (self.answer, self.lang);
         let name = answer.end.cluster.volume(volume.volume).map(|volume| volume.spec.name.to_string());
@@ -136,7 +137,7 @@ impl Writer<'_> {
         Line { name: name.unwrap_or_default(), says, why: why.into_iter().collect() }
     }
 
-    /// How it stands in the dark, and afterwards.
+    /// Reports the status of a session during and after the outage.
     fn session(&self, number: usize, session: &Session) -> Line {
         let lang = self.lang;
         let stood = |standing| {
@@ -159,7 +160,7 @@ impl Writer<'_> {
         Line { name: format!("{} ({node})", number + 1), says, why: why.into_iter().collect() }
     }
 
-    /// Who is served there when the dark ends, work by work.
+    /// Reports the availability of each workload through a load balancer at the end of the outage.
     fn balancer(&self, balancer: &Balancer) -> Vec<Line> {
         let name = machine(self.world.layout(), balancer.machine);
         let works = self.world.layout().works().iter().enumerate();
@@ -175,7 +176,7 @@ impl Writer<'_> {
     }
 }
 
-/// What users of a work get.
+/// Selects the message for a workload's availability.
 fn gets(served: Served) -> Gets {
     match served {
         Served::All => Gets::All,

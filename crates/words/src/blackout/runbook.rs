@@ -1,4 +1,4 @@
-//! What to do about a loss.
+//! Runbook steps for recovering from an outage.
 
 use super::sentences::Book;
 use super::{listed, machine, node_name, works};
@@ -6,7 +6,7 @@ use crate::Lang;
 use crate::fill::fill;
 use tsunagu_lessons::blackout::{Answer, Step, World};
 
-/// One thing to do.
+/// Describes one runbook step.
 #[must_use]
 pub fn step(world: &World, answer: &Answer, step: &Step, lang: Lang) -> String {
     let layout = world.layout();

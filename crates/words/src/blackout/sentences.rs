@@ -1,159 +1,159 @@
-//! The texts.
+//! The message tables for the outage lesson.
 
 use crate::texts::texts;
 
 texts! {
     /// Why a rule is there, in the order of [`Rule`](tsunagu_lessons::blackout::Rule).
     pub(super) enum Reason {
-        UnknownDomain: "失うものは、このクラスターのものでなければならない。", "What is lost must be of this cluster.";
-        NothingLost: "何も失わなければ、問うことがない。", "Where nothing is lost there is nothing to ask.";
+        UnknownDomain: "停止させる対象は、このクラスターに存在する必要がある。", "The failure domain must belong to this cluster.";
+        NothingLost: "障害の対象を 1 つ以上選ぶ必要がある。", "An outage needs at least one failure domain.";
         BalancerDown:
-            "利用者も kubelet も、ロードバランサーのアドレスに話しかける。それが消えると、裏が元気でも届かない。",
-            "Users and kubelets talk to the balancer's address. When it is gone nothing gets through, however well all behind it is.";
-        NobodyAnswers: "宛先の一覧にいる Pod が、ひとつも応えない。", "No pod in the list answers.";
-        NoWay: "Pod は動いているが、そこへの道が切れている。", "Pods run, and the way to them is cut.";
+            "ユーザーも kubelet もロードバランサーのアドレスに接続する。これが停止すると、バックエンドが正常でも到達できない。",
+            "Users and kubelets connect through the load balancer. If it is down, no request gets through, even with healthy backends.";
+        NobodyAnswers: "エンドポイントの Pod が 1 つも応答しない。", "None of the endpoints responds.";
+        NoWay: "Pod は動いているが、ネットワーク経路が切れている。", "The pods are running but unreachable.";
         StaleEndpoints:
-            "宛先の一覧は API への書き込みで変わる。死んだ Pod は、それまで宛先に残る。",
-            "The list changes by a write to the API. Until then a dead pod stays in it.";
+            "エンドポイントの更新には API への書き込みが必要。それまでは停止した Pod も残る。",
+            "Updating endpoints requires an API write. Until then, failed pods stay in the list.";
         StoreDown:
-            "ディスクの置き場が消えると、使っているものは応答を待って止まる。Pod は Running のまま。",
-            "When the store of a disk is lost, whoever uses it waits. The pod stays Running.";
+            "ストレージが停止すると、使用中のプロセスは I/O 待ちでハングする。Pod は Running のまま。",
+            "When the storage backend is down, processes that use it block on I/O. The pod stays Running.";
     }
 }
 
 texts! {
-    /// Who moves.
+    /// The actor names.
     pub(super) enum Who {
-        Fate: "災い", "fate";
+        Fate: "障害", "outage";
     }
 }
 
 texts! {
-    /// Why there is no answer.
+    /// The reasons for rejecting a scenario.
     pub(super) enum Refused {
-        UnknownDomain: "{name} という障害ドメインはない。", "There is no failure domain {name}.";
-        NothingLost: "失うものが選ばれていない。", "Nothing was chosen to be lost.";
+        UnknownDomain: "障害ドメイン {name} は存在しない。", "Failure domain {name} does not exist.";
+        NothingLost: "障害の対象が選ばれていない。", "No failure domain is selected.";
     }
 }
 
 texts! {
-    /// What the answer says.
+    /// The findings of the outage report.
     pub(super) enum Phrase {
-        LostFor: "{lost} が {time}消える。", "{lost} disappears for {time}.";
-        LostForGood: "{lost} が消え、戻らない。", "{lost} disappears for good.";
-        WritesKept: "API: 書き込める。途切れない。", "API: takes writes all the while.";
-        WritesPause: "API: 書き込める。リーダーが替わる間だけ止まり、再開は {when}。", "API: takes writes, with a pause for another leader: again {when}.";
-        WritesWait: "API: 書き込めない。また書き込めるのは {when}。", "API: takes no writes. Again {when}.";
-        WritesNever: "API: 書き込めない。{when}。", "API: takes no writes. {when}.";
-        Deaf: "{member} の API サーバーは動いているのに答えない。", "The API server of {member} lives and does not answer.";
-        AppKept: "{what}: 途切れず動き続ける。", "{what}: at work all the while.";
-        AppBack: "{what}: {wanted} 個のうち {least} 個に減る。そろうのは {when}。", "{what}: down to {least} of {wanted}. All again {when}.";
-        AppNever: "{what}: {wanted} 個のうち {least} 個に減る。{when}。", "{what}: down to {least} of {wanted}. {when}.";
-        AppOn: "最後に動いているのは {nodes}。", "In the end on {nodes}.";
-        VolumeWhole: "{what}: 危険はない。", "{what}: at no risk.";
+        LostFor: "{lost} が {time}停止する。", "Outage of {lost} for {time}.";
+        LostForGood: "{lost} が停止し、復旧しない。", "Permanent loss of {lost}.";
+        WritesKept: "API: 中断なく書き込める。", "API: accepts writes throughout.";
+        WritesPause: "API: 書き込める。リーダー選出の間だけ止まり、再開は {when}。", "API: writes pause for a leader election and resume {when}.";
+        WritesWait: "API: 書き込めない。再開は {when}。", "API: writes fail. They resume {when}.";
+        WritesNever: "API: 書き込めない。{when}。", "API: writes fail. {when}.";
+        Deaf: "{member} の API サーバーは動いているが応答しない。", "The API server on {member} is running but not responding.";
+        AppKept: "{what}: 中断なく動き続ける。", "{what}: running throughout.";
+        AppBack: "{what}: {wanted} 個中 {least} 個に減る。完全な復旧は {when}。", "{what}: down to {least} of {wanted}. Full recovery {when}.";
+        AppNever: "{what}: {wanted} 個中 {least} 個に減る。{when}。", "{what}: down to {least} of {wanted}. {when}.";
+        AppOn: "最終的な配置先は {nodes}。", "Final placement: {nodes}.";
+        VolumeWhole: "{what}: リスクはない。", "{what}: not at risk.";
         VolumeHeld:
-            "{what}: 連絡の取れない {nodes} に繋がったまま。無理に外すと、書きかけを失うかもしれない。",
-            "{what}: at {nodes}, of which nothing is heard. Whoever takes it by force may cut a writer off.";
+            "{what}: 到達できない {nodes} にアタッチされたまま。強制デタッチすると、書き込み中のデータを失うおそれがある。",
+            "{what}: still attached to {nodes} (unreachable). A force detach may interrupt writes.";
         VolumeStoreDown:
-            "{what}: 置き場 {store} ごと届かない。中身は残っていて、戻れば読める。",
-            "{what}: out of reach with the store {store}. What is in it is whole, and readable when the store returns.";
+            "{what}: ストレージ {store} に到達できない。データは無事で、復旧すれば読める。",
+            "{what}: unavailable while {store} is down. The data is intact and readable once it recovers.";
         VolumeCut:
-            "{what}: 書いている最中に取り上げられた。書き出す前のものは失われた。",
-            "{what}: taken from a writer. What was not written out is lost.";
+            "{what}: 書き込み中にデタッチされた。未フラッシュのデータは失われた。",
+            "{what}: detached during a write. Unflushed data is lost.";
         VolumeTwoWriters:
-            "{what}: 二つのプロセスが同時に書いた。中身を確かめるまで信じない。",
-            "{what}: two wrote to it at once. Trust it only after a check.";
+            "{what}: 2 つのプロセスが同時に書き込んだ。使う前に整合性の確認が必要。",
+            "{what}: written by two processes at once. Verify the data before use.";
         Session: "セッション {what}: {dark}", "Session {what}: {dark}";
-        SessionThen: "セッション {what}: 消えている間は、{dark}そのあとは、{end}", "Session {what}, in the dark: {dark} Afterwards: {end}";
+        SessionThen: "セッション {what}: 障害中は、{dark}その後は、{end}", "Session {what}, during the outage: {dark} Afterwards: {end}";
     }
 }
 
 texts! {
-    /// What users get at a door.
+    /// The availability of a workload through a load balancer.
     pub(super) enum Served {
-        All: "{door} から {what}: 全員が使える。", "{what} by {door}: everybody is served.";
-        SomeStale: "{door} から {what}: 一部の要求が、死んだ Pod に送られて失敗する。", "{what} by {door}: some requests go to pods that are dead.";
-        SomeHang: "{door} から {what}: 一部の要求が、ディスクを待って返らない。", "{what} by {door}: some requests wait for a disk.";
-        DoorDown: "{door} から {what}: 入口が消えていて、誰も使えない。", "{what} by {door}: nobody; the door itself is lost.";
-        NoWay: "{door} から {what}: Pod は動いているが、道がなく誰も使えない。", "{what} by {door}: nobody; pods run, and there is no way to them.";
-        Hang: "{door} から {what}: どの要求も、ディスクを待って返らない。", "{what} by {door}: nobody; every request waits for a disk.";
-        Nobody: "{door} から {what}: 応える Pod がなく、誰も使えない。", "{what} by {door}: nobody; no pod answers.";
+        All: "{door} 経由の {what}: 全員が使える。", "{what} via {door}: available.";
+        SomeStale: "{door} 経由の {what}: 一部のリクエストが停止した Pod に送られて失敗する。", "{what} via {door}: some requests go to failed pods.";
+        SomeHang: "{door} 経由の {what}: 一部のリクエストがディスク I/O 待ちでハングする。", "{what} via {door}: some requests hang on disk I/O.";
+        DoorDown: "{door} 経由の {what}: ロードバランサーが停止しており、使えない。", "{what} via {door}: unavailable; the load balancer is down.";
+        NoWay: "{door} 経由の {what}: Pod は動いているが到達できず、使えない。", "{what} via {door}: unavailable; the pods are running but unreachable.";
+        Hang: "{door} 経由の {what}: すべてのリクエストがディスク I/O 待ちでハングする。", "{what} via {door}: unavailable; all requests hang on disk I/O.";
+        Nobody: "{door} 経由の {what}: 応答する Pod がなく、使えない。", "{what} via {door}: unavailable; no pod responds.";
     }
 }
 
 texts! {
-    /// How a session stands.
+    /// The status of a session.
     pub(super) enum Standing {
-        Works: "自分の volume で仕事を続けている。", "at work, with the volume.";
-        Hangs: "ファイルサーバーを待って止まっている。", "waiting for the file server.";
-        Unwritten: "止まっていて、書き込みが戻るまで再開も片づけもできない。", "stopped; until writes return it can be neither resumed nor put away.";
+        Works: "ボリュームを使って動作を続けている。", "running with its volume.";
+        Hangs: "ファイルサーバーの応答待ちでハングしている。", "waiting for the file server.";
+        Unwritten: "停止しており、API に書き込めるまで再開も削除もできない。", "stopped; cannot be resumed or cleaned up until the API accepts writes.";
         Resumable: "再開できる。", "resumable.";
         AfterFencing:
-            "止まっている。ノードが本当に切れていると確かめて宣言すれば、よそで再開できる。",
-            "stopped; resumable elsewhere once its node is known to be off, and said to be.";
-        Blocked: "止まっていて、再開できない。", "stopped, and not resumable.";
-        Waits: "用意ができるのを待っている。", "waiting for what is being made.";
+            "停止している。ノードの停止を確認して宣言すれば、別のノードで再開できる。",
+            "stopped; resumable elsewhere once its node is confirmed off and declared so.";
+        Blocked: "停止しており、再開できない。", "stopped and not resumable.";
+        Waits: "プロビジョニングを待っている。", "waiting for provisioning.";
     }
 }
 
 texts! {
-    /// What only the lesson says.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// Labels used only by the lesson.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Label {
-        Title: "今夜これが消えたら、何がまだ動く？", "Gone tonight. What still works?";
+        Title: "今夜これが落ちたら、何がまだ動く？", "Down tonight. What still works?";
         Examples: "クラスター", "Cluster";
         TwoSites: "2 拠点", "2 sites";
         ThreeSites: "3 拠点", "3 sites";
-        Lasts: "消える時間", "Gone";
+        Lasts: "停止時間", "Outage";
         Minute: "1 分", "1 min";
         Quarter: "15 分", "15 min";
-        Good: "ずっと", "for good";
-        Plan: "消せるもの", "What can disappear";
-        Impact: "誰に何が起きるか", "Who is hit";
+        Good: "無期限", "permanent";
+        Plan: "停止対象", "What can fail";
+        Impact: "影響範囲", "Impact";
         Off: "停止", "off";
-        Balancer: "入口", "load balancer";
+        Balancer: "LB", "load balancer";
         Store: "ディスク", "disks";
         Hypervisor: "仮想化ホスト", "hypervisor";
         Member: "etcd", "etcd";
-        ReadOnly: "書けない", "no writes";
-        Writable: "書き込める", "writable";
+        ReadOnly: "書込不可", "no writes";
+        Writable: "書込可", "writable";
     }
 }
 
 texts! {
-    /// What the table below the lesson says.
-    #[allow(missing_docs, reason = "the two languages are the documentation")]
+    /// Labels for the table below the lesson.
+    #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Losses {
-        Title: "ほかのものが 15 分消えたら", "If something else is gone for 15 minutes";
+        Title: "ほかの箇所が 15 分停止したら", "If something else is down for 15 minutes";
         Lead:
-            "2 拠点のクラスターで、一つずつ。セッションは、先に用意しておいたサンドボックスの仕事を指す。",
-            "In the cluster of two sites, one at a time. Sessions are those at work in warm sandboxes.";
-        Lost: "消えるもの", "Gone";
-        Impact: "どうなるか", "What it comes to";
-        Steps: "すること", "What to do";
-        Nothing: "何もしない。待てば元に戻る。", "Nothing. It comes back by itself.";
+            "2 拠点のクラスターで、1 か所ずつ停止させる。セッションは、ウォームアップ済みのサンドボックスで実行中の作業を指す。",
+            "One failure at a time in the two-site cluster. Sessions are those running in warm sandboxes.";
+        Lost: "障害箇所", "Failure";
+        Impact: "影響", "Impact";
+        Steps: "対処", "What to do";
+        Nothing: "対処は不要。自動的に復旧する。", "Nothing. It recovers automatically.";
     }
 }
 
 texts! {
-    /// What users get, or who changes something, in a word or two.
+    /// Short status labels for a workload.
     pub(super) enum Status {
         Works: "使える", "works";
-        Short: "{missing} 個不足", "{missing} short";
+        Short: "{missing} 個不足", "{missing} missing";
         Some: "一部が失敗", "some fail";
-        Hangs: "固まる", "hangs";
+        Hangs: "ハング", "hangs";
         Down: "使えない", "down";
     }
 }
 
 texts! {
-    /// When something is as it was, in a few words.
+    /// Short labels for the recovery time.
     pub(super) enum Again {
-        Kept: "変わらず", "as before";
-        Within: "{time}以内に回復", "back in ≤{time}";
-        Passed: "影響は {time}", "hit for {time}";
-        Perhaps: "早くて {time}", "{time} or never";
-        Never: "自然には戻らない", "never by itself";
+        Kept: "影響なし", "no impact";
+        Within: "{time}以内に復旧", "back in ≤{time}";
+        Passed: "影響は {time}", "lasted {time}";
+        Perhaps: "最短 {time}", "{time} or never";
+        Never: "自動復旧しない", "needs action";
         Seconds: "{from} 秒", "{from} s";
         SecondsTo: "{from}〜{to} 秒", "{from}–{to} s";
         Minutes: "{from} 分", "{from} min";
@@ -162,65 +162,65 @@ texts! {
 }
 
 texts! {
-    /// What it comes to, in one sentence.
+    /// The one-sentence outcome of an outage.
     pub(super) enum Sentence {
-        Calm: "いまは、すべて動いている。", "Everything works.";
+        Calm: "現在はすべて正常。", "All systems healthy.";
         Unnoticed: "誰も気づかない。", "Nobody notices.";
-        Served: "どれも使い続けられ、変更もできる。", "Everything can still be used and changed.";
-        Short: "どれも使えるが、{apps} は Pod が足りない。", "Everything can be used, but {apps} lacks pods.";
-        InPart: "変更はできるが、{apps} への要求の一部が失敗する。", "Changes still work, but some requests to {apps} fail.";
-        Down: "変更はできるが、{apps} は使えない。", "Changes still work, but {apps} cannot be used.";
-        Unserved: "コントロールプレーンは元気なのに、誰も使えない。", "The control plane is well, and nobody is served.";
-        Frozen: "利用者は誰も気づかない。でも、何ひとつ変更できない。", "No user notices, but nothing can be changed.";
-        FrozenInPart: "何も変更できず、要求の一部も失敗する。", "Nothing can be changed, and some requests fail.";
-        FrozenDown: "何も変更できず、{apps} も使えない。", "Nothing can be changed, and {apps} cannot be used.";
-        Neither: "何も変更できず、誰も使えない。", "Nothing can be changed, and nobody is served.";
+        Served: "サービスも変更操作も、すべて使える。", "All apps stay up, and changes still work.";
+        Short: "どれも使えるが、{apps} は Pod が足りない。", "All apps are up, with pods missing from {apps}.";
+        InPart: "変更はできるが、{apps} へのリクエストは一部失敗。", "Changes still work, but some requests to {apps} fail.";
+        Down: "変更はできるが、{apps} は使えない。", "Changes still work, but users cannot reach {apps}.";
+        Unserved: "コントロールプレーンは正常だが、誰も使えない。", "The control plane is healthy, but all apps are down.";
+        Frozen: "ユーザーは気づかない。だが、何も変更できない。", "Users notice nothing, but changes are blocked.";
+        FrozenInPart: "何も変更できず、リクエストも一部失敗する。", "Changes are blocked, and some requests fail.";
+        FrozenDown: "何も変更できず、{apps} も使えない。", "Changes are blocked, and users cannot reach {apps}.";
+        Neither: "何も変更できず、誰も使えない。", "Changes are blocked, and all apps are down.";
     }
 }
 
 texts! {
-    /// Why, in one sentence.
+    /// The one-sentence cause of the outcome.
     pub(super) enum Because {
         Question:
-            "{name} が今夜消えたら、困るのは誰？", "If {name} disappears tonight, who is hit?";
+            "{name} が今夜落ちたら、誰が困る？", "If {name} fails tonight, who is affected?";
         NoMajority:
-            "etcd は {voters} 台中 {up} 台では書き込めないが、動いている Pod は動き続ける。",
-            "With {up} of {voters} etcd members left nothing is written, but running pods run on.";
+            "etcd は {voters} 台中 {up} 台では書き込めないが、実行中の Pod は動き続ける。",
+            "With {up} of {voters} etcd members up, writes fail, but existing pods keep running.";
         NoReplacement:
             "etcd は {voters} 台中 {up} 台では書き込めず、代わりの Pod も作れない。",
-            "With {up} of {voters} etcd members left nothing is written, so no pod is replaced.";
+            "With {up} of {voters} etcd members up, writes fail, so pods are not replaced.";
         Together:
-            "{names} に、etcd の過半数も、利用者の入口もあった。",
-            "{names} had both the majority of etcd and the only way in.";
-        Majority: "etcd は {voters} 台中 {up} 台が残り、過半数がある。", "{up} of {voters} etcd members are left, still a majority.";
-        Entrance: "利用者の入口は {names} だけだった。", "{names} was the only way in.";
-        NoWay: "Pod は動いているが、そこへの道が切れている。", "The pods run, but the way to them is cut.";
+            "etcd の過半数も唯一の LB も {names} にあった。",
+            "{names} hosted the etcd majority and the only load balancer.";
+        Majority: "etcd は {voters} 台中 {up} 台が残り、過半数がある。", "With {up} of {voters} members up, etcd still has quorum.";
+        Entrance: "ロードバランサーは {names} だけだった。", "{names} was the only entry point.";
+        NoWay: "Pod は動いているが、ネットワークが届かない。", "The pods are running but unreachable.";
         Disks:
-            "データは {names} にしかない。etcd の過半数は、その写しではない。",
-            "The data is only on {names}: a majority of etcd is no copy of it.";
+            "データは {names} にしかない。etcd はボリュームを複製しない。",
+            "The data is only on {names}: etcd does not replicate volumes.";
         OnlyThere:
-            "そのディスクは {names} のノードでしか使えず、ほかにノードがない。",
-            "Its disk can be used only in {names}, which has no other node.";
+            "ボリュームは {names} でしか使えず、そこにほかのノードがない。",
+            "Its volume is usable only in {names}, which has no other node.";
         Unconfirmed:
-            "{names} が本当に止まったと誰も確かめていないので、ディスクを外せない。",
-            "Nobody has confirmed that {names} is off, so the disk stays attached there.";
+            "{names} の停止が確認されていないため、ボリュームをデタッチできない。",
+            "Shutdown of {names} is unconfirmed, so the volume stays attached.";
         Tolerated:
-            "Kubernetes は、戻るかもしれないノードの Pod をしばらく移さない。",
-            "Kubernetes waits a while before it gives up a node.";
-        Stale: "届かない Pod が、まだ宛先に残っている。", "Some requests still go to pods that cannot be reached.";
-        Replaced: "失われた Pod は、ほかのノードで作り直される。", "Lost pods are made anew on other nodes.";
-        Spare: "{names} だけに頼るものはない。", "Nothing depends on {names} alone.";
+            "ノードの復帰に備え、Kubernetes は Pod の退避をしばらく待つ。",
+            "Kubernetes waits a while before evicting the pods.";
+        Stale: "到達できない Pod が宛先に残っている。", "Some requests are still routed to unreachable pods.";
+        Replaced: "失われた Pod は、ほかのノードで再作成される。", "Lost pods are recreated on other nodes.";
+        Spare: "{names} だけに依存するものはない。", "Nothing depends on {names} alone.";
     }
 }
 
 texts! {
-    /// What joins the pieces.
+    /// Fragments and separators for composing messages.
     pub(super) enum Joint {
-        Kept: "途切れない", "all the while";
+        Kept: "中断なし", "without interruption";
         After: "{from}後", "after {from}";
         Between: "{from}から {to}後", "after {from} to {to}";
-        Perhaps: "早ければ {from}後、戻らないこともある", "after {from} at the earliest, perhaps never";
-        Never: "ひとりでには戻らない", "Not by itself";
+        Perhaps: "最短で {from}後（復旧しない可能性もある）", "after {from} at the earliest, possibly never";
+        Never: "対処しない限り復旧しない", "This will not recover without action";
         Space: "", " ";
         Nowhere: "なし", "no node";
         Comma: "、", ", ";
@@ -229,30 +229,30 @@ texts! {
 }
 
 texts! {
-    /// The runbook.
+    /// The runbook steps.
     pub(crate) enum Book {
         WaitForQuorum:
-            "待つ。消えた票はデータごと戻る。`--force-new-cluster` も snapshot からの復元もしない (戻ったときに歴史が二つになる)。",
-            "Wait. The lost votes return with their data. No `--force-new-cluster`, no restore: there would be two histories when they do.";
+            "待つ。停止したメンバーはデータを保持したまま復帰する。`--force-new-cluster` もスナップショットからの復元も行わない（復帰時にスプリットブレインになる）。",
+            "Wait. The failed members will rejoin with their data. Do not use `--force-new-cluster` or restore a snapshot: that causes a split brain when they rejoin.";
         RestoreWhole:
-            "消えた票が二度と動かないと確かめてから、{from} で新しいクラスターを始める (`etcd --force-new-cluster`)。{from} には確認済みの書き込みがすべてある。",
-            "Make sure that the lost voters can never run again, then begin anew from {from} (`etcd --force-new-cluster`). It has every confirmed write.";
+            "失われたメンバーが二度と起動しないことを確認してから、{from} で新しいクラスターを起動する（`etcd --force-new-cluster`）。{from} にはコミット済みの書き込みがすべてある。",
+            "Make sure that the lost members can never start again, then start a new cluster from {from} (`etcd --force-new-cluster`). It has every committed write.";
         RestoreBehind:
-            "消えた票が二度と動かないと確かめてから、{from} か snapshot で新しいクラスターを始める (`etcd --force-new-cluster`、`etcdutl snapshot restore`)。{from} は遅れていたかもしれず、その分の書き込みは失われる。",
-            "Make sure that the lost voters can never run again, then begin anew from {from} or from a snapshot (`etcd --force-new-cluster`, `etcdutl snapshot restore`). {from} may have been behind: what it lacks is lost.";
+            "失われたメンバーが二度と起動しないことを確認してから、{from} かスナップショットから新しいクラスターを起動する（`etcd --force-new-cluster`、`etcdutl snapshot restore`）。{from} は遅れていた可能性があり、その分の書き込みは失われる。",
+            "Make sure that the lost members can never start again, then start a new cluster from {from} or from a snapshot (`etcd --force-new-cluster`, `etcdutl snapshot restore`). {from} may have been lagging; any writes it missed are lost.";
         AnotherDoor:
-            "入口が全部消えている。DNS か VIP を生きている拠点へ向け、kubelet が使う API の宛先も同じように移す。Pod は消さない (どれも動いている)。",
-            "Every door is lost. Point the DNS name or VIP at a site that lives, and with it the address by which kubelets reach the API. Delete no pods: they run.";
+            "ロードバランサーがすべて停止している。DNS か VIP を稼働中の拠点に向け、kubelet が使う API のアドレスも同様に切り替える。Pod はすべて動いているので削除しない。",
+            "All load balancers are down. Point the DNS name or VIP at a surviving site, along with the API address that the kubelets use. Do not delete pods: they are still running.";
         Taint:
-            "{node} の電源が切れていると確かめ (BMC、クラウドの画面、目)、`kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`。これで {what} が動き出す。戻したら `kubectl taint nodes {node} node.kubernetes.io/out-of-service-` で外す。",
-            "Make sure that {node} is off (BMC, cloud console, eyes), then `kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. That frees {what}. When it is back: `kubectl taint nodes {node} node.kubernetes.io/out-of-service-`.";
+            "{node} の電源が切れていることを確認し（BMC、クラウドのコンソール、目視）、`kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute` を実行する。これで {what} が復旧できる。ノードが復帰したら `kubectl taint nodes {node} node.kubernetes.io/out-of-service-` で外す。",
+            "Confirm that {node} is powered off (BMC, cloud console or in person), then run `kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`. This unblocks {what}. Once the node is back, run `kubectl taint nodes {node} node.kubernetes.io/out-of-service-`.";
         LeaveAlone:
-            "{node} には taint も `--force` も使わない。切れているのは道だけで、Pod は動いていて、書いているかもしれない。",
-            "Neither taint nor `--force` for {node}: only the way to it is cut, and its pods run and may be writing.";
+            "{node} にはテイントも `--force` も使わない。ネットワークが分断されただけで、Pod は動いており、書き込み中の可能性がある。",
+            "Do not taint {node} or use `--force`: it is only partitioned, so its pods are still running and may be writing.";
         MendStore:
-            "{store} を直す。中身は無事で、よそに繋ぎ直しても読めない。待っているプロセスは、戻れば続きから動く。",
-            "Mend {store}. What is in it is whole, and readable nowhere else. Those who wait for it go on when it returns.";
-        CheckFiles: "{volume} の中身を確かめてから使う (fsck、データベースの検査)。", "Check {volume} before it is trusted (fsck, the database's own check).";
+            "{store} を修理する。データは無事だが、別の場所にアタッチしても読めない。待機中のプロセスは、復旧後に処理を再開する。",
+            "Repair {store}. Its data is intact but cannot be read from anywhere else. Blocked processes resume when it recovers.";
+        CheckFiles: "{volume} は整合性を確認してから使う（fsck、データベースの検査）。", "Verify {volume} before using it (fsck, or the database's integrity check).";
         Session: "セッション {number}", "session {number}";
     }
 }

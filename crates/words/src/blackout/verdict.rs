@@ -1,4 +1,4 @@
-//! What the lesson says of a loss: who is hit, until when, and why.
+//! The lesson's verdict on an outage: who is affected, for how long, and why.
 
 use super::sentences::{Again, Because, Sentence, Status};
 use super::{domains, listed, machine, node_name, works};
@@ -9,7 +9,8 @@ use tsunagu_lessons::blackout::{Answer, App, Back, Layout, Outcome, Part, Risk, 
 use tsunagu_model::cluster;
 use tsunagu_model::time::Millis;
 
-/// What users get, in a word or two; where they miss nothing, how many pods are missing.
+/// Returns a short availability label. If users are unaffected, reports the number of missing pods
+/// instead.
 #[must_use]
 pub fn service(served: Served, missing: u32, lang: Lang) -> String {
     let status = match served {
@@ -22,7 +23,8 @@ pub fn service(served: Served, missing: u32, lang: Lang) -> String {
     fill(status.text(lang), &[("missing", &missing.to_string())])
 }
 
-/// When something is as it was, in round numbers; or how long it was not, if that has `passed`.
+/// Formats the rounded time until recovery or, if the impact has already `passed`, how long it
+/// lasted.
 #[must_use]
 pub fn again(back: Back, passed: bool, lang: Lang) -> String {
     let (again, time) = match back {
@@ -35,7 +37,7 @@ pub fn again(back: Back, passed: bool, lang: Lang) -> String {
     fill(again.text(lang), &[("time", &time)])
 }
 
-/// Up to the next whole minute, or second.
+/// Rounds up to a whole minute, or to a whole second below one minute.
 fn whole(Millis(time): Millis) -> Millis {
     let unit = if time >= 60_000 { 60_000 } else { 1000 };
     Millis(time.div_ceil(unit) * unit)
@@ -54,14 +56,14 @@ fn about(from: Millis, to: Millis, lang: Lang) -> String {
     fill(again.text(lang), &[("from", &from.to_string()), ("to", &to.to_string())])
 }
 
-/// What there is to find out, before it is lost.
+/// Returns the verdict shown before any outage, which asks what happens if `name` fails.
 #[must_use]
 pub fn calm(name: &str, lang: Lang) -> Verdict {
     let reason = fill(Because::Question.text(lang), &[("name", name)]);
     Verdict { tone: Tone::Works, sentence: Sentence::Calm.text(lang).into(), reason }
 }
 
-/// What the loss comes to, and why.
+/// Returns the outcome of an outage and its cause.
 #[must_use]
 pub fn verdict(layout: &Layout, answer: &Answer, lang: Lang) -> Verdict {
     let outcome = answer.outcome();
@@ -106,20 +108,20 @@ impl View<'_> {
         self.answer.writes == Back::Kept && self.answer.apps.iter().all(|app| app.whole == Back::Kept)
     }
 
-    /// The apps whose users get that.
+    /// Returns the apps whose availability matches the predicate.
     fn apps(&self, gets: impl Fn(Served) -> bool) -> Vec<(Served, &App)> {
         let apps = self.answer.apps.iter().enumerate();
         apps.map(|(at, app)| (self.answer.service(at), app)).filter(|(served, _)| gets(*served)).collect()
     }
 
-    /// The apps that have not all of their pods.
+    /// Returns the apps that are missing pods.
     fn short(&self) -> Vec<(Served, &App)> {
         let works = self.layout.works().iter().enumerate();
         let short = works.filter(|(at, work)| self.answer.working(*at) < work.replicas);
         short.filter_map(|(at, _)| Some((self.answer.service(at), self.answer.apps.get(at)?))).collect()
     }
 
-    /// Of several reasons the one without which the others would not matter.
+    /// Returns the root cause: the one reason without which the others would not matter.
     fn reason(&self) -> String {
         let answer = self.answer;
         let quorum = &answer.dark.quorum;
@@ -157,7 +159,7 @@ impl View<'_> {
         domains(self.layout, self.answer.question.lost, self.lang)
     }
 
-    /// Why users of an app get nothing, or not all.
+    /// Explains why an app is fully or partly unavailable.
     fn unserved(&self, served: Served, app: &App) -> String {
         let stores = self.answer.volumes.iter().filter(|volume| volume.risk.dark == Risk::StoreDown);
         let mut stores: Vec<&str> =
@@ -175,7 +177,7 @@ impl View<'_> {
         }
     }
 
-    /// What the missing pods of an app wait for.
+    /// Explains what blocks the missing pods of an app.
     fn waits(&self, app: &App) -> Option<String> {
         let nodes = self.answer.dark.cluster.nodes().filter(|(_, node)| !node.powered);
         let off: Vec<&str> = nodes.map(|(id, _)| node_name(self.answer, id)).collect();

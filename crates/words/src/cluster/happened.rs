@@ -1,161 +1,161 @@
-//! What happened.
+//! Messages for cluster events.
 
 use crate::texts::texts;
 
 texts! {
-    /// In the order of [`What`](tsunagu_model::cluster::What).
+    /// One message per event kind, in the order of [`What`](tsunagu_model::cluster::What).
     pub(super) enum Happened {
-        TimePassed: "時間が過ぎた。", "Time passed.";
-        NothingToDo: "することはなかった。", "Nothing was to do.";
-        ClaimCreated: "要求 {claim} が作られた。", "The claim {claim} was created.";
+        TimePassed: "時間が経過した。", "Time passed.";
+        NothingToDo: "変更はなかった。", "There was nothing to do.";
+        ClaimCreated: "PVC {claim} が作成された。", "PVC {claim} was created.";
         DefaultClass:
-            "要求 {claim} に、既定の class {name} が書き込まれた。",
-            "{claim} was given the default class {name}.";
-        ClassCreated: "class {name} が作られた。", "The class {name} was created.";
-        VolumeCreated: "実体 {volume} が作られた。", "The volume {volume} was created.";
-        PodCreated: "{pod} が作られた。", "{pod} was created.";
-        WorkloadCreated: "{workload} が作られた。", "{workload} was created.";
-        TemplateChanged: "{workload} のひな形が変わった。", "The template of {workload} changed.";
-        TemplateRestored: "{workload} のひな形が前のものに戻った。", "{workload} is back at the template that it had before.";
-        StrategyChanged: "{workload} の Pod の入れ替え方が変わった。", "{workload} renews its pods in another way.";
-        Scaled: "{workload} の Pod は {count} 個になる。", "Pods that {workload} is to have: {count}.";
-        WorkloadDeleted: "{workload} が消された。", "{workload} was deleted.";
+            "PVC {claim} にデフォルトの StorageClass {name} が設定された。",
+            "PVC {claim} was assigned the default StorageClass {name}.";
+        ClassCreated: "StorageClass {name} が作成された。", "StorageClass {name} was created.";
+        VolumeCreated: "PV {volume} が作成された。", "PV {volume} was created.";
+        PodCreated: "{pod} が作成された。", "{pod} was created.";
+        WorkloadCreated: "{workload} が作成された。", "{workload} was created.";
+        TemplateChanged: "{workload} のテンプレートが変更された。", "The template of {workload} changed.";
+        TemplateRestored: "{workload} が前のテンプレートにロールバックされた。", "{workload} was rolled back to its previous template.";
+        StrategyChanged: "{workload} の更新戦略が変更された。", "The update strategy of {workload} changed.";
+        Scaled: "{workload} のレプリカ数が {count} になった。", "{workload} was scaled to {count}.";
+        WorkloadDeleted: "{workload} が削除された。", "{workload} was deleted.";
         WaitsForFirstConsumer:
-            "要求 {claim} は、使う Pod のノードが決まるのを待つ。",
-            "The claim {claim} waits until a pod that uses it has a node.";
-        ClaimWaits: "要求 {claim} は Pending のまま。", "The claim {claim} stays Pending.";
-        Provisioning: "要求 {claim} のために、ドライバーに実体を頼んだ。", "The driver is asked for a volume for {claim}.";
-        Provisioned: "要求 {claim} のために {volume} ができた。", "{volume} was made for {claim}.";
+            "PVC {claim} は、使用する Pod のノードが決まるのを待つ。",
+            "PVC {claim} is waiting for its first consumer to be scheduled.";
+        ClaimWaits: "PVC {claim} は Pending のまま。", "PVC {claim} stays Pending.";
+        Provisioning: "PVC {claim} のプロビジョニングをドライバーに要求した。", "The driver is provisioning a volume for {claim}.";
+        Provisioned: "PVC {claim} 用に {volume} がプロビジョニングされた。", "{volume} was provisioned for {claim}.";
         ProvisioningFailed:
-            "要求 {claim} の実体を、ドライバーは作らなかった。",
-            "The driver did not make a volume for {claim}.";
-        NodeUnchosen: "選ばれていた {node} は取り消された。", "The choice of {node} was taken back.";
-        Bound: "要求 {claim} と {volume} が結びついた。", "{claim} is bound to {volume}.";
-        ExpansionAllowed: "class {name} の実体は大きくできるようになった。", "Volumes of the class {name} may grow.";
-        ExpansionForbidden: "class {name} の実体は大きくできなくなった。", "Volumes of the class {name} may no longer grow.";
-        MoreAsked: "要求 {claim} の大きさが書き換えられた。", "The claim {claim} asks for another size.";
-        Growing: "{volume} のディスクを大きくするよう、ドライバーに頼んだ。", "The driver is asked to make the disk of {volume} larger.";
-        Grown: "{volume} のディスクが大きくなった。", "The disk of {volume} is larger.";
+            "PVC {claim} のプロビジョニングに失敗した。",
+            "The driver failed to provision a volume for {claim}.";
+        NodeUnchosen: "{node} の選択が取り消された。", "{node} is no longer the selected node.";
+        Bound: "PVC {claim} が {volume} にバインドされた。", "{claim} is bound to {volume}.";
+        ExpansionAllowed: "StorageClass {name} で拡張が許可された。", "StorageClass {name} now allows expansion.";
+        ExpansionForbidden: "StorageClass {name} で拡張が禁止された。", "StorageClass {name} no longer allows expansion.";
+        MoreAsked: "PVC {claim} の要求サイズが変更された。", "The requested size of PVC {claim} changed.";
+        Growing: "{volume} の拡張をドライバーに要求した。", "The driver is expanding {volume}.";
+        Grown: "{volume} のディスクが拡張された。", "The disk behind {volume} was expanded.";
         GrownOnPaper:
-            "{volume} の大きさが書き換えられた。残りはノードの仕事。",
-            "The new size of {volume} is written down; the rest is up to its node.";
-        GrowthFailed: "{volume} のディスクは大きくならなかった。", "The disk of {volume} was not made larger.";
+            "{volume} の容量が更新された。残りの処理はノードが行う。",
+            "The capacity of {volume} was updated; the node does the rest.";
+        GrowthFailed: "{volume} の拡張に失敗した。", "Expansion of {volume} failed.";
         FileSystemGrown:
-            "{volume} のファイルシステムが大きくなり、要求 {claim} の容量が増えた。",
-            "The file system on {volume} has grown, and so has the capacity of {claim}.";
-        SnapshotCreated: "スナップショット {snapshot} が作られた。", "The snapshot {snapshot} was created.";
-        SnapshotWaits: "スナップショット {snapshot} はまだ取れない。", "The snapshot {snapshot} is not taken.";
-        Snapping: "スナップショット {snapshot} を、ドライバーに頼んだ。", "The driver is asked for the snapshot {snapshot}.";
+            "{volume} のファイルシステムが拡張され、PVC {claim} の容量が増えた。",
+            "The file system on {volume} was expanded, increasing the capacity of {claim}.";
+        SnapshotCreated: "スナップショット {snapshot} が作成された。", "Snapshot {snapshot} was created.";
+        SnapshotWaits: "スナップショット {snapshot} はまだ取得できない。", "Snapshot {snapshot} cannot be taken yet.";
+        Snapping: "スナップショット {snapshot} の取得をドライバーに要求した。", "The driver is taking snapshot {snapshot}.";
         SnapshotTaken:
-            "{volume} のスナップショット {snapshot} が取れた。これから書くものは入らない。",
-            "{snapshot} is taken of {volume}; what is written from now on is not in it.";
-        SnapshotReady: "スナップショット {snapshot} から実体を作れるようになった。", "{snapshot} is ready to make volumes from.";
-        SnapshotTerminating: "スナップショット {snapshot} は消される途中。", "The snapshot {snapshot} is Terminating.";
-        SnapshotErased: "スナップショット {snapshot} が中身ごと消えた。", "The snapshot {snapshot} is gone, with its contents.";
+            "{volume} のスナップショット {snapshot} を取得した。以降の書き込みは含まれない。",
+            "Snapshot {snapshot} of {volume} was taken; later writes are not included.";
+        SnapshotReady: "スナップショット {snapshot} が使用可能になった。", "Snapshot {snapshot} is ready to use.";
+        SnapshotTerminating: "スナップショット {snapshot} は削除中。", "Snapshot {snapshot} is Terminating.";
+        SnapshotErased: "スナップショット {snapshot} がデータごと削除された。", "Snapshot {snapshot} and its data were deleted.";
         SnapshotKept:
-            "スナップショット {snapshot} は消えたが、ドライバーの側の中身は残る。",
-            "The snapshot {snapshot} is gone; the driver keeps its contents.";
-        SnapshotGone: "取れていなかったスナップショット {snapshot} が消えた。", "The snapshot {snapshot}, which was never taken, is gone.";
-        Unschedulable: "{pod} を置けるノードがない。", "No node can take {pod}.";
+            "スナップショット {snapshot} は削除されたが、ストレージ側のデータは残る。",
+            "Snapshot {snapshot} was deleted; the driver retains its data.";
+        SnapshotGone: "未取得のスナップショット {snapshot} が削除された。", "Snapshot {snapshot} was deleted before it was taken.";
+        Unschedulable: "{pod} をスケジュールできるノードがない。", "{pod} cannot be scheduled on any node.";
         NodeChosen:
-            "{pod} には {node} が選ばれた。先に実体を {count} 個作る。",
-            "{node} was chosen for {pod}. Volumes to be made first: {count}.";
+            "{pod} のノードに {node} が選ばれた。先に PV を {count} 個プロビジョニングする。",
+            "{node} was selected for {pod}. Volumes to provision first: {count}.";
         EventMissed:
-            "{pod} を置けるようになった知らせを、スケジューラーが取りこぼした。",
-            "The scheduler missed the event after which {pod} could be placed.";
-        Scheduled: "{pod} は {node} に置かれた。", "{pod} was assigned to {node}.";
+            "{pod} がスケジュール可能になったイベントを、スケジューラーが取りこぼした。",
+            "The scheduler missed the event that made {pod} schedulable.";
+        Scheduled: "{pod} が {node} にスケジュールされた。", "{pod} was scheduled on {node}.";
         Preempted:
-            "{pod} は優先度の高い {other} に場所を譲る。",
-            "{pod} has to make room for {other}, whose priority is higher.";
-        Attaching: "{volume} を {node} に繋ぎ始めた。", "{volume} is being attached to {node}.";
-        Attached: "{volume} が {node} に繋がった。", "{volume} is attached to {node}.";
-        AttachFailed: "{volume} を {node} に繋げなかった。", "{volume} could not be attached to {node}.";
-        Detaching: "{volume} を {node} から外し始めた。", "{volume} is being detached from {node}.";
+            "{pod} は優先度の高い {other} にプリエンプトされた。",
+            "{pod} was preempted by {other}, which has a higher priority.";
+        Attaching: "{volume} を {node} にアタッチし始めた。", "{volume} is being attached to {node}.";
+        Attached: "{volume} が {node} にアタッチされた。", "{volume} is attached to {node}.";
+        AttachFailed: "{volume} を {node} にアタッチできなかった。", "{volume} could not be attached to {node}.";
+        Detaching: "{volume} を {node} からデタッチし始めた。", "{volume} is being detached from {node}.";
         ForceDetaching:
-            "{node} の確認なしに、{volume} を外し始めた。",
-            "{volume} is being taken from {node}, which did not say that it let go.";
-        Detached: "{volume} が {node} から外れた。", "{volume} is detached from {node}.";
-        DetachFailed: "{volume} を {node} から外せなかった。", "{volume} could not be detached from {node}.";
+            "{node} の確認なしに、{volume} の強制デタッチを始めた。",
+            "{volume} is being force detached without confirmation from {node}.";
+        Detached: "{volume} が {node} からデタッチされた。", "{volume} is detached from {node}.";
+        DetachFailed: "{volume} を {node} からデタッチできなかった。", "{volume} could not be detached from {node}.";
         MultiAttachNode:
-            "Multi-Attach: {pod} が待つ {volume} は、まだ {holder} に繋がっている。",
-            "Multi-Attach: {volume}, for which {pod} waits, is still attached to {holder}.";
+            "Multi-Attach: {pod} が待つ {volume} は、まだ {holder} にアタッチされている。",
+            "Multi-Attach: {pod} needs {volume}, which is still attached to {holder}.";
         MultiAttachPod:
-            "Multi-Attach: {pod} が待つ {volume} は、{holder} の {other} が使っている。",
-            "Multi-Attach: {volume}, for which {pod} waits, is used by {other} on {holder}.";
+            "Multi-Attach: {pod} が待つ {volume} は、{holder} の {other} が使用中。",
+            "Multi-Attach: {pod} needs {volume}, which is used by {other} on {holder}.";
         ReportedInUse:
-            "{node} は、使っている実体が {count} 個だと報告した。",
+            "{node} が使用中のボリュームを {count} 個と報告した。",
             "{node} reported its volumes in use: {count}.";
-        Staged: "{volume} が {node} で使えるように整えられた。", "{volume} is prepared on {node}.";
-        Mounted: "{pod} の実体が {node} で見えるようになった。", "The volumes of {pod} are mounted on {node}.";
-        Running: "{pod} が {node} で動き出した。", "{pod} runs on {node}.";
-        Written: "{pod} が {name} と書いた。まだ {node} のメモリーの中。", "{pod} wrote {name}, which is in the memory of {node} so far.";
-        WrittenThrough: "{pod} が {name} と書き、{volume} のディスクに届いた。", "{pod} wrote {name}, and the disk of {volume} has it.";
+        Staged: "{volume} が {node} でステージングされた。", "{volume} is staged on {node}.";
+        Mounted: "{pod} のボリュームが {node} でマウントされた。", "The volumes of {pod} are mounted on {node}.";
+        Running: "{pod} が {node} で起動した。", "{pod} is running on {node}.";
+        Written: "{pod} が {name} と書き込んだ。まだ {node} のページキャッシュにしかない。", "{pod} wrote {name}, which is only in the page cache of {node} so far.";
+        WrittenThrough: "{pod} が {name} と書き込み、{volume} に永続化された。", "{pod} wrote {name}, and it was persisted to {volume}.";
         WrittenOut:
-            "{node} のメモリーにあった {count} 語が、{volume} のディスクに届いた。",
-            "Words that {node} had in memory and the disk of {volume} now has: {count}.";
+            "{node} のキャッシュにあった書き込み {count} 件が、{volume} にフラッシュされた。",
+            "Cached writes flushed from {node} to {volume}: {count}.";
         WritesLost:
-            "{node} のメモリーにしかなかった {volume} への {count} 語が失われた。",
-            "Words for {volume} that only {node} had in memory and that are lost: {count}.";
-        Stopped: "{pod} は {node} で止まった。", "{pod} stopped on {node}.";
-        Finished: "{pod} は {node} でひとりでに終わった。", "{pod} ended by itself on {node}.";
-        Unmounted: "{pod} の実体が {node} で見えなくなった。", "The volumes of {pod} are unmounted on {node}.";
-        Unstaged: "{volume} が {node} で片づけられた。", "{volume} is put away on {node}.";
+            "{node} のキャッシュにしかなかった {volume} への書き込み {count} 件が失われた。",
+            "Unflushed writes to {volume} lost on {node}: {count}.";
+        Stopped: "{pod} が {node} で停止した。", "{pod} stopped on {node}.";
+        Finished: "{pod} が {node} で終了した。", "{pod} exited on {node}.";
+        Unmounted: "{pod} のボリュームが {node} でアンマウントされた。", "The volumes of {pod} are unmounted on {node}.";
+        Unstaged: "{volume} のステージングが {node} で解除された。", "{volume} is unstaged on {node}.";
         TwoWriters:
-            "{volume} に、{node} の {pod} と {holder} の {other} が同時に書いている。",
-            "Two write to {volume} at once: {pod} on {node} and {other} on {holder}.";
+            "{node} の {pod} と {holder} の {other} が、{volume} に同時に書き込んでいる。",
+            "{pod} on {node} and {other} on {holder} are both writing to {volume}.";
         CutWhileWriting:
-            "{pod} が書いている最中に、{volume} が {node} から取り上げられた。",
-            "{volume} was taken from {node} while {pod} was writing to it.";
-        Adopted: "残されていた {pod} を {workload} が引き取った。", "{workload} takes {pod}, which had been left.";
-        PodTerminating: "{pod} は消される途中。", "{pod} is Terminating.";
-        PodGone: "{pod} が API から消えた。", "{pod} is gone from the API.";
+            "{pod} の書き込み中に、{volume} が {node} からデタッチされた。",
+            "{volume} was detached from {node} while {pod} was writing to it.";
+        Adopted: "所有者のいない {pod} を {workload} が引き継いだ。", "{workload} adopted the orphaned pod {pod}.";
+        PodTerminating: "{pod} が Terminating になった。", "{pod} is Terminating.";
+        PodGone: "{pod} が API から削除された。", "{pod} was removed from the API.";
         ProcessLeft:
-            "だが {pod} のプロセスは {node} で動き続けている。",
-            "But the process of {pod} goes on running on {node}.";
+            "ただし {pod} のプロセスは {node} で動き続けている。",
+            "However, the process of {pod} is still running on {node}.";
         ClaimTerminating:
-            "要求 {claim} は消される途中。使っている Pod は {count} 個。",
-            "The claim {claim} is Terminating. Pods that use it: {count}.";
-        ClaimGone: "要求 {claim} が消えた。", "The claim {claim} is gone.";
-        Released: "{volume} の要求が消えた。", "{volume} is Released.";
-        ClaimLost: "要求 {claim} は実体を失った。", "{claim} has lost its volume.";
-        ClaimRefCleared: "{volume} の claimRef が消された。", "The claimRef of {volume} was cleared.";
+            "PVC {claim} は削除中。使用中の Pod は {count} 個。",
+            "PVC {claim} is Terminating. Pods using it: {count}.";
+        ClaimGone: "PVC {claim} が削除された。", "PVC {claim} was deleted.";
+        Released: "{volume} が Released になった。", "{volume} is Released.";
+        ClaimLost: "PVC {claim} は PV を失った。", "PVC {claim} lost its PV.";
+        ClaimRefCleared: "{volume} の claimRef が削除された。", "The claimRef of {volume} was cleared.";
         ClaimUidCleared:
-            "{volume} の claimRef から uid が消された。同じ名前の次の要求のために取ってある。",
-            "The uid in the claimRef of {volume} was cleared: it is reserved for the next claim of that name.";
-        ReclaimChanged: "{volume} の reclaimPolicy が変わった。", "The reclaim policy of {volume} changed.";
-        VolumeTerminating: "{volume} は消される途中。", "{volume} is to be deleted.";
+            "{volume} の claimRef から uid が削除された。同名の次の PVC 用に予約されている。",
+            "The uid was removed from the claimRef of {volume}, reserving it for the next PVC with that name.";
+        ReclaimChanged: "{volume} の reclaimPolicy が変更された。", "The reclaim policy of {volume} changed.";
+        VolumeTerminating: "{volume} は削除中。", "{volume} is marked for deletion.";
         VolumeForgotten:
-            "{volume} という PersistentVolume は消えた。ディスクは残っている。",
-            "The PersistentVolume {volume} is gone, and its disk is still there.";
-        VolumeStays: "{volume} はまだ消せない。", "{volume} cannot be deleted yet.";
-        VolumeDeleted: "{volume} が中身ごと消えた。", "{volume} is gone, with its contents.";
+            "PV {volume} は削除された。ディスクは残っている。",
+            "PV {volume} was deleted, but its backing volume still exists.";
+        VolumeStays: "{volume} はまだ削除できない。", "{volume} cannot be deleted yet.";
+        VolumeDeleted: "{volume} がデータごと削除された。", "{volume} and its data were deleted.";
         PoweredOff: "{node} の電源が切れた。", "{node} lost power.";
-        PoweredOn: "{node} の電源が入った。", "{node} has power again.";
-        Disconnected: "{node} が API サーバーから切れた。", "{node} lost the API server.";
-        Connected: "{node} が API サーバーと繋がった。", "{node} reaches the API server again.";
+        PoweredOn: "{node} の電源が入った。", "{node} was powered on.";
+        Disconnected: "{node} と API サーバーの接続が切れた。", "{node} lost its connection to the API server.";
+        Connected: "{node} が API サーバーに再接続した。", "{node} reconnected to the API server.";
         NodeReady: "{node} は Ready。", "{node} is Ready.";
-        NodeLost: "{node} の Ready は Unknown になった。", "{node} is no longer Ready: its condition is Unknown.";
+        NodeLost: "{node} の Ready は Unknown になった。", "The Ready condition of {node} is now Unknown.";
         NodeTainted: "{node} に unreachable:NoExecute が付いた。", "{node} is tainted unreachable:NoExecute.";
         NodeUntainted: "{node} の unreachable:NoExecute が外れた。", "{node} is no longer tainted unreachable:NoExecute.";
         EvictionStopped:
-            "すべての zone のノードが黙ったので、Pod の追い出しをやめた。",
-            "Every zone is silent: nobody is evicted any more.";
+            "全ゾーンのノードが応答しないため、Pod の退避を停止した。",
+            "All zones are unreachable, so evictions have stopped.";
         OutOfService: "{node} に out-of-service が付いた。", "{node} is tainted out-of-service.";
         InService: "{node} の out-of-service が外れた。", "{node} is no longer tainted out-of-service.";
-        Cordoned: "{node} には、もう Pod が置かれない。", "No more pods are placed on {node}.";
-        Uncordoned: "{node} に、また Pod が置かれる。", "Pods are placed on {node} again.";
-        NodeDeleted: "Node {node} が API から消えた。", "The Node {node} is gone.";
-        NodeJoined: "{node} が加わった。", "{node} joined.";
-        Restarted: "コントローラーが起動し直した。数えていた時間は忘れられた。", "The controllers restarted; the times that they counted are forgotten.";
-        Unwritable: "API サーバーは何も書き込めなくなった。動いているものは動き続ける。", "The API server takes no writes any more. What runs runs on.";
-        Writable: "API サーバーにまた書き込める。", "The API server takes writes again.";
+        Cordoned: "{node} がスケジュール不可になった（cordon）。", "{node} was cordoned.";
+        Uncordoned: "{node} がスケジュール可能に戻った（uncordon）。", "{node} was uncordoned.";
+        NodeDeleted: "Node {node} が API から削除された。", "Node {node} was deleted.";
+        NodeJoined: "{node} がクラスターに参加した。", "{node} joined the cluster.";
+        Restarted: "コントローラーが再起動し、タイマーがリセットされた。", "The controllers restarted, which reset their timers.";
+        Unwritable: "API サーバーに書き込めなくなった。実行中の Pod は動き続ける。", "The API server no longer accepts writes. Existing pods keep running.";
+        Writable: "API サーバーに再び書き込めるようになった。", "The API server accepts writes again.";
         AttachmentRemoved:
-            "{volume} と {node} の VolumeAttachment が手で消された。",
-            "The VolumeAttachment of {volume} and {node} was removed by hand.";
+            "{volume} と {node} の VolumeAttachment が手動で削除された。",
+            "The VolumeAttachment for {volume} on {node} was removed manually.";
         CallFaulted:
-            "{volume} と {node} についての呼び出しは、うまくいかない。",
-            "The call about {volume} and {node} goes wrong.";
-        Stalled: "ある操作が、これから失敗し続ける。", "An operation fails from now on.";
-        Repaired: "失敗の原因が直った。", "What made it fail is repaired.";
+            "{node} の {volume} に対するドライバー呼び出しで障害が起きる。",
+            "A fault affects the driver call for {volume} on {node}.";
+        Stalled: "以降、ある操作が失敗し続ける。", "An operation will keep failing from now on.";
+        Repaired: "失敗の原因が解消された。", "The cause of the failure was fixed.";
     }
 }

@@ -1,37 +1,38 @@
-//! What is refused or waits, and why that is so.
+//! Messages for rejected and blocked operations, and the rationale for each rule.
 
 use crate::texts::texts;
 
 texts! {
-    /// What is so, with names, in the order of [`Rule`](tsunagu_model::cluster::Rule).
+    /// The message for each rule, with placeholders for object names, in the order of
+    /// [`Rule`](tsunagu_model::cluster::Rule).
     pub(super) enum Stands {
-        NoWrites: "API サーバーは何も書き込めない。", "The API server takes no writes.";
-        UnknownNode: "そのノードはない。", "There is no such node.";
-        UnknownPod: "その Pod はない。", "There is no such pod.";
-        UnknownClaim: "その要求はない。", "There is no such claim.";
-        UnknownVolume: "その実体はない。", "There is no such volume.";
-        UnknownDriver: "{name} というドライバーはない。", "There is no driver {name}.";
-        UnknownWorkload: "その Deployment や StatefulSet はない。", "There is no such workload.";
-        UnknownSnapshot: "そのスナップショットはない。", "There is no such snapshot.";
+        NoWrites: "API サーバーが書き込みを受け付けない。", "The API server is not accepting writes.";
+        UnknownNode: "そのノードは存在しない。", "The node does not exist.";
+        UnknownPod: "その Pod は存在しない。", "The pod does not exist.";
+        UnknownClaim: "その PVC は存在しない。", "The PVC does not exist.";
+        UnknownVolume: "その PV は存在しない。", "The PV does not exist.";
+        UnknownDriver: "ドライバー {name} は存在しない。", "Driver {name} does not exist.";
+        UnknownWorkload: "その Deployment または StatefulSet は存在しない。", "The workload does not exist.";
+        UnknownSnapshot: "そのスナップショットは存在しない。", "The snapshot does not exist.";
         UnknownAttachment:
-            "{volume} と {node} については、外すものも待っている呼び出しもない。",
-            "There is no attachment and no call under way of {volume} and {node}.";
-        NameTaken: "{name} という名前は使われている。", "The name {name} is taken.";
+            "{node} の {volume} には、VolumeAttachment も実行中の呼び出しもない。",
+            "There is no attachment or pending call for {volume} on {node}.";
+        NameTaken: "{name} という名前はすでに使われている。", "The name {name} is already in use.";
         InvalidModes:
             "{name} のアクセスモードは組み合わせられない。",
-            "The access modes of {name} cannot stand together.";
-        InvalidSize: "{name} の大きさが 0 以下。", "{name} asks for nothing, or less.";
-        ClaimNotBound: "要求 {claim} はまだ結びついていない。", "The claim {claim} is not bound.";
-        Shrinks: "要求 {claim} は、いまある容量より小さくならない。", "{claim} cannot ask for less than it has.";
-        NoExpansion: "要求 {claim} の class は、大きくすることを許していない。", "The class of {claim} lets nothing grow.";
-        TemplateFrozen: "{workload} の volumeClaimTemplates は書き換えられない。", "The volumeClaimTemplates of {workload} do not change.";
-        NotRunning: "{pod} のプロセスは動いていない。", "The process of {pod} does not run.";
-        ReadOnlyHere: "{pod} は {volume} を読むだけ。", "{pod} can only read {volume}.";
-        DiskTaken: "{volume} のディスクは、もう {node} にない。", "The disk of {volume} is no longer at {node}.";
-        ClaimMissing: "{pod} の要求がない。", "A claim of {pod} does not exist.";
-        ClaimTerminating: "{pod} の要求は消される途中。", "A claim of {pod} is being deleted.";
-        UnboundImmediate: "{pod} の要求が、まだ結びついていない。", "A claim of {pod} is not bound yet.";
-        VolumeLost: "要求の実体がない。", "The claim's volume does not exist.";
+            "The access modes of {name} cannot be combined.";
+        InvalidSize: "{name} のサイズが 0 以下。", "The size of {name} is zero or negative.";
+        ClaimNotBound: "PVC {claim} はまだバインドされていない。", "PVC {claim} is not bound.";
+        Shrinks: "PVC {claim} は現在の容量より小さくできない。", "{claim} cannot request less than its current capacity.";
+        NoExpansion: "PVC {claim} の StorageClass は拡張を許可していない。", "The StorageClass of {claim} does not allow expansion.";
+        TemplateFrozen: "{workload} の volumeClaimTemplates は変更できない。", "The volumeClaimTemplates of {workload} are immutable.";
+        NotRunning: "{pod} のプロセスは動いていない。", "The process of {pod} is not running.";
+        ReadOnlyHere: "{pod} は {volume} を読み取り専用でマウントしている。", "{pod} mounts {volume} read-only.";
+        DiskTaken: "{volume} はもう {node} にアタッチされていない。", "{volume} is no longer attached to {node}.";
+        ClaimMissing: "{pod} の PVC が存在しない。", "{pod} uses a PVC that does not exist.";
+        ClaimTerminating: "{pod} の PVC は削除中。", "{pod} uses a PVC that is being deleted.";
+        UnboundImmediate: "{pod} の PVC がまだバインドされていない。", "{pod} uses a PVC that is not bound yet.";
+        VolumeLost: "PVC のバインド先の PV が存在しない。", "The PVC is bound to a PV that does not exist.";
         NodeUnavailable:
             "cordon 中、NotReady、または許容されないテイントがあるノード: {count} 台。",
             "Nodes that are cordoned, tainted or not Ready: {count}.";
@@ -50,161 +51,161 @@ texts! {
         HostPortConflict: "hostPort が使用中のノード: {count} 台。", "Nodes where the hostPort is in use: {count}.";
         NoRoom: "リソースが不足しているノード: {count} 台。", "Nodes with insufficient resources: {count}.";
         SinglePodOnly:
-            "{pod} の要求は ReadWriteOncePod で、ほかの Pod が使っている。",
-            "A claim of {pod} is ReadWriteOncePod, and another pod has it.";
+            "{pod} の PVC は ReadWriteOncePod で、ほかの Pod が使用中。",
+            "{pod} needs a ReadWriteOncePod PVC that another pod is using.";
         TooManyVolumes:
-            "{count} 台のノードには、これ以上ディスクを繋げない。",
-            "Nodes that take no more disks: {count}.";
+            "ボリューム数が上限に達したノード: {count} 台。",
+            "Nodes at their volume limit: {count}.";
         VolumeAffinity:
-            "{count} 台のノードからは、{pod} の実体に届かない。",
-            "Nodes that cannot reach the volume of {pod}: {count}.";
+            "{pod} の PV にアクセスできないノード: {count} 台。",
+            "Nodes that cannot access the PV of {pod}: {count}.";
         NoVolumeToBind:
-            "{count} 台のノードには、{pod} が使える実体がなく、作れもしない。",
-            "Nodes where {pod} has no volume and none can be made: {count}.";
-        VolumeZone: "{count} 台のノードは、実体の区画にない。", "Nodes outside the zone of the volume: {count}.";
+            "{pod} が使える PV がなく、プロビジョニングもできないノード: {count} 台。",
+            "Nodes where no PV can be bound or provisioned for {pod}: {count}.";
+        VolumeZone: "PV のゾーン外のノード: {count} 台。", "Nodes outside the PV's zone: {count}.";
         EventMissed:
-            "{pod} はもう置けるが、スケジューラーが知らせを取りこぼした。",
-            "{pod} could be placed by now, but the scheduler missed the event.";
-        VolumesPending: "実体がまだできていない。", "The volumes are not made yet.";
-        UnknownClass: "その class はない。", "There is no such class.";
+            "{pod} はスケジュール可能だが、スケジューラーがイベントを取りこぼした。",
+            "{pod} is now schedulable, but the scheduler missed the event.";
+        VolumesPending: "PV がまだプロビジョニングされていない。", "The volumes are not provisioned yet.";
+        UnknownClass: "その StorageClass は存在しない。", "The StorageClass does not exist.";
         NoClass:
-            "要求 {claim} に合う空きの実体がなく、class もない。",
-            "No free volume fits {claim}, and it has no class.";
+            "PVC {claim} に合う空きの PV がなく、StorageClass の指定もない。",
+            "No available PV matches {claim}, and it has no StorageClass.";
         NoProvisioner:
-            "要求 {claim} の class には、実体を作る者がいない。",
-            "Nobody makes volumes of the class of {claim}.";
-        // In brackets: what kubectl shows, which is what people look for.
+            "PVC {claim} の StorageClass にはプロビジョナーがない。",
+            "The StorageClass of {claim} has no provisioner.";
+        // The parentheses quote kubectl's message, which is what people search for.
         VolumeTaken:
-            "要求 {claim} が名指した実体は、ほかの要求のもの（already bound to a different claim）。",
-            "The volume that {claim} names is another claim's (already bound to a different claim).";
-        VolumeDeleting: "要求 {claim} が名指した実体は、消される途中。", "The volume that {claim} names is being deleted.";
+            "PVC {claim} が指定した PV は、別の PVC のもの（already bound to a different claim）。",
+            "The PV named by {claim} is taken (already bound to a different claim).";
+        VolumeDeleting: "PVC {claim} が指定した PV は削除中。", "The PV named by {claim} is being deleted.";
         VolumeTooSmall:
-            "要求 {claim} が名指した実体は小さすぎる（requested PV is too small）。",
-            "The volume that {claim} names is too small (requested PV is too small).";
+            "PVC {claim} が指定した PV は小さすぎる（requested PV is too small）。",
+            "The PV named by {claim} is too small (requested PV is too small).";
         ClassMismatch:
-            "要求 {claim} が名指した実体は、class が違う（storageClassName does not match）。",
-            "The volume that {claim} names is of another class (storageClassName does not match).";
+            "PVC {claim} が指定した PV は、StorageClass が違う（storageClassName does not match）。",
+            "The PV named by {claim} has a different StorageClass (storageClassName does not match).";
         AttributesMismatch:
-            "要求 {claim} が名指した実体は、volumeAttributesClassName が違う。",
-            "The volume that {claim} names has another volumeAttributesClassName.";
+            "PVC {claim} が指定した PV は、volumeAttributesClassName が違う。",
+            "The PV named by {claim} has a different volumeAttributesClassName.";
         VolumeModeMismatch:
-            "要求 {claim} が名指した実体は、volumeMode が違う（incompatible volumeMode）。",
-            "The volume that {claim} names has another volumeMode (incompatible volumeMode).";
+            "PVC {claim} が指定した PV は、volumeMode が違う（incompatible volumeMode）。",
+            "The PV named by {claim} has a different volumeMode (incompatible volumeMode).";
         AccessModesMismatch:
-            "要求 {claim} が名指した実体には、求めるアクセスモードがそろっていない（incompatible accessMode）。",
-            "The volume that {claim} names lacks an access mode that it asks for (incompatible accessMode).";
-        LabelsMismatch: "{volume} には、要求 {claim} の selector が求めるラベルがない。", "{volume} has not the labels that {claim} selects.";
+            "PVC {claim} が指定した PV には、必要なアクセスモードがない（incompatible accessMode）。",
+            "The PV named by {claim} lacks a requested access mode (incompatible accessMode).";
+        LabelsMismatch: "{volume} のラベルが PVC {claim} の selector に一致しない。", "The labels of {volume} do not match the selector of {claim}.";
         SelectorUnsupported:
-            "要求 {claim} に selector があるので、ドライバーは作れない。",
-            "{claim} has a selector, so no driver makes a volume for it.";
+            "PVC {claim} には selector があり、プロビジョニングできない。",
+            "{claim} has a selector, so it cannot be dynamically provisioned.";
         WaitsForFirstConsumer:
-            "要求 {claim} は、スケジューラーがノードを選ぶのを待っている。",
-            "The claim {claim} waits until the scheduler chooses a node.";
+            "PVC {claim} は、スケジューラーがノードを選ぶのを待っている。",
+            "PVC {claim} is waiting for the scheduler to select a node.";
         SourceUnsupported:
-            "元になるものから実体を作ることを、このドライバーはしない。",
-            "The driver makes no volumes from such a source.";
-        SourceMissing: "元になるものが、この名前空間にない。", "The source does not exist in this namespace.";
-        SourceNotReady: "元になるものが、まだ使えないか、消される途中。", "The source is not ready yet, or is being deleted.";
-        OtherDriver: "元になるものは、別のドライバーの実体。", "The source is a volume of another driver.";
-        SourceLarger: "要求 {claim} には、元になるものが入らない。", "{claim} asks for less than its source holds.";
-        SourceMode: "要求 {claim} の volumeMode が、元になるものと違う。", "The volumeMode of {claim} is not that of its source.";
+            "ドライバーはこのデータソースに対応していない。",
+            "The driver does not support this kind of data source.";
+        SourceMissing: "データソースがこの名前空間に存在しない。", "The data source does not exist in this namespace.";
+        SourceNotReady: "データソースが準備中か、削除中。", "The data source is not ready yet, or is being deleted.";
+        OtherDriver: "データソースは別のドライバーのボリューム。", "The data source belongs to a different driver.";
+        SourceLarger: "PVC {claim} の要求サイズがデータソースより小さい。", "{claim} requests less than the size of its data source.";
+        SourceMode: "PVC {claim} の volumeMode がデータソースと違う。", "The volumeMode of {claim} differs from that of its data source.";
         SourceElsewhere:
-            "要求 {claim} の実体は、元になるものと違う区画には作れないと、ドライバーが断った。",
-            "The driver refuses: {claim} cannot be made in another zone than its source.";
+            "ドライバーが拒否した。PVC {claim} はデータソースと別のゾーンには作成できない。",
+            "The driver cannot provision {claim} outside the zone of its data source.";
         NoSnapshotClass:
             "スナップショット {snapshot} の VolumeSnapshotClass が決まらない。",
             "There is no VolumeSnapshotClass for {snapshot}, or more than one default.";
         SnapshotUnsupported:
-            "スナップショット {snapshot} を取ることを、このドライバーはしない。",
-            "The driver takes no snapshots, and so not {snapshot}.";
-        SnapshotUnderWay: "スナップショット {snapshot} は取っている途中。", "The snapshot {snapshot} is being taken.";
+            "ドライバーが対応していないため、スナップショット {snapshot} は取得できない。",
+            "{snapshot} cannot be taken: the driver does not support snapshots.";
+        SnapshotUnderWay: "スナップショット {snapshot} は取得中。", "Snapshot {snapshot} is being taken.";
         ManyNodesUnsupported:
-            "要求 {claim} は何台ものノードで使うものを求めるが、ドライバーはそれを作れない。",
-            "{claim} asks for a volume of many nodes, which the driver does not make.";
+            "PVC {claim} は複数ノードからのアクセスを要求しているが、ドライバーが対応していない。",
+            "{claim} requests multi-node access, which the driver does not support.";
         EmptyReadOnly:
-            "要求 {claim} は読むだけの空のディスクを求めるが、ドライバーは作らない。",
-            "{claim} asks for an empty disk to read from, which the driver does not make.";
+            "PVC {claim} は空の読み取り専用ボリュームを要求しているが、ドライバーが対応していない。",
+            "{claim} requests an empty read-only volume, which the driver does not support.";
         SizeOutOfRange:
-            "要求 {claim} の大きさを、ドライバーは作れない。",
-            "{claim} asks for a size that the driver does not make.";
+            "PVC {claim} のサイズはドライバーの対応範囲外。",
+            "{claim} requests a size that the driver does not support.";
         TopologyNotAllowed:
-            "要求 {claim} の class が許す場所を、ドライバーは知らない。",
-            "The class of {claim} allows no place that the driver knows.";
+            "PVC {claim} の StorageClass が許可するトポロジーを、ドライバーが認識しない。",
+            "The StorageClass of {claim} allows no topology known to the driver.";
         NoResizer:
-            "{volume} を大きくするコントローラーを待っているが、そのドライバーにはない。",
-            "{volume} waits for an external controller to make it larger, and its driver has none.";
-        Growing: "{volume} のディスクを大きくしているところ。", "The disk of {volume} is being made larger.";
+            "{volume} は外部コントローラーによる拡張を待っているが、このドライバーにはない。",
+            "{volume} is waiting for an external controller to expand it, but its driver has none.";
+        Growing: "{volume} を拡張中。", "{volume} is being expanded.";
         OfflineOnly:
-            "{volume} は使われているあいだ大きくできないと、ドライバーが断った。",
-            "The driver refuses to make {volume} larger while it is in use.";
+            "ドライバーが使用中の {volume} の拡張を拒否した。",
+            "The driver cannot expand {volume} while it is in use.";
         NodeResizePending:
-            "{volume} のディスクは大きいが、ファイルシステムはノードで見せるときに大きくなる。",
-            "The disk of {volume} has grown; its file system grows where it is mounted.";
+            "{volume} のディスクは拡張済み。ファイルシステムはマウント時に拡張される。",
+            "{volume} was expanded; its file system is resized when it is mounted.";
         AttachedElsewhere:
-            "{volume} は {holder} に繋がっていて、同時に繋げるノードは 1 台。",
-            "{volume} is attached to {holder}, and one node may have it.";
+            "{volume} は {holder} にアタッチされており、同時にアタッチできるノードは 1 台。",
+            "{volume} is attached to {holder} and allows only one node at a time.";
         HeldElsewhere:
-            "{volume} のディスクは {holder} にあると、ドライバーが断った。",
-            "The driver refuses: the disk of {volume} is at {holder}.";
-        LimitReached: "{node} にこれ以上ディスクは入らない。", "{node} takes no more disks.";
+            "{volume} は {holder} にアタッチ済みのため、ドライバーが拒否した。",
+            "The driver rejects the call: {volume} is attached to {holder}.";
+        LimitReached: "{node} はボリューム数の上限に達している。", "{node} is at its volume limit.";
         ModesConflict:
-            "{volume} の ReadOnlyMany と ReadWriteOnce は、CSI では両立しない。",
-            "ReadOnlyMany and ReadWriteOnce of {volume} do not go together in CSI.";
+            "{volume} の ReadOnlyMany と ReadWriteOnce は、CSI では併用できない。",
+            "{volume} combines ReadOnlyMany and ReadWriteOnce, which CSI does not support.";
         AttachmentDeleting:
-            "{volume} と {node} の古い VolumeAttachment が、まだ消えていない。",
-            "The old VolumeAttachment of {volume} and {node} is still being deleted.";
-        VolumeMarked: "{volume} は消される途中なので、新しくは繋がない。", "{volume} is being deleted and attached nowhere more.";
-        NodeGone: "{node} という Node はもうない。", "The Node {node} is gone.";
+            "{volume} と {node} の古い VolumeAttachment がまだ削除中。",
+            "The old VolumeAttachment for {volume} on {node} is still being deleted.";
+        VolumeMarked: "{volume} は削除中のため、新たにアタッチできない。", "{volume} is being deleted and can no longer be attached.";
+        NodeGone: "Node {node} はもう存在しない。", "Node {node} no longer exists.";
         CallFailed: "ドライバーへの呼び出しが失敗した。", "A call to the driver failed.";
-        BackOff: "次に試すまで間を置いている。", "The next try is a while off.";
+        BackOff: "再試行までバックオフ中。", "Backing off before the next retry.";
         CallUnderWay:
-            "{volume} と {node} についての呼び出しが終わるのを待っている。",
-            "A call about {volume} and {node} is under way.";
-        StillInUse: "{node} は {volume} をまだ使っていることになっている。", "{node} still uses {volume}, as far as it is known.";
+            "{node} の {volume} に対する呼び出しが実行中。",
+            "A call for {volume} on {node} is in progress.";
+        StillInUse: "{volume} は {node} で使用中と報告されたまま。", "{volume} is still reported as in use on {node}.";
         MachineGone:
-            "{volume} を外す相手の機械がないと、ドライバーが断った。",
-            "The driver finds no machine from which to detach {volume}.";
-        StillWanted: "{node} の {pod} がまだ求めていることになっている。", "{pod} on {node} still counts as wanting it.";
+            "{volume} のデタッチ元のマシンを、ドライバーが見つけられない。",
+            "The driver cannot find the machine to detach {volume} from.";
+        StillWanted: "{node} の {pod} がまだ必要としていると見なされている。", "{pod} on {node} is still considered to need it.";
         NotReportedInUse:
-            "{node} は {volume} を使うと、まだ報告していない。",
-            "{node} has not reported yet that it will use {volume}.";
-        NotAttached: "{volume} が {node} に繋がっていない。", "{volume} is not attached to {node}.";
+            "{node} は {volume} をまだ使用中と報告していない。",
+            "{node} has not yet reported {volume} as in use.";
+        NotAttached: "{volume} は {node} にアタッチされていない。", "{volume} is not attached to {node}.";
         OtherMachine:
-            "{volume} は {node} という名前の前の機械に繋がっている。",
-            "{volume} is attached to an older machine by the name of {node}.";
-        AffinityHere: "{node} からは {volume} に届かない。", "{volume} cannot be reached from {node}.";
+            "{volume} は、同じ {node} という名前だった以前のマシンにアタッチされている。",
+            "{volume} is attached to a previous machine that was also named {node}.";
+        AffinityHere: "{node} からは {volume} にアクセスできない。", "{volume} is not accessible from {node}.";
         SinglePodHere:
-            "{volume} は ReadWriteOncePod で、{node} のほかの Pod が使っている。",
-            "{volume} is ReadWriteOncePod, and another pod of {node} has it.";
+            "{volume} は ReadWriteOncePod で、{node} のほかの Pod が使用中。",
+            "{volume} is ReadWriteOncePod, and another pod on {node} is using it.";
         SecondTarget:
-            "{volume} を {node} の二つ目の Pod に見せることを、ドライバーが断った。",
-            "The driver refuses to show {volume} to a second pod of {node}.";
-        ClaimUnbound: "{pod} の要求が結びついていない。", "A claim of {pod} is not bound.";
-        NodeSilent: "{node} が答えない。", "{node} does not answer.";
-        Starting: "{pod} は起動の途中。", "{pod} is starting.";
+            "{node} の 2 つ目の Pod への {volume} のマウントを、ドライバーが拒否した。",
+            "The driver does not allow a second pod on {node} to mount {volume}.";
+        ClaimUnbound: "{pod} の PVC がバインドされていない。", "{pod} uses a PVC that is not bound.";
+        NodeSilent: "{node} が応答しない。", "{node} is unreachable.";
+        Starting: "{pod} は起動中。", "{pod} is starting.";
         StillAttached: "{volume} の VolumeAttachment が残っている。", "{volume} still has a VolumeAttachment.";
         HasSnapshots:
-            "{volume} のスナップショットがあるので消せないと、ドライバーが断った。",
-            "The driver refuses to delete {volume} while there are snapshots of it.";
+            "{volume} にはスナップショットがあるため、ドライバーが削除を拒否した。",
+            "The driver cannot delete {volume} while it has snapshots.";
         SnapshotInUse:
-            "スナップショット {snapshot} から要求 {claim} を作る途中。",
-            "{claim} is still to be made from the snapshot {snapshot}.";
-        ClaimIsSource: "要求 {claim} は写している途中。", "The claim {claim} is being copied.";
+            "スナップショット {snapshot} から PVC {claim} を復元中。",
+            "{claim} has yet to be restored from snapshot {snapshot}.";
+        ClaimIsSource: "PVC {claim} はクローン元として使用中。", "PVC {claim} is being cloned.";
         NodeMissing:
-            "{volume} を片づけられるノードがもうない。",
-            "The only node that could clean {volume} up is gone.";
-        VolumeBound: "{volume} は要求のもの。", "A claim has {volume}.";
-        NoDeleter: "{volume} のディスクを消せる者がいない。", "Nobody can delete the disk of {volume}.";
-        ClaimInUse: "要求 {claim} は {pod} が使っている。", "The claim {claim} is used by {pod}.";
+            "{volume} をクリーンアップできるノードがもう存在しない。",
+            "The only node that could clean up {volume} no longer exists.";
+        VolumeBound: "{volume} は PVC にバインドされている。", "{volume} is bound to a PVC.";
+        NoDeleter: "{volume} のディスクを削除できるプラグインがない。", "No plugin can delete the storage behind {volume}.";
+        ClaimInUse: "PVC {claim} は {pod} が使用中。", "PVC {claim} is in use by {pod}.";
         UnconfirmedEnd:
             "{pod} は Terminating だが、{node} の kubelet が停止を確認していない。",
             "{pod} is Terminating, and the kubelet on {node} has not confirmed that it stopped.";
         OldPodRemains:
-            "同じ名前の {other} が残っているので、{workload} は次を作らない。",
-            "{workload} makes no pod while {other} is still there under its name.";
+            "同名の {other} が残っているため、{workload} は代わりの Pod を作成しない。",
+            "{workload} cannot create a replacement while {other} still exists.";
         OldClaimRemains:
-            "前の要求 {claim} が消えるまで、{workload} は次を作らない。",
-            "{workload} makes no pod while its old claim {claim} is still there.";
+            "古い PVC {claim} が削除されるまで、{workload} は Pod を作成しない。",
+            "{workload} cannot create the pod while the old PVC {claim} still exists.";
         QuotaExceeded:
             "ResourceQuota {name} が新しい Pod を拒否する（上限の超過、または必須の requests や limits の未指定）。",
             "ResourceQuota {name} rejects the new pod: it exceeds the quota, or omits a required request or limit.";
@@ -214,60 +215,60 @@ texts! {
         RolloutWaits:
             "{workload} は新しい Pod が Ready になるまで {other} を残す。",
             "{workload} keeps {other} until the new pod is Ready.";
-        Tolerated: "{pod} は {node} の taint をまだ許している。", "{pod} still tolerates the taint of {node}.";
-        GracePeriod: "{node} の応答は、まだ遅れているだけ。", "{node} is only late so far.";
+        Tolerated: "{pod} は {node} のテイントをまだ許容している。", "{pod} still tolerates the taint on {node}.";
+        GracePeriod: "{node} はまだ猶予期間内。", "{node} is still within its grace period.";
         EvictionStopped:
-            "黙っているノードが多すぎて、追い出しが止まっている。",
-            "Too many nodes are silent, so nobody is evicted.";
-        Stalled: "必要な操作が失敗し続けている。", "An operation that it needs fails again and again.";
+            "応答しないノードが多すぎるため、退避が停止している。",
+            "Too many nodes are unreachable, so evictions have stopped.";
+        Stalled: "必要な操作が失敗し続けている。", "A required operation keeps failing.";
     }
 }
 
 texts! {
-    /// Why a rule is there, in the order of [`Rule`](tsunagu_model::cluster::Rule).
+    /// The rationale for each rule, in the order of [`Rule`](tsunagu_model::cluster::Rule).
     pub(crate) enum Reason {
         NoWrites:
-            "クラスターに書くことは etcd に書くこと。過半数のない etcd は何も受け付けないので、taint も追い出しも取り外しも起きない。",
-            "To write to the cluster is to write to etcd. Without a quorum etcd takes nothing: no taint, no eviction, no detach.";
-        UnknownNode: "操作する相手のノードが存在しなければならない。", "What is asked for must exist.";
-        UnknownPod: "操作する相手の Pod が存在しなければならない。", "What is asked for must exist.";
-        UnknownClaim: "操作する相手の要求が存在しなければならない。", "What is asked for must exist.";
-        UnknownVolume: "操作する相手の実体が存在しなければならない。", "What is asked for must exist.";
+            "クラスターへの書き込みはすべて etcd に保存される。クォーラムを失った etcd は書き込めないため、テイントも退避もデタッチも行われない。",
+            "Every cluster write goes to etcd. Without quorum, etcd accepts none, so there are no taints, evictions or detaches.";
+        UnknownNode: "対象のノードが存在する必要がある。", "The node must exist.";
+        UnknownPod: "対象の Pod が存在する必要がある。", "The pod must exist.";
+        UnknownClaim: "対象の PVC が存在する必要がある。", "The PVC must exist.";
+        UnknownVolume: "対象の PV が存在する必要がある。", "The PV must exist.";
         UnknownDriver:
-            "このモデルは、ドライバーに何ができるかを知らなければならない。本物のクラスタは受け取り、何も起きない。",
-            "The model has to know what a driver can do; a real cluster takes it, and nothing comes of it.";
-        UnknownWorkload: "操作する相手が存在しなければならない。", "What is asked for must exist.";
-        UnknownSnapshot: "操作する相手のスナップショットが存在しなければならない。", "What is asked for must exist.";
-        UnknownAttachment: "VolumeAttachment も呼び出しも、ないものは消せない。", "What is asked for must exist.";
-        NameTaken: "一つの名前空間に、同じ種類で同じ名前のものは一つ。", "One namespace, one kind, one name: one object.";
+            "このモデルにはドライバーの機能の情報が必要。実際のクラスターは受け付けるが、何も起きない。",
+            "The model needs to know the driver's capabilities. A real cluster accepts the object, and nothing happens.";
+        UnknownWorkload: "対象のワークロードが存在する必要がある。", "The workload must exist.";
+        UnknownSnapshot: "対象のスナップショットが存在する必要がある。", "The snapshot must exist.";
+        UnknownAttachment: "対象の VolumeAttachment または呼び出しが存在する必要がある。", "The VolumeAttachment or call must exist.";
+        NameTaken: "名前は、名前空間と種類ごとに一意。", "Names are unique per kind within a namespace.";
         InvalidModes:
-            "ReadWriteOncePod は単独でだけ使える。モードは一つ以上。",
-            "ReadWriteOncePod stands alone, and a claim has at least one mode.";
-        InvalidSize: "要求の大きさは 0 より大きい。", "A claim asks for more than 0 bytes.";
-        ClaimNotBound: "結びつく前の要求の中身は変えられない。", "What a claim says does not change before it is bound.";
+            "ReadWriteOncePod はほかのモードと併用できない。モードは 1 つ以上必要。",
+            "A PVC needs at least one access mode, and ReadWriteOncePod cannot be combined with others.";
+        InvalidSize: "PVC の要求サイズは 0 より大きくする。", "A PVC must request more than 0 bytes.";
+        ClaimNotBound: "バインド前の PVC の spec は変更できない。", "The spec of a PVC cannot change before it is bound.";
         Shrinks:
-            "実体は小さくできない。失敗した拡大をあきらめるときも、いまある容量よりは大きく求める。",
-            "Volumes do not shrink; giving up a growth that failed still asks for more than there is.";
+            "ボリュームは縮小できない。失敗した拡張を取り消すときも、現在の容量より大きい値を指定する。",
+            "Volumes cannot shrink. Even after a failed expansion, the request must exceed the current capacity.";
         NoExpansion:
-            "許すかどうかは class の allowVolumeExpansion。作られたときでなく、いまの値を見る。",
-            "The class decides by allowVolumeExpansion, as it says now and not as it said when the volume was made.";
+            "拡張の可否は StorageClass の allowVolumeExpansion で決まる。作成時ではなく現在の値が使われる。",
+            "The current allowVolumeExpansion of the StorageClass applies, not its value at provisioning time.";
         TemplateFrozen:
-            "要求は一つずつ大きくする。ひな形を変えるには、Pod を残して StatefulSet を消し、作り直す。",
-            "Grow the claims one by one; for another template the StatefulSet is deleted, its pods left, and made anew.";
-        NotRunning: "書くのは、動いているプロセス。", "Only a process that runs writes.";
-        ReadOnlyHere: "書けないのは readOnly のとき。アクセスモードは書くことを禁じない。", "It is readOnly that forbids to write; an access mode does not.";
+            "PVC は 1 つずつ拡張する。テンプレートを変えるには、Pod を残して StatefulSet を削除し、再作成する。",
+            "Expand each PVC individually. To change the template, delete the StatefulSet, orphaning its pods, and recreate it.";
+        NotRunning: "書き込めるのは実行中のプロセスだけ。", "Only a running process can write.";
+        ReadOnlyHere: "書き込みを禁止するのは readOnly。アクセスモードは禁止しない。", "Writes are prevented by readOnly, not by access modes.";
         DiskTaken:
-            "取り上げられたディスクに fsync は失敗する。しない書き込みは、届かないまま成功したように見える。",
-            "On a disk that was taken fsync fails; whoever does not ask never learns that nothing arrived.";
-        ClaimMissing: "要求がない Pod は置かれない。", "A pod whose claim does not exist is placed nowhere.";
-        ClaimTerminating: "消される途中の要求を、新しい Pod は使えない。", "No new pod may use a claim that is being deleted.";
+            "デタッチされたディスクでは fsync が失敗する。fsync しない書き込みは、失われても成功したように見える。",
+            "On a detached disk, fsync fails. Without fsync, lost writes appear to succeed.";
+        ClaimMissing: "PVC が存在しない Pod はスケジュールされない。", "A pod cannot be scheduled if its PVC does not exist.";
+        ClaimTerminating: "削除中の PVC を、新しい Pod は使えない。", "New pods cannot use a PVC that is being deleted.";
         UnboundImmediate:
-            "Immediate の要求は、Pod を置く前に結びついていなければならない。",
-            "A claim of an Immediate class has to be bound before its pod is placed.";
-        VolumeLost: "実体を失った要求では、Pod は動けない。", "A pod cannot run on a claim that lost its volume.";
-        NodeUnavailable: "taint を許さない Pod は、そのノードに置かれない。", "A pod is not placed on a node whose taint it does not tolerate.";
-        SelectorMismatch: "nodeSelector のラベルは全部そろっていなければならない。", "A node must have every label of the nodeSelector.";
-        PodsApart: "podAntiAffinity は、同じ仲間を一台に集めない。", "Anti-affinity keeps pods of one kind on different nodes.";
+            "Immediate の PVC は、Pod のスケジュール前にバインドされている必要がある。",
+            "With Immediate binding, a PVC must be bound before its pod is scheduled.";
+        VolumeLost: "PV を失った PVC では、Pod は起動できない。", "A pod cannot run with a PVC that has lost its PV.";
+        NodeUnavailable: "テイントを許容しない Pod は、そのノードにスケジュールされない。", "A pod is not scheduled on a node with a taint that it does not tolerate.";
+        SelectorMismatch: "ノードには nodeSelector のラベルがすべて必要。", "A node must have every label in the nodeSelector.";
+        PodsApart: "podAntiAffinity は、対象の Pod を別々のノードに配置する。", "Anti-affinity keeps matching pods on different nodes.";
         PodAffinity:
             "podAffinity は、対象の Pod と同じトポロジードメインを要求する。",
             "Required pod affinity needs a matching pod in the same topology domain.";
@@ -275,158 +276,158 @@ texts! {
             "ドメイン間の Pod 数の差は maxSkew まで。デフォルトでは cordon 中や NotReady のノードも数える。",
             "Pod counts may differ between domains by at most maxSkew. By default, cordoned and NotReady nodes count too.";
         HostPortConflict: "同じ hostPort を使える Pod は、ノードごとに 1 つ。", "Only one pod per node can use a hostPort.";
-        NoRoom: "要求された資源が空いているノードにだけ置かれる。", "A node must have what the pod requests.";
+        NoRoom: "Pod は、要求したリソースに空きがあるノードにだけスケジュールされる。", "A node must have enough free resources for the pod's requests.";
         SinglePodOnly:
-            "ReadWriteOncePod はクラスタ全体で Pod 1 個。消される途中の Pod も数える。",
-            "ReadWriteOncePod is one pod in the whole cluster, one that is Terminating included.";
+            "ReadWriteOncePod を使えるのはクラスター全体で Pod 1 個。Terminating の Pod も数える。",
+            "ReadWriteOncePod allows one pod in the whole cluster, and Terminating pods count.";
         TooManyVolumes:
-            "ノードごとのディスクの数は、ドライバーが告げた数まで。数えるのはスケジューラーだけ。",
-            "The driver says how many disks a node takes, and only the scheduler counts.";
+            "ノードごとのボリューム数の上限はドライバーが報告する。検査するのはスケジューラーだけ。",
+            "The driver reports each node's volume limit, and only the scheduler enforces it.";
         VolumeAffinity:
-            "実体は作られた場所から動かない。Pod がそこへ行くしかない。",
-            "A volume does not leave the place where it was made; the pod has to go there.";
+            "ボリュームは作成された場所から移動できない。Pod をそこに配置するしかない。",
+            "A volume stays where it was provisioned, so the pod must run there.";
         NoVolumeToBind:
-            "結びつけられる実体があるか、その場所に作れるノードにだけ置かれる。",
-            "A node must have a free volume within reach, or one must be makeable there.";
-        VolumeZone: "区画のラベルがある実体は、同じ区画のノードでだけ使える。", "A volume with a zone label is used in that zone only.";
+            "ノードには、バインドできる PV があるか、動的プロビジョニングができる必要がある。",
+            "A node needs access to an available PV, or to one that can be dynamically provisioned.";
+        VolumeZone: "ゾーンのラベルがある PV は、同じゾーンのノードでしか使えない。", "A PV with a zone label can be used only in that zone.";
         EventMissed:
-            "置けなかった Pod は知らせを待つ。取りこぼしても、5 分から 5 分半でもう一度試される。",
-            "A pod that was not placed waits for an event; if that is missed, it is tried again after 5 to 5½ minutes.";
-        VolumesPending: "Pod を置くのは、実体ができてから。", "A pod is assigned when its volumes are made.";
-        UnknownClass: "ない class では誰も作れない。class が書かれれば進む。", "Without its class nobody makes a volume; once the class is there it goes on.";
-        NoClass: "class のない要求には、空きの実体が要る。探し直すのは 15 秒ごと。", "A claim without a class needs a free volume, and is looked at again every 15 s.";
+            "スケジュールできなかった Pod はイベントを待つ。取りこぼしても、5 分から 5 分半後に再試行される。",
+            "An unschedulable pod waits for a cluster event. If the event is missed, the pod is retried after 5 to 5½ minutes.";
+        VolumesPending: "Pod のノードが確定するのは、プロビジョニングの完了後。", "A pod is bound to its node only after its volumes are provisioned.";
+        UnknownClass: "StorageClass がなければプロビジョニングされない。作成すれば再開する。", "Provisioning needs the StorageClass, and resumes once it is created.";
+        NoClass: "StorageClass のない PVC には空きの PV が必要。15 秒ごとに再試行される。", "A PVC without a StorageClass needs an available PV, and is retried every 15 s.";
         NoProvisioner:
-            "no-provisioner の class では、管理者が置いた実体だけを使う。",
-            "With no-provisioner there are only the volumes that an administrator made.";
+            "no-provisioner の StorageClass では、管理者が作成した PV だけを使う。",
+            "With no-provisioner, only PVs created by an administrator can be used.";
         VolumeTaken:
-            "claimRef の uid が決める。同じ名前で作り直した要求は、別の要求。",
-            "The uid in claimRef decides: a claim made again under its name is another.";
-        VolumeDeleting: "消される実体には、もう結びつけない。", "What is being deleted is bound to nothing more.";
+            "claimRef は uid で照合される。同名で再作成した PVC は別の PVC。",
+            "claimRef matches by uid, so a PVC recreated with the same name is a different PVC.";
+        VolumeDeleting: "削除中の PV にはバインドできない。", "A PV that is being deleted cannot be bound.";
         VolumeTooSmall:
-            "実体は要求より大きくてもよいが、小さくてはならない。10G は 10Gi より小さい。",
-            "A volume may be larger than was asked and never smaller; 10G is less than 10Gi.";
+            "PV の容量は要求サイズ以上が必要。10G は 10Gi より小さい。",
+            "A PV must be at least as large as the request; 10G is less than 10Gi.";
         ClassMismatch:
-            "名指しても class は同じでなければならない。class を書かない要求には、既定の class が書き込まれる。",
-            "Naming a volume does not do away with the class, and a claim that writes none is given the default.";
+            "PV を名前で指定しても StorageClass の一致が必要。省略した PVC にはデフォルトの StorageClass が設定される。",
+            "The StorageClass must match even if the PVC names a PV. A PVC that omits it gets the default.";
         AttributesMismatch:
-            "名指しても volumeAttributesClassName は同じでなければならない。",
-            "Naming a volume does not do away with its attributes class.";
+            "PV を名前で指定しても volumeAttributesClassName の一致が必要。",
+            "volumeAttributesClassName must match even if the PVC names a PV.";
         VolumeModeMismatch:
-            "ファイルシステムと生のブロックデバイスは、取り替えがきかない。",
-            "A file system and a raw block device do not stand in for each other.";
+            "ファイルシステムと raw ブロックデバイスに互換性はない。",
+            "A file system and a raw block device are not interchangeable.";
         AccessModesMismatch:
-            "実体には、要求のアクセスモードが全部なければならない。",
-            "A volume must have every access mode of its claim.";
+            "PV には、PVC のアクセスモードがすべて必要。",
+            "A PV must have every access mode that the PVC requests.";
         LabelsMismatch:
-            "selector のラベルは全部そろっていなければならない。",
-            "A volume must have every label that the selector asks for.";
+            "PV には、selector のラベルがすべて必要。",
+            "A PV must have every label in the selector.";
         SelectorUnsupported:
-            "selector は、すでにある実体を選ぶためのもの。",
-            "A selector chooses among the volumes that there are.";
+            "selector は既存の PV を選ぶためのもの。",
+            "A selector only chooses among existing PVs.";
         WaitsForFirstConsumer:
-            "WaitForFirstConsumer では、ノードを書き込むのはスケジューラーだけ。nodeName はそれを飛ばす。",
-            "With WaitForFirstConsumer only the scheduler writes the node, and nodeName bypasses it.";
+            "WaitForFirstConsumer では、ノードを選ぶのはスケジューラーだけ。nodeName はスケジューラーを経由しない。",
+            "With WaitForFirstConsumer, only the scheduler selects the node, and nodeName bypasses it.";
         SourceUnsupported:
-            "スナップショットやクローンから作れるかは、ドライバーの能力による。",
-            "Whether volumes are made from snapshots or claims is a capability of the driver.";
-        SourceMissing: "元になるものは、要求と同じ名前空間で探される。", "A source is looked for in the claim's own namespace.";
+            "スナップショットからの復元やクローンができるかは、ドライバーの機能による。",
+            "Restoring snapshots and cloning PVCs are optional driver capabilities.";
+        SourceMissing: "データソースは PVC と同じ名前空間から検索される。", "The data source is looked up in the PVC's namespace.";
         SourceNotReady:
-            "結びついた要求か、readyToUse のスナップショットからだけ作れる。なるまで試し続ける。",
-            "Only a bound claim or a snapshot that is readyToUse can be copied; until then it is tried again.";
-        OtherDriver: "中身を読めるのは、それを作ったドライバーだけ。class は違ってもよい。", "Only the driver that made it can read it; the class may be another.";
+            "データソースにできるのは、バインド済みの PVC か readyToUse のスナップショットだけ。それまで再試行される。",
+            "The source must be a bound PVC or a readyToUse snapshot. Provisioning is retried until it is.";
+        OtherDriver: "データを読めるのは、作成したドライバーだけ。StorageClass は違ってもよい。", "Only the driver that created the source can read it. The StorageClass may differ.";
         SourceLarger:
-            "スナップショットなら restoreSize、クローンなら元の要求の大きさより小さくできない。",
-            "Not less than restoreSize of a snapshot, or than the request of the claim that is cloned.";
-        SourceMode: "ファイルシステムと生のブロックは、写しても互いに変わらない。", "A copy of a file system is one, and a copy of a block device is one.";
+            "スナップショットなら restoreSize 以上、クローンなら元の PVC の要求サイズ以上が必要。",
+            "The request must be at least the snapshot's restoreSize, or the request of the PVC being cloned.";
+        SourceMode: "コピーしても、ファイルシステムと raw ブロックは相互に変換されない。", "Copying does not convert between a file system and a block device.";
         SourceElsewhere:
-            "写しを作れる場所は元で決まる。スケジューラーはそれを知らずにノードを選ぶ。",
-            "Where a copy can be made is decided by its source, of which the scheduler knows nothing.";
+            "コピーを作成できる場所はデータソースで決まる。スケジューラーはそれを考慮せずにノードを選ぶ。",
+            "The data source determines where a copy can be provisioned, but the scheduler ignores it.";
         NoSnapshotClass:
-            "名指した class があるか、そのドライバーの既定の class がただ一つあること。",
-            "The class that it names, or the one default of the driver.";
-        SnapshotUnsupported: "スナップショットは、どのドライバーにもあるわけではない。", "Not every driver takes snapshots.";
-        SnapshotUnderWay: "取れた時点で中身は決まるが、使えるのは写し終わってから。", "Its contents are settled when it is taken; it can be used when they are copied.";
+            "指定した VolumeSnapshotClass か、そのドライバーのデフォルトがちょうど 1 つ必要。",
+            "A snapshot needs the VolumeSnapshotClass that it names, or exactly one default for the driver.";
+        SnapshotUnsupported: "すべてのドライバーがスナップショットに対応しているわけではない。", "Not every driver supports snapshots.";
+        SnapshotUnderWay: "内容は取得時点で確定するが、使えるのはコピーの完了後。", "A snapshot's contents are fixed when it is taken, but it is usable only once they are copied.";
         ManyNodesUnsupported:
-            "ディスクのファイルシステムは、何台ものノードから書くようにはできていない。",
-            "A file system on a disk is not made for writers on many nodes.";
+            "ディスク上のファイルシステムは、複数ノードからの書き込みを想定していない。",
+            "A disk file system is not designed for writers on multiple nodes.";
         EmptyReadOnly:
-            "読むだけのディスクに意味があるのは、スナップショットやほかの要求から作るとき。",
-            "A disk for readers only makes sense when it is made from a snapshot or another claim.";
+            "読み取り専用のボリュームは、スナップショットやほかの PVC から作成しないと意味がない。",
+            "A read-only volume is useful only if it is created from a snapshot or another PVC.";
         SizeOutOfRange:
-            "大きさには限りがある。小さい要求に書き直せば、そこから進む。",
-            "Drivers have limits; a smaller request goes on from there.";
+            "ドライバーにはサイズの制限がある。要求を小さくすれば再開する。",
+            "Drivers have size limits. Reducing the request lets the operation continue.";
         TopologyNotAllowed:
-            "allowedTopologies のキーは、ドライバーがノードに付けるキーでなければならない。",
-            "The key in allowedTopologies has to be the one that the driver registers.";
+            "allowedTopologies のキーは、ドライバーがノードに登録するキーと一致する必要がある。",
+            "The key in allowedTopologies must be the one that the driver registers.";
         NoResizer:
-            "class が許しても、大きくするのはドライバーの external-resizer。",
-            "Whatever the class allows, it is the driver's external-resizer that does it.";
-        Growing: "ディスクが先、ファイルシステムがあと。", "The disk comes first, the file system then.";
+            "StorageClass が許可していても、拡張にはドライバーの external-resizer が必要。",
+            "Even if the StorageClass allows expansion, it requires the driver's external-resizer.";
+        Growing: "先にディスク、次にファイルシステムが拡張される。", "The disk is expanded first, then the file system.";
         OfflineOnly:
-            "ノードに繋がったままでは大きくできないドライバーがある。Pod を止めれば進む。",
-            "Some drivers let grow only what is at no node; it goes on when the pods are gone.";
+            "アタッチ中は拡張できないドライバーがある。Pod を停止すれば再開する。",
+            "Some drivers expand only detached volumes. Expansion continues once the pods are gone.";
         NodeResizePending:
-            "ファイルシステムは、書ける Pod に見せているノードの kubelet が大きくする。",
-            "The kubelet that mounts it for a pod that may write makes the file system larger.";
+            "ファイルシステムは、書き込み可能でマウントしているノードの kubelet が拡張する。",
+            "The file system is expanded by the kubelet that mounts it read-write.";
         AttachedElsewhere:
-            "繋がっていると確かめられているあいだは、次のノードに繋がない。Multi-Attach のイベントは一度だけ書かれ、1 時間で消える。",
-            "While a volume is known to be at one node, the next one waits. The Multi-Attach event is written once, and is gone after an hour.";
-        HeldElsewhere: "不確かな接続では、断るのはドライバーの役目。", "Where an attachment is uncertain, it is the driver that refuses.";
+            "アタッチ済みと確認されている間は、別のノードにアタッチしない。Multi-Attach イベントは一度だけ記録され、1 時間で消える。",
+            "While a volume is known to be attached to one node, other nodes wait. The Multi-Attach event is recorded once and expires after an hour.";
+        HeldElsewhere: "アタッチの状態が不確かなときは、ドライバーが拒否する。", "When the attachment state is uncertain, it is up to the driver to reject the call.";
         LimitReached:
-            "告げた数より実際に入る数が少ないと、繋ぐ段になって失敗する。",
-            "When a machine takes fewer disks than was told, it shows only when attaching.";
-        ModesConflict: "CSI への翻訳では、この組だけが決まらない。", "This pair has no translation to CSI.";
+            "実際の上限が報告された値より小さいと、アタッチの段階で失敗する。",
+            "If a machine's real limit is lower than reported, the failure appears only on attach.";
+        ModesConflict: "この組み合わせだけは CSI のアクセスモードに変換できない。", "This combination maps to no CSI access mode.";
         AttachmentDeleting:
-            "VolumeAttachment は実体とノード名の組に一つ。前のものが消えてから次ができる。",
-            "One VolumeAttachment for a volume and a node's name: the old one goes first.";
-        VolumeMarked: "消される実体は、見えている Pod には見え続け、次のノードには繋がらない。", "A volume that is being deleted stays with the pods that see it and goes to no other node.";
-        NodeGone: "Node がなければ、ドライバーは繋ぐ相手を知らない。", "Without its Node the driver does not know where to attach.";
-        CallFailed: "失敗した呼び出しのあとは、実際にどうなったか分からない。", "After a failed call nobody knows what it did.";
-        BackOff: "失敗するたびに、次までの間は倍になる。", "The delay doubles with every failure.";
-        CallUnderWay: "一つの実体について、呼び出しは同時に一つ。", "One call about a volume at a time.";
+            "VolumeAttachment はボリュームとノード名の組ごとに 1 つ。古いものの削除後に次が作成される。",
+            "There is one VolumeAttachment per volume and node name, so the old one must be deleted first.";
+        VolumeMarked: "削除中の PV は、マウント済みの Pod では使えるが、別のノードにはアタッチされない。", "A PV that is being deleted stays mounted in existing pods, but is not attached to another node.";
+        NodeGone: "Node がなければ、ドライバーはアタッチ先を特定できない。", "Without the Node object, the driver cannot identify where to attach.";
+        CallFailed: "呼び出しが失敗すると、実際の状態は不明になる。", "After a failed call, the actual state is unknown.";
+        BackOff: "再試行の間隔は、失敗するたびに倍になる。", "The delay doubles with every failure.";
+        CallUnderWay: "呼び出しは、ボリュームごとに同時に 1 つまで。", "Only one call per volume runs at a time.";
         StillInUse:
-            "使われているうちは外さない。待つのをやめるのは、Ready でないノードに 6 分待ったあとか、out-of-service の印が付いたとき。",
-            "A volume in use is not detached, unless its node is not Ready and six minutes are over, or it is out of service.";
+            "使用中のボリュームはデタッチされない。例外は、Ready でないノードで 6 分経過したときと、out-of-service テイントが付いたとき。",
+            "A volume in use is not detached, unless its node is not Ready and six minutes have passed, or the node is tainted out-of-service.";
         MachineGone:
-            "ないものから外すのは成功のはずだが、そう答えないドライバーもある。",
-            "Detaching from what is gone should succeed, but not every driver says so.";
+            "存在しないマシンからのデタッチは成功するはずだが、エラーを返すドライバーもある。",
+            "Detaching from a deleted machine should succeed, but some drivers return an error.";
         StillWanted:
-            "Pod が API にあり、コンテナが動いていると最後に報告されていれば、求めていると数える。6 分も数え始めない。",
-            "A pod that is in the API and was last reported as running counts, and the six minutes do not begin.";
+            "API に存在し、最後の報告でコンテナが実行中の Pod は、ボリュームが必要と見なされる。6 分のタイマーも始まらない。",
+            "A pod that exists in the API and was last reported as running still needs its volume, so the six-minute timer does not start.";
         NotReportedInUse:
-            "kubelet は、使うと報告してからでないと繋がったかを見ない。",
-            "A kubelet reports that it will use a volume before it looks whether it is attached.";
-        NotAttached: "繋がっていないものは見せられない。", "What is not attached cannot be mounted.";
-        OtherMachine: "名前は同じでも、ディスクは前の機械にある。", "The name is the same, but the disk is at the machine that was.";
-        AffinityHere: "スケジューラーを飛ばしても、kubelet がもう一度確かめる。", "Whoever bypasses the scheduler still meets the kubelet's own check.";
-        SinglePodHere: "同じノードの中では、kubelet が Pod を数える。", "Within one node it is the kubelet that counts pods.";
+            "kubelet は、ボリュームを使用中と報告してからアタッチを確認する。",
+            "The kubelet reports a volume as in use before it checks that the volume is attached.";
+        NotAttached: "アタッチされていないボリュームはマウントできない。", "A volume must be attached before it can be mounted.";
+        OtherMachine: "ノード名が同じでも、ディスクは以前のマシンにアタッチされたまま。", "The node name is the same, but the disk is attached to the previous machine.";
+        AffinityHere: "スケジューラーを経由しなくても、kubelet が再度検査する。", "The kubelet checks node affinity too, even if the scheduler is bypassed.";
+        SinglePodHere: "同じノード内では、kubelet が Pod 数を制限する。", "Within a node, the kubelet enforces the single-pod limit.";
         SecondTarget:
-            "CSI の SINGLE_NODE_WRITER は、文字通りには Pod 1 個。Kubernetes の ReadWriteOnce はノード 1 台で、食い違いを許すのはドライバー。",
-            "To the letter SINGLE_NODE_WRITER is one pod, while ReadWriteOnce is one node; most drivers look away.";
-        ClaimUnbound: "結びついていない要求には、見せる実体がない。", "A claim that is not bound has no volume to mount.";
-        NodeSilent: "そのノードのことは、その kubelet にしかできない。", "What a node has to do only its kubelet can.";
-        Starting: "実体を見せてから、コンテナを起こす。", "Volumes are mounted first, then containers start.";
-        StillAttached: "繋がっている実体は消さない。", "A volume that is attached is not deleted.";
-        HasSnapshots: "スナップショットが元のディスクに頼るドライバーがある。", "With some drivers a snapshot lives on the disk of which it was taken.";
-        SnapshotInUse: "作っている途中の元は消えない。", "What is being copied does not go.";
-        ClaimIsSource: "作っている途中の元は消えない。終われば、元が消えても写しは残る。", "What is being copied does not go; once it is, the copy stays without it.";
-        NodeMissing: "ノードの中のディスクは、そのノードでしか片づけられない。", "A disk inside a node is cleaned up there or nowhere.";
-        VolumeBound: "要求と結びついているあいだ、pv-protection が実体を残す。", "While a claim has it, pv-protection keeps the volume.";
+            "CSI の SINGLE_NODE_WRITER は厳密には Pod 1 個、Kubernetes の ReadWriteOnce はノード 1 台を意味する。この違いを許容するかはドライバー次第。",
+            "Strictly, SINGLE_NODE_WRITER means one pod, while ReadWriteOnce means one node. Most drivers do not enforce it.";
+        ClaimUnbound: "バインドされていない PVC には、マウントする PV がない。", "An unbound PVC has no volume to mount.";
+        NodeSilent: "ノード上の処理を実行できるのは、そのノードの kubelet だけ。", "Only a node's own kubelet can perform operations on that node.";
+        Starting: "ボリュームをマウントしてから、コンテナを起動する。", "Volumes are mounted first, then containers start.";
+        StillAttached: "アタッチ中のボリュームは削除されない。", "An attached volume is not deleted.";
+        HasSnapshots: "スナップショットが元のディスクに依存するドライバーがある。", "With some drivers, a snapshot depends on its source volume.";
+        SnapshotInUse: "復元元のスナップショットは、完了まで削除されない。", "A snapshot is not deleted while it is being restored.";
+        ClaimIsSource: "クローン元は完了まで削除されない。完了後は、元を削除してもクローンは残る。", "A PVC is not deleted while it is being cloned. Afterwards, the clone is independent of it.";
+        NodeMissing: "ローカルボリュームは、そのノードでしかクリーンアップできない。", "A local volume can be cleaned up only on its own node.";
+        VolumeBound: "PVC にバインドされている間は、pv-protection が PV の削除を防ぐ。", "pv-protection blocks deletion while the PV is bound to a PVC.";
         NoDeleter:
-            "Delete と書いてあっても、消す者のいない実体は Failed になって残る。",
-            "Delete or not: where nobody deletes disks, the volume is Failed and stays.";
+            "Delete を指定していても、削除できるプラグインがなければ PV は Failed のまま残る。",
+            "Even with the Delete policy, a PV that no plugin can delete remains as Failed.";
         ClaimInUse:
-            "置かれた Pod があるあいだ、終わった Pod でも、pvc-protection が要求を残す。",
-            "While a pod with a node is there, be it finished, pvc-protection keeps the claim.";
+            "スケジュール済みの Pod がある間は、Completed でも pvc-protection が PVC の削除を防ぐ。",
+            "pvc-protection blocks deletion while a scheduled pod uses the PVC, even if the pod is Completed.";
         UnconfirmedEnd:
-            "消された Pod が終わったと言えるのは、その kubelet、強制削除、Node の削除、out-of-service だけ。",
-            "Only its kubelet, a forced deletion, the end of the Node or the out-of-service taint ends such a pod.";
+            "Terminating の Pod の削除が完了するのは、kubelet の確認、強制削除、Node の削除、out-of-service テイントのいずれかによる。",
+            "A Terminating pod is removed only by its kubelet, force deletion, deletion of the Node, or the out-of-service taint.";
         OldPodRemains:
-            "StatefulSet では名前が身元。同じ名前の Pod は二つ作らない。",
-            "In a StatefulSet a name is an identity: there are never two pods of it.";
+            "StatefulSet の Pod は一意の識別子を持つ。同名の Pod は同時に 2 つ作成されない。",
+            "StatefulSet pods have a unique identity: two pods with the same name never coexist.";
         OldClaimRemains:
-            "whenScaled が Delete なら、要求は Pod のあとに消える。増やすときは、それを待って空の実体から始める。",
-            "With whenScaled: Delete a claim goes after its pod; scaling up waits for that and begins with an empty volume.";
+            "whenScaled が Delete なら、PVC は Pod の後に削除される。スケールアップはその完了を待ち、空のボリュームで始まる。",
+            "With whenScaled: Delete, the PVC is deleted after its pod. Scaling up waits for that and starts with an empty volume.";
         QuotaExceeded:
             "ResourceQuota は作成時にだけ検査される。実行中の Pod でも、再作成は拒否されることがある。",
             "Quotas are checked only on creation, so the replacement of a running pod can be rejected.";
@@ -434,15 +435,15 @@ texts! {
             "StatefulSet コントローラーは PVC を監視しないため、PVC が削除されても同期しない。",
             "The StatefulSet controller does not watch PVCs, so deleting one does not trigger a sync.";
         RolloutWaits:
-            "RollingUpdate は新しい Pod を待ってから古い Pod を消す。一つの実体を取り合うと、どちらも進まない。古い Pod を消しても、古い版が実体を取り返すことがある。",
-            "A RollingUpdate waits for the new pod before it ends the old one; over one volume neither gets on. If the old pod is deleted, its version may take the volume back.";
-        Tolerated: "何も書かない Pod は 300 秒許す。", "A pod that says nothing tolerates it for 300 s.";
-        GracePeriod: "40 秒から 60 秒の沈黙で、ノードは失われたことになる。", "After 40 to 60 s of silence a node counts as lost.";
+            "RollingUpdate は新しい Pod を待ってから古い Pod を削除する。1 つのボリュームを取り合うとデッドロックになる。古い Pod を削除しても、旧リビジョンがボリュームを再取得することがある。",
+            "A RollingUpdate waits for the new pod before deleting the old one, so they deadlock over a single volume. If the old pod is deleted, the old revision may take the volume again.";
+        Tolerated: "tolerationSeconds のデフォルトは 300 秒。", "The default tolerationSeconds is 300.";
+        GracePeriod: "ハートビートが 40〜60 秒途絶えると、ノードは到達不能と見なされる。", "A node is marked unreachable after 40 to 60 s without a heartbeat.";
         EvictionStopped:
-            "全部が黙ったなら、故障しているのはこちらのネットワークかもしれない。",
-            "When everything is silent, it may be the network here that is broken.";
+            "全ノードが応答しないなら、コントロールプレーン側のネットワーク障害かもしれない。",
+            "If every node is unreachable, the fault may be in the control plane's own network.";
         Stalled:
-            "失敗した操作は、原因が直るまで、間隔を延ばしながら繰り返される。",
-            "What fails is tried again, after ever longer delays, until its cause is repaired.";
+            "失敗した操作は、原因が解消されるまでバックオフしながら再試行される。",
+            "A failed operation is retried with increasing backoff until its cause is fixed.";
     }
 }

@@ -1,4 +1,4 @@
-//! The article's four questions, answered for a placement; and a runbook.
+//! Answers to the article's four questions for a given placement, and a runbook.
 
 use super::sentences::Answer;
 use super::{Named, advice, single_points};
@@ -6,16 +6,19 @@ use crate::Lang;
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{CACHED_READS, Command, DomainId, Domains, Kind, Members, World};
 
-/// The four questions of the article, in its order: how many voters lose power at once; which site
-/// may be lost; where the leader is when a tunnel is cut; what the sites that are left can do.
-/// Answered from how the world stands.
+/// Answers the article's four questions for the current state, in the article's order:
+///
+/// - How many voting members lose power at once?
+/// - Which site can be lost?
+/// - Where is the leader when a tunnel goes down?
+/// - What can the surviving sites do?
 #[must_use]
 pub fn answers(world: &World, lang: Lang) -> [Vec<String>; 4] {
     [power(world, lang), sites(world, lang), lines(world, lang), survivors(world, lang)]
 }
 
-/// A text to keep for the night when it happens: the placement's weak points, the four answers,
-/// and what to do. A line each.
+/// Returns a runbook with one item per line: the placement's single points of failure, the four
+/// answers, and the recovery steps.
 #[must_use]
 pub fn runbook(world: &World, lang: Lang) -> String {
     let mut text = String::from(Answer::Heading.text(lang));
@@ -51,10 +54,10 @@ fn live(world: &World, kind: Kind) -> Domains {
     world.placement().of_kind(kind).without(world.failed())
 }
 
-/// The world when this is lost as well.
+/// Returns the state after `domain` also fails.
 fn after(world: &World, domain: DomainId) -> World {
     let mut world = world.clone();
-    // A domain of the placement is never refused.
+    // Failing a domain of the placement is never rejected.
     let _ = world.apply(&Command::Fail(Domains::one(domain)));
     world
 }

@@ -1,181 +1,181 @@
-//! The sentences, Japanese and English side by side.
+//! The message tables for the quorum lesson, in Japanese and English.
 
 use crate::texts::texts;
 
 texts! {
-    /// What happened.
+    /// The message for each event.
     pub(crate) enum Happened {
-        Failed: "{domain} が失われた。", "{domain} is lost.";
-        AlreadyFailed: "{domain} はすでに失われている。", "{domain} was lost already.";
-        Repaired: "{domain} が戻った。", "{domain} is back.";
-        NotFailed: "{domain} は失われていない。", "{domain} was not lost.";
-        Down: "{member} が止まった。", "{member} is down.";
-        Up: "{member} が戻った。", "{member} is up again.";
+        Failed: "{domain} で障害が発生した。", "{domain} failed.";
+        AlreadyFailed: "{domain} はすでに障害中。", "{domain} had already failed.";
+        Repaired: "{domain} が復旧した。", "{domain} recovered.";
+        NotFailed: "{domain} に障害は起きていない。", "{domain} had not failed.";
+        Down: "{member} が停止した。", "{member} is down.";
+        Up: "{member} が復帰した。", "{member} is up again.";
         DiskLost:
-            "{member} のデータが失われた。元の身元では戻れない。",
-            "The data of {member} is gone. It cannot come back under its old identity.";
-        LeaderDied: "リーダー {member} が止まった。", "The leader {member} is down.";
+            "{member} のデータが失われた。同じメンバー ID では復帰できない。",
+            "{member} lost its data and cannot rejoin with its old member ID.";
+        LeaderDied: "リーダー {member} が停止した。", "The leader, {member}, is down.";
         LeaderCutOff:
-            "リーダー {member} は過半数に届かなくなり、{since}〜{until} 秒で退く。",
-            "The leader {member} reaches no quorum and steps down within {since} to {until} s.";
+            "リーダー {member} は過半数と通信できず、{since}〜{until} 秒で降格する。",
+            "The leader, {member}, lost quorum and steps down in {since} to {until} s.";
         Appended:
-            "退くまでのあいだに書かれ、確定しない項目が {members} に残る。",
-            "Entries that nobody will confirm stay on {members}, written before it stepped down.";
+            "降格前に追加された未コミットのエントリが {members} に残る。",
+            "Uncommitted entries from before it stepped down remain on {members}.";
         ElectedFree:
-            "{member} が選ばれた。書けない時間は {earliest}〜{latest} 秒、ふつう {usual} 秒。",
-            "{member} is elected. Nobody can write for {earliest} to {latest} s, usually {usual}.";
+            "{member} が選出された。書き込み停止は {earliest}〜{latest} 秒、通常 {usual} 秒。",
+            "{member} was elected. Writes pause for {earliest} to {latest} s, typically {usual} s.";
         ElectedBlocked:
-            "{member} が選ばれた。どの過半数にも古いリーダーの声が届いていたので、それが退くまで待った。書けない時間は {earliest}〜{latest} 秒、ふつう {usual} 秒。",
-            "{member} is elected. Every quorum still heard the old leader, so all waited for it to step down: nobody can write for {earliest} to {latest} s, usually {usual}.";
+            "{member} が選出された。どの過半数にも旧リーダーのハートビートが届いていたため、降格を待った。書き込み停止は {earliest}〜{latest} 秒、通常 {usual} 秒。",
+            "{member} was elected. Every majority still got heartbeats, so the old leader had to step down first. Writes pause for {earliest} to {latest} s, typically {usual} s.";
         ElectedAgain:
-            "過半数が揃い、{member} が選ばれた。",
-            "A quorum is together again, and {member} is elected.";
+            "クォーラムが回復し、{member} が選出された。",
+            "Quorum is restored, and {member} was elected.";
         NoQuorum:
-            "過半数が揃わない。動いている投票者は {count} 台、互いに届くのに必要なのは {other} 台。書き込みは止まる。",
-            "There is no quorum. Voters that run: {count}; that must reach each other: {other}. Writes stop.";
+            "クォーラムを失い、書き込みが止まる。稼働中は {count} 台、相互に通信できる必要があるのは {other} 台。",
+            "Quorum is lost and writes stop: {count} running, {other} must reach each other.";
         LogsBlock:
-            "{members} は過半数に届くが、ログが古いので選ばれない。新しいログを持つものが戻るまで書けない。",
-            "{members} can reach a quorum, but not be elected: others have newer logs. Nobody can write until one of those is reached again.";
+            "{members} は過半数と通信できるが、ログが古く選出されない。新しいログを持つメンバーが戻るまで書き込めない。",
+            "{members} can reach a quorum but cannot be elected with an outdated log. Writes stop until a member with a newer log is reachable.";
         Disturbed:
-            "切り離されているあいだ立候補を続けた {member} が高い任期で戻り、リーダーは退いた。pre-vote があれば起きない。",
-            "{member}, which had campaigned in vain, came back with a higher term, and the leader stepped down. Pre-vote prevents this.";
-        CaughtUp: "{member} がリーダーのログに追いついた。", "{member} has the leader's log.";
+            "分断中に立候補を繰り返した {member} が大きい term で復帰し、リーダーが降格した。pre-vote があれば防げる。",
+            "{member} kept campaigning while partitioned and rejoined with a higher term, so the leader stepped down. Pre-vote prevents this.";
+        CaughtUp: "{member} がリーダーのログに追いついた。", "{member} caught up with the leader.";
         Dropped:
-            "{member} は確定していない項目を {count} 個捨て、リーダーのログに従った。",
-            "{member} has the leader's log. For it, it dropped {count} of its own that nobody had confirmed.";
-        Committed: "書き込みが確定した。持っているのは {members}。", "The write is committed: it is on {members}.";
+            "{member} は未コミットのエントリを {count} 件破棄し、リーダーに追いついた。",
+            "{member} caught up with the leader. Uncommitted entries discarded: {count}.";
+        Committed: "書き込みがコミットされた。保持しているのは {members}。", "The write is committed on {members}.";
         HandedOut:
-            "書き込みは確定していない。持っているのは {members} だけで、過半数に足りない。",
-            "The write is not committed: it is only on {members}, fewer than a quorum.";
+            "書き込みは未コミット。保持しているのは {members} だけで、過半数に足りない。",
+            "The write is not committed: it reached only {members}, short of a quorum.";
         Added:
-            "投票者 {member} を加えた。起動していなくても、もう数に入る。",
-            "{member} is a voter. It counts from now on, started or not.";
-        AddedLearner: "学習者 {member} を加えた。票はない。", "{member} is a learner, without a vote.";
-        Started: "{member} が起動した。", "{member} has started.";
-        AlreadyStarted: "{member} はもう起動している。", "{member} was started already.";
-        Promoted: "{member} が投票者になった。", "{member} has a vote now.";
-        Removed: "{member} をメンバーから外した。", "{member} is no member any more.";
-        Moved: "リーダーを {member} に移した。", "{member} leads now.";
-        AlreadyLeads: "{member} はもうリーダー。", "{member} leads already.";
+            "投票メンバー {member} を追加した。起動前からクォーラムの計算に入る。",
+            "{member} was added as a voting member. It counts even before it starts.";
+        AddedLearner: "ラーナー {member} を追加した。投票権はない。", "{member} was added as a non-voting learner.";
+        Started: "{member} が起動した。", "{member} started.";
+        AlreadyStarted: "{member} はすでに起動している。", "{member} had already started.";
+        Promoted: "{member} が投票メンバーに昇格した。", "{member} was promoted to a voting member.";
+        Removed: "{member} をクラスターから削除した。", "{member} was removed from the cluster.";
+        Moved: "リーダーを {member} に移した。", "{member} is now the leader.";
+        AlreadyLeads: "{member} はすでにリーダー。", "{member} is already the leader.";
         SnapshotTaken:
-            "{member} からスナップショットを取った。確定した書き込み {count} 個分。",
-            "A snapshot of {member} was taken. Committed writes in it: {count}.";
+            "{member} のスナップショットを取得した。コミット済みの書き込みは {count} 件。",
+            "Saved a snapshot of {member}. Committed writes included: {count}.";
         Forced:
-            "{member} のデータから、メンバー 1 台のクラスタを無理に作った。確定していた書き込みのうち失われたもの：{count} 個。",
-            "{member} was forced to be a cluster of its own. Committed writes that are lost: {count}.";
+            "{member} のデータから 1 台構成のクラスターを強制的に作成した。失われたコミット済みの書き込み：{count} 件。",
+            "{member} was forced into a new single-member cluster. Committed writes lost: {count}.";
         Restored:
-            "スナップショットから {members} に新しいクラスタを作った。確定していた書き込みのうち失われたもの：{count} 個。",
-            "A new cluster of {members} was made from the snapshot. Committed writes that are lost: {count}.";
+            "スナップショットから {members} に新しいクラスターを復元した。失われたコミット済みの書き込み：{count} 件。",
+            "The snapshot was restored to a new cluster on {members}. Committed writes lost: {count}.";
         TwoHistories:
-            "置き去りにした側でも {members} が過半数を作れる。同じ名前のクラスタが二つ、別々の歴史を書く。",
-            "{members} of the cluster that was left behind can serve as well: two clusters write two histories.";
+            "元のクラスターでも {members} がクォーラムを作れる。2 つのクラスターが別々に書き込むスプリットブレインになる。",
+            "Split brain: {members} can still serve the old cluster, so two clusters accept writes.";
     }
 }
 
 texts! {
-    /// Why nothing did.
+    /// The message for each rejection.
     pub(crate) enum Refused {
-        UnknownDomain: "障害ドメイン {other} はない。", "There is no domain {other}.";
-        NoSuchDomain: "そのような障害ドメインはない。", "There is no such domain.";
-        UnknownMember: "メンバー {other} はいない。", "There is no member {other}.";
-        NoSuchMember: "そのようなメンバーはいない。", "There is no such member.";
-        MemberExists: "{member} という名のメンバーはもういる。", "There is a member {member} already.";
-        TooManyMembers: "ここで数えられるメンバーは 64 台まで。", "No more than 64 members can be counted here.";
-        MemberDown: "{member} は応えない。動いていない。", "{member} does not answer: it is not running.";
+        UnknownDomain: "障害ドメイン {other} は存在しない。", "Failure domain {other} does not exist.";
+        NoSuchDomain: "その障害ドメインは存在しない。", "The failure domain does not exist.";
+        UnknownMember: "メンバー {other} は存在しない。", "Member {other} does not exist.";
+        NoSuchMember: "そのメンバーは存在しない。", "The member does not exist.";
+        MemberExists: "メンバー {member} はすでに存在する。", "Member {member} already exists.";
+        TooManyMembers: "このモデルで扱えるメンバーは 64 台まで。", "The model supports at most 64 members.";
+        MemberDown: "{member} は停止しており、応答しない。", "{member} is down and does not respond.";
         LearnerOnlyReads:
-            "{member} は学習者なので、手元の読み取りしか受け付けない。",
-            "{member} is a learner, and serves only reads from its own disk.";
+            "{member} はラーナーなので、ローカルの読み取りしか処理しない。",
+            "{member} is a learner and serves only local reads.";
         NoLeader:
-            "リーダーがいない。投票者 {other} 台のうち、動いているのは {count} 台。",
-            "There is no leader. Voters: {other}; that run: {count}.";
+            "リーダーがいない。投票メンバー {other} 台のうち、稼働中は {count} 台。",
+            "There is no leader. Voting members running: {count} of {other}.";
         LeaderNotReached:
-            "{member} からリーダー {leader} に届かない。Raft は中継しない。",
-            "{member} does not reach the leader {leader}, and nobody relays in Raft.";
-        NotALearner: "{member} は学習者ではない。", "{member} is not a learner.";
-        NotAVoter: "{member} に票はない。", "{member} has no vote.";
-        TooManyLearners: "学習者はもう {member} がいる。", "There is a learner already: {member}.";
+            "{member} はリーダー {leader} と通信できない。Raft はメッセージを中継しない。",
+            "{member} cannot reach the leader, {leader}, and Raft does not relay messages.";
+        NotALearner: "{member} はラーナーではない。", "{member} is not a learner.";
+        NotAVoter: "{member} は投票メンバーではない。", "{member} is not a voting member.";
+        TooManyLearners: "すでにラーナー {member} がいる。", "The cluster already has a learner: {member}.";
         LearnerNotReady:
             "{member} はまだリーダーのログに追いついていない。",
-            "{member} does not have the leader's log yet.";
+            "{member} has not caught up with the leader yet.";
         NotEnoughStarted:
-            "その変更のあと、起動したことのある投票者は {count} 台になり、過半数の {other} 台に足りない。",
-            "After that change too few voters would be started: {count} of the {other} that a quorum needs.";
+            "変更後は起動済みの投票メンバーが {count} 台になり、クォーラムの {other} 台に足りない。",
+            "The change would leave too few started voting members: {count}, with a quorum of {other}.";
         UnhealthyCluster:
-            "{members} が応えないので、いまメンバーを変えると過半数を失いかねない。",
-            "{members} cannot be reached, so a change of members now might cost the quorum.";
+            "{members} が応答しないため、いまメンバーを変更するとクォーラムを失うおそれがある。",
+            "{members} cannot be reached, so a membership change could break quorum.";
         NoSnapshot: "スナップショットがない。", "There is no snapshot.";
     }
 }
 
 texts! {
-    /// Why a rule is there.
+    /// The rationale for each rule.
     pub(crate) enum Reason {
-        UnknownDomain: "失うことができるのは、配置に書いたものだけ。", "Only what the placement names can be lost.";
+        UnknownDomain: "障害を起こせるのは、配置に定義されたドメインだけ。", "Only a domain defined in the placement can fail.";
         UnknownMember:
-            "外したメンバーは戻らない。同じ名前で加えても、別のメンバーになる。",
-            "A member that was removed does not come back; one of the same name is another member.";
-        MemberExists: "名前で取り違えないように、同じ名前は一度に一つ。", "One name, one member, so that nobody takes one for the other.";
-        TooManyMembers: "実物でも 7 台まで。増やすほど書き込みは遅くなる。", "Real clusters keep to at most 7: each more makes writes slower.";
-        MemberDown: "動いていないメンバーは何にも応えない。", "A member that does not run answers nothing.";
+            "削除したメンバーは復帰しない。同じ名前で追加しても別のメンバーになる。",
+            "A removed member cannot rejoin. Reusing its name creates a different member.";
+        MemberExists: "取り違えを防ぐため、メンバー名は一意にする。", "Member names are unique to avoid ambiguity.";
+        TooManyMembers: "実際のクラスターは 7 台までにする。増やすほど書き込みが遅くなる。", "Real clusters use at most 7 members, because each one slows writes.";
+        MemberDown: "停止中のメンバーはリクエストに応答しない。", "A stopped member cannot serve any request.";
         LearnerOnlyReads:
-            "学習者はログを受け取るだけで、過半数にも書き込みにも加わらない。",
-            "A learner only takes the log; it is in no quorum and takes no writes.";
+            "ラーナーはログを複製するだけで、クォーラムに数えられず、書き込みも受け付けない。",
+            "A learner only replicates the log. It does not count toward quorum or accept writes.";
         NoLeader:
-            "書き込みもメンバーの変更も、過半数に支えられたリーダーだけができる。数えるのは登録された投票者で、止まっても分母は減らない。",
-            "Only a leader with a quorum can write or change members. All voters count, living or not: the quorum does not shrink.";
+            "書き込みとメンバー変更には、クォーラムを持つリーダーが必要。クォーラムは登録済みの投票メンバー数で決まり、停止しても減らない。",
+            "Writes and membership changes need a leader with quorum. Stopped voting members still count, so the quorum size does not shrink.";
         LeaderNotReached:
-            "書き込みは、リーダーへ直接つながるメンバーだけが受け付ける。",
-            "A member takes writes only while it reaches the leader directly.";
-        NotALearner: "票を与える相手は学習者だけ。", "Only a learner can be given a vote.";
-        NotAVoter: "率いるのも、ひとりで生き残るのも、票のあるメンバーだけ。", "Only a member with a vote can lead, or survive alone.";
+            "書き込みを受け付けるのは、リーダーと直接通信できるメンバーだけ。",
+            "A member accepts writes only while it can reach the leader directly.";
+        NotALearner: "昇格できるのはラーナーだけ。", "Only a learner can be promoted.";
+        NotAVoter: "リーダーや単独のクラスターになれるのは、投票メンバーだけ。", "Only a voting member can become the leader or form a new cluster.";
         TooManyLearners:
-            "学習者を増やしすぎると、リーダーの負担が増える。既定は 1 台。",
-            "Learners are work for the leader; one is the default limit.";
+            "ラーナーはリーダーの負荷を増やす。デフォルトの上限は 1 台。",
+            "Learners add load to the leader, so the default limit is one.";
         LearnerNotReady:
-            "追いつく前に票を与えると、過半数が遅れたメンバーを待つことになる。",
-            "With a vote before it has the log, a quorum would wait for one that is behind.";
+            "追いつく前に昇格させると、コミットが遅れたメンバーを待つことになる。",
+            "Promoting a learner before it catches up would make commits wait for it.";
         NotEnoughStarted:
-            "起動していないメンバーも数に入る。足りないまま変えると、取り消す手段もなくなる。",
-            "Members count before they start. If too few are started the change cannot even be taken back.";
+            "未起動のメンバーもクォーラムの計算に入る。起動済みが足りないと、変更の取り消しもできなくなる。",
+            "Members count before they start. If too few have started, the change cannot even be reverted.";
         UnhealthyCluster:
-            "応えないものがいるときは、先にそれを外してから加える。順を逆にすると過半数が遠のく。",
-            "When one does not answer, remove it first and add then. The other way round the quorum moves away.";
-        NoSnapshot: "戻せるのは、取っておいたものだけ。", "Only what was saved can be restored.";
+            "応答しないメンバーは、先に削除してから追加する。逆の順序ではクォーラムに必要な台数が増える。",
+            "Remove an unresponsive member before adding a new one. Adding first increases the quorum size.";
+        NoSnapshot: "復元には、保存済みのスナップショットが必要。", "A restore needs a saved snapshot.";
     }
 }
 
 texts! {
-    /// How things stand.
+    /// Status messages for the cluster, and separators.
     pub(crate) enum Stands {
-        Whole: "etcd は、{all} 票のうち {needed} 票がそろえば書ける。", "etcd can write while {needed} of {all} votes are there.";
+        Whole: "etcd は {all} 台中 {needed} 台がそろえば書き込める。", "etcd needs {needed} of {all} members to accept writes.";
         GoesOn:
-            "まだ書ける。残り {count} 票、必要 {needed} 票。",
-            "Writes go on: {count} of {all} votes left, {needed} needed.";
+            "書き込める。残り {count} 台、必要 {needed} 台。",
+            "Writes continue: {count} of {all} left, {needed} needed.";
         Stops:
-            "もう書けない。残り {count} 票、必要 {needed} 票。",
-            "Writes stop: {count} of {all} votes left, {needed} needed.";
-        NoVote: "もう書けない。1 票も残っていない。", "Writes stop: not one vote is left.";
-        OnlyAt: "書けるのは {members} だけ。", "Only {members} can write.";
+            "書き込めない。残り {count} 台、必要 {needed} 台。",
+            "Writes stop: {count} of {all} left, {needed} needed.";
+        NoVote: "書き込めない。全メンバーが停止。", "Writes stop: all members are down.";
+        OnlyAt: "書き込めるのは {members} だけ。", "Only {members} can write.";
         Apart:
-            "もう書けない。{count} 票が動いているのに、届き合う票が足りない。",
-            "Writes stop: {count} votes run, but too few reach each other.";
+            "書き込めない。{count} 台が稼働中だが、相互に通信できる数が不足。",
+            "Writes stop: {count} running, but too few reach each other.";
         Blocked:
-            "もう書けない。過半数に届くものはいるが、ログが古い。",
-            "Writes stop: whoever reaches a quorum has an older log.";
+            "書き込めない。過半数と通信できるメンバーのログが古い。",
+            "Writes stop: members that reach a quorum have stale logs.";
         TwoHistories:
-            "クラスタが二つに分かれて、別々に書いている。",
-            "Two clusters are writing, each a history of its own.";
-        Margin: "あと {count} 票なら失える。", "You can still lose {count}.";
-        NoMargin: "あと 1 票でも失うと止まる。", "Lose one more, and they stop.";
-        OldReads: "{members} から読めるのは、古いかもしれない値だけ。", "{members} can still answer reads, but maybe with old data.";
-        WentWith: "すべての票が {domains} と一緒に消えた。", "All of them went with {domains}.";
-        Together: "数えるのは、動いている票ではなく、届き合う票。", "Votes count only where they reach each other.";
-        WeakPoint: "{domains} だけで止まる", "stops without {domains}";
-        WeakPoints: "{count} つ失うと止まる", "stops after {count} losses";
-        Needed: "必要 {needed} 票", "{needed} needed";
+            "スプリットブレイン。両側が別々に書き込む。",
+            "Split brain: two clusters are accepting writes.";
+        Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
+        NoMargin: "あと 1 台でも失うと止まる。", "Lose one more, and writes stop.";
+        OldReads: "{members} からは読めるが、値が古い可能性がある。", "{members} can still serve reads, but they may be stale.";
+        WentWith: "全メンバーが {domains} に依存していた。", "All of them depended on {domains}.";
+        Together: "稼働台数ではなく、相互に通信できる台数で決まる。", "Only members that reach each other count.";
+        WeakPoint: "{domains} の障害で停止", "stops without {domains}";
+        WeakPoints: "{count} か所の障害で停止", "stops after {count} failures";
+        Needed: "必要 {needed} 台", "{needed} needed";
         Began:
             "etcd のメンバー {members} に 1 票ずつ。リーダーは {leader}。",
-            "etcd’s members {members} have a vote each; {leader} leads.";
+            "etcd members {members} each have a vote; {leader} is leader.";
         Single: "単一障害点：{domains}。", "Single points of failure: {domains}.";
         Space: "", " ";
         Comma: "、", ", ";
@@ -186,20 +186,20 @@ texts! {
 }
 
 texts! {
-    /// What placing the votes otherwise changed, with the same things lost.
+    /// Messages that compare two placements under the same failures.
     pub(crate) enum Changed {
-        GoesOn: "{other}では、同じものを失って止まった。", "With {other} the same loss stopped them.";
-        Stops: "{other}なら、同じものを失っても書けた。", "With {other} they went on after the same loss.";
+        GoesOn: "{other}では、同じ障害で止まった。", "With {other}, this failure stopped writes.";
+        Stops: "{other}なら、同じ障害でも書き込めた。", "With {other}, writes survived the same failure.";
         MoreNeeded:
-            "票を足すと、必要な票も {all} から {needed} に増える。",
-            "One vote more, and {needed} are needed instead of {all}.";
+            "1 台足すと、クォーラムも {all} から {needed} に増える。",
+            "One more member raises the quorum from {all} to {needed}.";
     }
 }
 
 texts! {
-    /// Who moves, what a domain is, what a picture shows, what work goes on.
+    /// Names of actors, kinds of failure domain, example placements and Kubernetes activities.
     pub(crate) enum Name {
-        Fate: "障害", "Fate";
+        Fate: "障害", "Failure";
         Client: "クライアント", "Client";
         Operator: "運用者", "Operator";
         Site: "拠点", "site";
@@ -215,133 +215,133 @@ texts! {
         OneHypervisor: "1 ホスト", "one host";
         ThreeSites: "3 拠点", "three sites";
         HubAndSpoke: "3 拠点、site-a 経由", "three sites via site-a";
-        FourVoters: "3 拠点に 4 票", "four votes";
-        RunningPods: "動いている Pod はそのまま動く", "pods that run go on running";
-        ContainerRestarts: "落ちたコンテナはそのノードで再起動する", "a container that crashed is started again on its node";
-        ServicesAsTheyStood: "Service の宛先と DNS は最後の状態のまま答える", "Services and DNS answer as they last stood";
-        NewPods: "新しい Pod、スケール、ロールアウト", "new pods, scaling, rollouts";
-        EndpointUpdates: "Pod の増減や故障に宛先が追いつく", "Services follow pods that come, go or fail";
-        NodeFailures: "落ちたノードに気づいて Pod を作り直す", "dead nodes are noticed and their pods replaced";
-        Volumes: "ボリュームを作る、繋ぐ、外す", "volumes are provisioned, attached, detached";
-        Credentials: "証明書とトークンを更新する", "certificates and tokens are renewed";
+        FourVoters: "3 拠点に 4 台", "four members";
+        RunningPods: "実行中の Pod は動き続ける", "existing pods keep running";
+        ContainerRestarts: "クラッシュしたコンテナは同じノードで再起動する", "crashed containers restart on the same node";
+        ServicesAsTheyStood: "Service と DNS は最後の状態のまま応答する", "Services and DNS keep serving their last known state";
+        NewPods: "Pod の作成、スケール、ロールアウト", "new pods, scaling, rollouts";
+        EndpointUpdates: "Pod の増減や障害に応じたエンドポイントの更新", "endpoints are updated as pods start, stop or fail";
+        NodeFailures: "ノード障害の検知と Pod の再作成", "node failures are detected and pods are replaced";
+        Volumes: "ボリュームのプロビジョニング、アタッチ、デタッチ", "volumes are provisioned, attached and detached";
+        Credentials: "証明書とトークンの更新", "certificates and tokens are renewed";
     }
 }
 
 texts! {
-    /// What would have to change.
+    /// Recommendations for changing a placement.
     pub(crate) enum Advice {
         Survives:
-            "どの{kind}を一つ失っても書ける。",
-            "Whichever one {kind} is lost, writes go on.";
+            "どの{kind}を 1 つ失っても書き込める。",
+            "Writes survive the loss of any one {kind}.";
         ToSurvive:
-            "どの{kind}が一つ消えても書けるようにするには：",
-            "So that any one {kind} may be lost:";
+            "どの{kind}を 1 つ失っても書き込めるようにするには：",
+            "To survive the loss of any one {kind}:";
         Move:
-            "投票者を {count} 台、別の{kind}へ移す。",
-            "Move {count} of the voters to another {kind}.";
-        Add: "投票者を {count} 台加える。", "Add to the voters: {count}.";
-        Remove: "投票者を {count} 台減らす。", "Remove {count} of the voters.";
-        New: "新しい{kind}が {count} 個要る。", "A new {kind} is needed: {count}.";
+            "投票メンバーを {count} 台、別の{kind}に移す。",
+            "Move {count} of the voting members to another {kind}.";
+        Add: "投票メンバーを {count} 台追加する。", "Increase the number of voting members by {count}.";
+        Remove: "投票メンバーを {count} 台削除する。", "Remove {count} of the voting members.";
+        New: "{kind}を {count} つ追加する。", "Increase the {kind} count by {count}.";
         Carrying:
-            "{domains} を通らない経路を、ほかのあいだに引く。票は分かれていても、道が分かれていない。",
-            "Give the others ways that do not pass {domains}: the votes are apart, the ways are not.";
+            "{domains} を経由しない経路を、ほかのメンバー間に用意する。メンバーは分散しているが、ネットワーク経路が分散していない。",
+            "Connect the others by routes that bypass {domains}: the members are spread out, but the network paths are not.";
     }
 }
 
 texts! {
-    /// A point in which the article is loose or wrong, or says too little.
+    /// A point on which the article is imprecise, wrong or incomplete.
     pub enum Departure {
-        /// The command for the API servers' addresses.
+        /// The command that lists the API server addresses.
         EndpointsCommand:
-            "kubectl get endpoints kube-apiserver -n default では何も見つからない。名前は kubernetes で、いまは kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes で見る。",
+            "kubectl get endpoints kube-apiserver -n default では何も見つからない。オブジェクト名は kubernetes で、現在は kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes で確認する。",
             "kubectl get endpoints kube-apiserver -n default finds nothing: the object is called kubernetes. Use kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes.";
         /// Which writes cross the tunnel.
         EveryCommitCrosses:
-            "すべてのコミットが回線を渡るわけではない。リーダーが二台の側にいれば、隣の一台の返事で確定する。渡るのは、リーダーか依頼元が一台の側にいるとき。",
-            "Not every commit crosses the link. With the leader on the side of two, its neighbour's answer is enough; it crosses when the leader or the client is on the side of one.";
+            "すべてのコミットが回線を経由するわけではない。リーダーが 2 台の側にいれば、同じ拠点のもう 1 台の応答でコミットできる。経由するのは、リーダーかクライアントが 1 台の側にいるとき。",
+            "Not every commit crosses the link. If the leader is in the two-member site, an acknowledgement from its neighbor is enough. A commit crosses only when the leader or the client is in the one-member site.";
         /// When the old leader steps down.
         StepDown:
-            "古いリーダーが退くのは、切れてから選挙タイムアウトの 1〜2 倍あと。既定では 1〜2 秒。",
-            "The old leader steps down one to two election timeouts after the cut: 1 to 2 s by default.";
-        /// One voter's cluster.
+            "旧リーダーが降格するのは、分断から選挙タイムアウトの 1〜2 倍の時間が経過した後。デフォルトでは 1〜2 秒。",
+            "The old leader steps down one to two election timeouts after the partition: 1 to 2 s by default.";
+        /// The comparison with a single-member cluster.
         OneVoter:
-            "二台を載せたホストは独裁者であって、一台のクラスタではない。残る一台だけでは、やはり書けない。",
-            "A host with two voters is a dictator, not a cluster of one: the third voter alone cannot write either.";
-        /// The fourth row of the table.
+            "2 台を載せたホストは単一障害点であって、1 台構成のクラスターと同じではない。残る 1 台だけでは、やはり書き込めない。",
+            "A host with two voting members is a single point of failure, not a single-member cluster: the third member cannot accept writes alone either.";
+        /// The fourth row of the article's table.
         AllThreeUp:
-            "VPN だけが切れたとき、投票者は三台とも動いている。数えるのは生きている台数ではなく、互いに届く台数。",
-            "When only the VPN fails all three voters live. What counts is not how many live but how many reach each other.";
-        /// After the first row.
+            "VPN だけが切れたとき、メンバーは 3 台とも動いている。重要なのは稼働している台数ではなく、相互に通信できる台数。",
+            "If only the VPN fails, all three members are still running. What matters is how many can reach each other, not how many are up.";
+        /// The state after the first row of the article's table.
         NoMarginLeft:
-            "拠点 B を失ったあと、書けても余裕はゼロ。残る二台のどちらを失っても止まる。",
-            "After site B is lost writes go on with no margin: either of the two that are left stops them.";
+            "拠点 B を失った後も書き込めるが、障害への耐性はなくなる。残る 2 台のどちらを失っても止まる。",
+            "After site B is lost, writes continue with no fault tolerance: losing either remaining member stops them.";
         /// Availability per endpoint.
         PerEndpoint:
-            "kubeadm の積み上げ構成では、API サーバーは隣の etcd しか使わない。届くかどうかは API サーバーごとに違う。",
-            "With kubeadm's stacked topology an API server uses only the member beside it, so each is served or not by itself.";
-        /// What a disaster costs.
+            "kubeadm の積層 etcd トポロジーでは、API サーバーは同じノードの etcd しか使わない。可用性は API サーバーごとに異なる。",
+            "In kubeadm's stacked topology, each API server uses only its local etcd member, so availability differs between API servers.";
+        /// Data loss in a disaster.
         DataLoss:
-            "拠点 A を壊して失うと、A の二台だけが持っていた確定済みの書き込みも失う。B の一台は、遅れて追う複製でしかない。",
-            "When site A is destroyed, committed writes that only its two voters had are lost: the third follows with a lag.";
-        /// Two sites and uptime.
+            "拠点 A が壊滅すると、A の 2 台にしかなかったコミット済みの書き込みも失われる。B の 1 台は遅延のあるレプリカにすぎない。",
+            "If site A is destroyed, committed writes held only by its two members are lost, because the third member lags behind.";
+        /// The availability of two sites.
         CopyNotUptime:
-            "二拠点 2+1 の止まる時間は、一拠点に三台とほぼ同じ。買えるのは写しであって、止まらないことではない。",
-            "Over two sites 2+1 stops about as often as three in one site. It buys a copy, not uptime.";
+            "2 拠点 2+1 構成の停止時間は、1 拠点に 3 台置く場合とほぼ同じ。得られるのはデータの複製であって、可用性ではない。",
+            "A 2+1 layout across two sites is down about as often as three members in one site. It adds an off-site copy, not availability.";
     }
 }
 
 texts! {
-    /// The article's four questions, answered; and what goes into a runbook.
+    /// Answers to the article's four questions, and the runbook entries.
     pub(crate) enum Answer {
         PowerOf:
-            "同時に電源を失う投票者は最大 {count} 台（{domain}）。",
-            "Most voters that lose power together: {count} ({domain}).";
+            "同時に電源を失う投票メンバーは最大 {count} 台（{domain}）。",
+            "Most voting members that lose power together: {count} ({domain}).";
         PowerUnknown:
-            "何台が同時に電源を失うか、この図からは分からない。電源が描かれていない。",
-            "How many voters lose power together this plan does not say: no power is drawn.";
+            "電源が定義されていないため、同時に電源を失う台数は分からない。",
+            "No power domains are defined, so the number of members that lose power together is unknown.";
         SitesKept:
-            "失っても過半数が残る拠点：{domains}。",
-            "Sites that may be lost while a quorum is left: {domains}.";
-        SitesFatal: "失うと書けなくなる拠点：{domains}。", "Sites that take all writes with them: {domains}.";
-        SitesUnknown: "拠点が描かれていない。", "No site is drawn.";
+            "失ってもクォーラムを維持できる拠点：{domains}。",
+            "Sites that can be lost without losing quorum: {domains}.";
+        SitesFatal: "失うと書き込めなくなる拠点：{domains}。", "Sites whose loss stops all writes: {domains}.";
+        SitesUnknown: "拠点が定義されていない。", "No sites are defined.";
         LineKept:
-            "{domain} が切れても、リーダー {leader} はそのまま。",
-            "When {domain} is cut the leader {leader} stays.";
+            "{domain} が切れても、リーダーは {leader} のまま。",
+            "If {domain} goes down, {leader} remains the leader.";
         LineElects:
-            "{domain} が切れると、リーダー {leader} は {since}〜{until} 秒で退き、書けない時間は {earliest}〜{latest} 秒。",
-            "When {domain} is cut the leader {leader} steps down within {since} to {until} s, and nobody can write for {earliest} to {latest} s.";
+            "{domain} が切れると、リーダー {leader} は {since}〜{until} 秒で降格し、書き込みは {earliest}〜{latest} 秒止まる。",
+            "If {domain} goes down, the leader, {leader}, steps down in {since} to {until} s, and writes pause for {earliest} to {latest} s.";
         LineFatal:
-            "{domain} が切れると、どこにも書けない。",
-            "When {domain} is cut nobody can write.";
-        LinesUnknown: "拠点のあいだの回線が描かれていない。", "No line between sites is drawn.";
+            "{domain} が切れると、すべての書き込みが止まる。",
+            "If {domain} goes down, all writes stop.";
+        LinesUnknown: "拠点間の回線が定義されていない。", "No links between sites are defined.";
         SurvivorsServe:
-            "{domain} を失うと、書き込みを受けるのは {members}。",
-            "Without {domain} writes go through {members}.";
+            "{domain} を失っても、{members} が書き込みを受け付ける。",
+            "Without {domain}, writes go through {members}.";
         SurvivorsRead:
-            "{domain} を失うと、どこにも書けない。{members} は手元の古い値だけを返す。動いている Pod は動き続けるが、新しい Pod も、落ちたノードの肩代わりもない。",
-            "Without {domain} nobody can write. {members} can only return what is on disk there. Pods that run go on; there are no new ones, and nobody replaces what dies.";
-        SurvivorsNone: "{domain} を失うと、何も残らない。", "Without {domain} nothing is left.";
+            "{domain} を失うと、すべての書き込みが止まる。{members} はローカルの古い値しか返せない。実行中の Pod は動き続けるが、新しい Pod は作成されず、障害が起きても置き換えられない。",
+            "Without {domain}, all writes stop, and {members} can serve only stale local reads. Existing pods keep running, but none are created or replaced.";
+        SurvivorsNone: "{domain} を失うと、メンバーが 1 台も残らない。", "Without {domain}, no members remain.";
         CachedReads:
-            "書けなくなってから {earliest}〜{latest} 秒ほどは、API サーバーが手元の写しから読み取りに答える。当てにはできない。",
-            "For {earliest} to {latest} s after writes stop API servers still answer reads from their watch cache; do not count on it.";
-        Heading: "etcd の配置と、失った時にすること", "Where etcd runs, and what to do when part of it is lost";
+            "書き込みが止まってから {earliest}〜{latest} 秒ほどは、API サーバーが watch キャッシュから読み取りに応答する。これに依存してはいけない。",
+            "For {earliest} to {latest} s after writes stop, API servers still serve reads from their watch cache. Do not rely on this.";
+        Heading: "etcd の配置と障害時の対応", "etcd placement and failure response";
         Wait:
-            "一時的なら（電源や回線が戻るなら）何もしない。戻れば選挙が起き、書き込みは再開する。",
-            "If it is for a time (power or a line will be back): do nothing. There will be an election, and writes go on.";
+            "一時的な障害（電源や回線が復旧する）なら、何もしない。復旧後にリーダーが選出され、書き込みが再開する。",
+            "If the failure is temporary (power or a link will return), do nothing. A leader will be elected, and writes will resume.";
         Fence:
-            "戻らないなら、失った側が二度と起動しないと確かめてから復旧する。両方が動けば、別々の歴史を書く。",
-            "If it will not be back: make sure first that what was lost never starts again. If both run they write two histories.";
+            "恒久的な障害なら、失った側が二度と起動しないことを確認してから復旧する。両方が動くとスプリットブレインになる。",
+            "If the failure is permanent, first make sure that the lost members can never start again. Running both sides causes a split brain.";
         Recover:
-            "復旧はスナップショットからの復元を先に考え、残った 1 台を無理に単独にするのは最後にする。どちらも、そのあとの書き込みを失う。",
-            "Restore a snapshot before you think of forcing the one that is left. Either loses writes.";
+            "まずスナップショットからの復元を検討し、残った 1 台で強制的にクラスターを作るのは最後の手段にする。どちらも、それ以降の書き込みを失う。",
+            "Prefer restoring a snapshot to forcing a new cluster from the surviving member. Both lose writes.";
         MayLack:
-            "{domain} を失ったあとに残る {members} は、確定した書き込みを全部は持たないかもしれない。足りない分は複製の遅れで決まり、上限はない。",
-            "What is left without {domain}, {members}, may lack committed writes: as many as it lagged behind, without a bound.";
+            "{domain} を失った後に残る {members} には、コミット済みの書き込みが欠けている可能性がある。欠ける量はレプリケーションの遅延で決まり、上限はない。",
+            "Without {domain}, committed writes may be missing from {members}. How many depends on replication lag, which is unbounded.";
         HasAll:
-            "{domain} を失ったあとに残る {members} は、確定した書き込みをすべて持つ。",
-            "What is left without {domain}, {members}, has every committed write.";
+            "{domain} を失った後に残る {members} には、コミット済みの書き込みがすべてある。",
+            "Without {domain}, every committed write survives on {members}.";
         Replace:
-            "メンバーの入れ替えは、死んだものを外してから加える。順を逆にしない。",
-            "Replace a member by removing the dead one first, and adding then. Not the other way round.";
+            "メンバーを入れ替えるときは、故障したメンバーを削除してから追加する。順序を逆にしない。",
+            "To replace a member, remove the failed one first and then add the new one, never the reverse.";
     }
 }

@@ -1,4 +1,4 @@
-//! How things stand: who can write, and how many votes that takes.
+//! The verdict on the cluster: which members accept writes, and what quorum requires.
 
 use super::sentences::{Changed, Stands};
 use super::{Named, picture};
@@ -8,7 +8,7 @@ use crate::{Lang, Tone};
 use tsunagu_lessons::quorum::Text;
 use tsunagu_model::quorum::{Domains, Members, Votes, World, tolerance};
 
-/// Whether there are writes and where, and why.
+/// Reports whether and where writes are accepted, and why.
 #[must_use]
 pub fn verdict(world: &World, lang: Lang) -> Verdict {
     let (votes, voters) = (world.votes(), world.placement().voters());
@@ -57,7 +57,8 @@ pub fn verdict(world: &World, lang: Lang) -> Verdict {
     Verdict { tone, sentence, reason }
 }
 
-/// The same after the votes were placed otherwise, with the same lost as before.
+/// Like `verdict`, after switching to another placement with the same failures. The reason compares
+/// the two placements.
 #[must_use]
 pub fn changed(before: (Text, &World), now: &World, lang: Lang) -> Verdict {
     let (text, before) = before;
@@ -75,7 +76,7 @@ pub fn changed(before: (Text, &World), now: &World, lang: Lang) -> Verdict {
     verdict
 }
 
-/// What it takes to stop all writes of a placement, in a few words.
+/// Summarizes the smallest set of failures that stops all writes.
 #[must_use]
 pub fn weakness(world: &World, lang: Lang) -> String {
     let cuts = world.placement().smallest_cuts(Domains::EMPTY);
@@ -85,13 +86,13 @@ pub fn weakness(world: &World, lang: Lang) -> String {
     named.fill(stands.text(lang), world, lang)
 }
 
-/// How many votes are needed.
+/// Formats the quorum size.
 #[must_use]
 pub fn needed(votes: Votes, lang: Lang) -> String {
     fill(Stands::Needed.text(lang), &[("needed", &votes.needed.to_string())])
 }
 
-/// Who votes, and who leads them.
+/// Introduces the voting members and their leader.
 #[must_use]
 pub fn began(world: &World, lang: Lang) -> String {
     let named = Named { members: world.placement().voters(), leader: world.leader(), ..Named::default() };

@@ -1,515 +1,515 @@
-//! The sentences of [`tsunagu_model::sandbox`], in both languages.
+//! The Japanese and English message tables for [`tsunagu_model::sandbox`].
 
 use crate::texts::texts;
 
 texts! {
-    /// What happened.
+    /// The message for each event.
     pub(crate) enum Happened {
-        Passing: "ここからは {guard} の守りを飛ばす", "from here on the guard {guard} is not heeded";
-        Heeding: "{guard} の守りを戻した", "the guard {guard} is heeded again";
-        WentPast: "{guard} の守りを飛ばした", "the guard {guard} was not heeded";
-        NothingToDo: "もうそうなっている", "it is so already";
+        Passing: "以降、ガード {guard} を無効にする", "guard {guard} was disabled";
+        Heeding: "ガード {guard} を有効に戻した", "guard {guard} was enabled again";
+        WentPast: "ガード {guard} を無視した", "guard {guard} was bypassed";
+        NothingToDo: "変更はない", "there was nothing to do";
         TemplateRolls:
-            "テンプレートを変えた。プールにいるサンドボックスは古い版になった",
-            "the template was changed, and the members of the pool are stale now";
+            "テンプレートを変更した。プール内のサンドボックスは古い版になった",
+            "the template changed, so the pool's members are now outdated";
         TemplateEdited:
-            "テンプレートの注釈を変えた。プールにいるサンドボックスは前のまま",
-            "an annotation of the template was changed, and the members of the pool stay as they are";
-        PoolEdited: "プールは {count} 個を保つ", "the pool is to have {count} members";
-        PoolDeleted: "プール {pool} を消した", "the pool {pool} was deleted";
-        MemberMade: "プールが {sandbox} を補った", "the pool made {sandbox}";
+            "テンプレートのアノテーションを変更した。プール内のサンドボックスはそのまま",
+            "a template annotation changed, which leaves the pool's members as they are";
+        PoolEdited: "プールのサイズを {count} にした", "the pool was scaled to {count}";
+        PoolDeleted: "プール {pool} を削除した", "pool {pool} was deleted";
+        MemberMade: "プールが {sandbox} を作成した", "the pool created {sandbox}";
         DiskMade:
-            "{sandbox} は自分のディスク {volume} を持つ",
-            "{sandbox} got a disk of its own, {volume}";
-        MemberDropped: "プールが {sandbox} を減らした", "the pool drops {sandbox}";
-        ClaimCreated: "クレーム {claim} を書いた", "the claim {claim} was written";
+            "{sandbox} 専用のディスク {volume} を作成した",
+            "{sandbox} got its own disk, {volume}";
+        MemberDropped: "プールが {sandbox} を削除した", "the pool removed {sandbox}";
+        ClaimCreated: "クレーム {claim} を作成した", "claim {claim} was created";
         WaitsForMember:
-            "{claim} は、起動中のサンドボックスを 2 秒まで待つ",
-            "{claim} waits, up to two seconds, for a member that is being started";
-        Picked: "{claim} のために {sandbox} を選んだ", "{sandbox} was chosen for {claim}";
-        Adopted: "{sandbox} は {claim} のものになった", "{sandbox} is {claim}'s now";
+            "{claim} は起動中のサンドボックスを最大 2 秒待つ",
+            "{claim} waits up to two seconds for a sandbox that is starting";
+        Picked: "{claim} 用に {sandbox} を選択した", "{sandbox} was selected for {claim}";
+        Adopted: "{sandbox} が {claim} に割り当てられた", "{claim} adopted {sandbox}";
         AdoptionConflict:
-            "{sandbox} は先に取られていた。{claim} は選び直す",
-            "{sandbox} was taken before, and {claim} looks again";
+            "{sandbox} は割り当て済みだったため、{claim} は選び直す",
+            "{sandbox} was already taken, so {claim} retries";
         ColdStarted:
-            "空いているものがないので、{claim} のために {sandbox} を一から作る",
-            "none is free, so {sandbox} is made from scratch for {claim}";
-        ClaimDeleting: "クレーム {claim} は消える途中", "the claim {claim} is to go";
+            "空きがないため、{claim} 用に {sandbox} をコールドスタートする",
+            "no sandbox is free, so {sandbox} is cold-started for {claim}";
+        ClaimDeleting: "クレーム {claim} は削除中", "claim {claim} is being deleted";
         ClaimGoesLast:
-            "クレーム {claim} は最後に消える。先にサンドボックスと Pod が消える",
-            "the claim {claim} is to go last, after its sandbox and its pod";
-        ClaimReleased: "{claim} のファイナライザを外した", "the finalizer of {claim} was cleared";
-        ClaimGone: "クレーム {claim} が消えた", "the claim {claim} is gone";
-        ClaimExpired: "クレーム {claim} は期限が切れた", "the claim {claim} has expired";
-        VolumeRequested: "ボリューム {volume} を要求した", "the volume {volume} was asked for";
+            "クレーム {claim} は、サンドボックスと Pod の後に削除される",
+            "claim {claim} will be deleted after its sandbox and pod";
+        ClaimReleased: "{claim} のファイナライザーを外した", "the finalizer of {claim} was removed";
+        ClaimGone: "クレーム {claim} が削除された", "claim {claim} was deleted";
+        ClaimExpired: "クレーム {claim} が期限切れになった", "claim {claim} expired";
+        VolumeRequested: "ボリューム {volume} を要求した", "volume {volume} was requested";
         VolumeWaits:
-            "{volume} は使う Pod を待つ。名指しする Pod は現れない",
-            "{volume} waits for a pod that names it, and none ever will";
-        VolumeBound: "{volume} ができた", "{volume} is there";
-        Selected: "{claim} には {volume} を使う", "{claim} is to use {volume}";
-        VolumeReleased: "{volume} は中身ごと残った", "{volume} is kept, with its contents";
-        VolumeDeleted: "{volume} を中身ごと消した", "{volume} was deleted, with its contents";
+            "{volume} は最初の利用者を待つが、参照する Pod は現れない",
+            "{volume} waits for a pod to reference it, which will never happen";
+        VolumeBound: "{volume} がバインドされた", "{volume} is bound";
+        Selected: "{claim} には {volume} を使う", "{volume} was selected for {claim}";
+        VolumeReleased: "{volume} はデータごと保持された", "{volume} and its data were retained";
+        VolumeDeleted: "{volume} をデータごと削除した", "{volume} and its data were deleted";
         VolumeDestroyed:
-            "{volume} を、マウントされたまま中身ごと消した",
-            "{volume} was deleted with its contents, while it was mounted";
-        PodMade: "{sandbox} の Pod ができた", "a pod was made for {sandbox}";
-        PodPlaced: "{pod} を {node} に置く", "{pod} goes to {node}";
-        PodRuns: "{pod} が動いている", "{pod} runs";
-        Protected: "{pod} にファイナライザを付けた", "{pod} has the finalizer";
-        PodReleased: "{pod} のファイナライザを外した", "the finalizer of {pod} was cleared";
-        PodDeleting: "Pod {pod} は消える途中", "the pod {pod} is to go";
+            "{volume} をマウント中のままデータごと削除した",
+            "{volume} and its data were deleted while still mounted";
+        PodMade: "{sandbox} の Pod が作成された", "a pod was created for {sandbox}";
+        PodPlaced: "{pod} が {node} にスケジュールされた", "{pod} was scheduled on {node}";
+        PodRuns: "{pod} が起動した", "{pod} is running";
+        Protected: "{pod} にファイナライザーを付けた", "the finalizer was added to {pod}";
+        PodReleased: "{pod} のファイナライザーを外した", "the finalizer of {pod} was removed";
+        PodDeleting: "Pod {pod} は削除中", "pod {pod} is being deleted";
         Failed:
-            "{pod} のコンテナが終わった。Pod は Failed のまま残る",
-            "the containers of {pod} were ended, and the pod stays, as Failed";
-        Restarted: "{pod} のコンテナを起動し直した", "the container of {pod} was started again";
+            "{pod} のコンテナが終了した。Pod は Failed のまま残る",
+            "the containers of {pod} were terminated, and the pod remains as Failed";
+        Restarted: "{pod} のコンテナが再起動した", "the container of {pod} restarted";
         RestartedWithCopy:
-            "{pod} のコンテナを起動し直した。今のマウントを自分のものとして抱え込んだ",
-            "the container of {pod} was started again, and took the mount along as its own";
-        Stopped: "{pod} のコンテナが止まった", "the containers of {pod} are stopped";
-        PodGone: "Pod {pod} が消えた", "the pod {pod} is gone";
-        Mounted: "{volume} を {pod} の user_data にマウントした", "{volume} was mounted at user_data of {pod}";
+            "{pod} のコンテナが再起動し、現在のマウントのコピーを保持した",
+            "the container of {pod} restarted with its own copy of the mount";
+        Stopped: "{pod} のコンテナが停止した", "the containers of {pod} stopped";
+        PodGone: "Pod {pod} が削除された", "pod {pod} was deleted";
+        Mounted: "{volume} を {pod} の user_data にマウントした", "{volume} was mounted at user_data in {pod}";
         MountedOver:
             "{volume} を {pod} の emptyDir に重ねてマウントした",
             "{volume} was mounted over the emptyDir of {pod}";
         MountedOnHost:
             "{volume} を、{pod} の emptyDir の外にマウントした",
             "{volume} was mounted outside the emptyDir of {pod}";
-        AlreadyMounted: "{volume} はもうマウントされている", "{volume} is mounted already";
-        Chowned: "{volume} をエージェントのものにした", "{volume} was given to the agent";
+        AlreadyMounted: "{volume} はマウント済み", "{volume} is already mounted";
+        Chowned: "{volume} の所有者をエージェントに変更した", "the agent now owns {volume}";
         ChownedFiles:
-            "{volume} をエージェントのものにした（ファイル {count} 個）",
-            "{volume} was given to the agent (files: {count})";
+            "{volume} の所有者をエージェントに変更した（ファイル {count} 個）",
+            "the agent now owns {volume} (files: {count})";
         ChownRefused:
-            "{volume} の持ち主は変えられない。マウントは残った",
-            "{volume} could not be given to the agent, and the mount stays";
-        Signalled: "{pod} に .ready を書いた", ".ready was written for {pod}";
+            "{volume} の所有者を変更できなかった。マウントは残る",
+            "chown failed on {volume}, which stays mounted";
+        Signalled: "{pod} に .ready を書き込んだ", ".ready was written for {pod}";
         SignalledNowhere:
-            ".ready を {pod} の user_data に書いた。そこにボリュームはない",
-            ".ready was written to user_data of {pod}, where no volume is";
+            ".ready を {pod} の user_data に書き込んだが、ボリュームは未マウント",
+            ".ready was written to user_data in {pod}, where no volume is mounted";
         SignalledOnto:
-            ".ready は {volume} の中に書かれた",
+            ".ready が {volume} の中に書き込まれた",
             ".ready was written into {volume}";
         Woke:
-            "{pod} のエージェントが {volume} で仕事を始めた",
-            "the agent of {pod} went to work in {volume}";
+            "{pod} のエージェントが {volume} で処理を開始した",
+            "the agent in {pod} started working on {volume}";
         WokeLate:
-            "{pod} のエージェントが、30 秒近く遅れて {volume} で仕事を始めた",
-            "the agent of {pod} went to work in {volume}, nearly half a minute late";
+            "{pod} のエージェントが、30 秒近く遅れて {volume} で処理を開始した",
+            "the agent in {pod} started working on {volume}, nearly 30 seconds late";
         WokeBeside:
-            "{pod} のエージェントが、ボリュームのないところで仕事を始めた",
-            "the agent of {pod} went to work where no volume is";
-        Verified: "{pod} の中から {volume} が見える", "{volume} is to be seen inside {pod}";
-        AgentEnded: "{pod} のエージェントが終わった", "the agent of {pod} ended";
-        Unmounted: "{volume} を {pod} から外した", "{volume} was unmounted from {pod}";
+            "{pod} のエージェントが、ボリュームなしで処理を開始した",
+            "the agent in {pod} started working without a volume";
+        Verified: "{pod} の中から {volume} が見える", "{volume} is visible inside {pod}";
+        AgentEnded: "{pod} のエージェントが終了した", "the agent in {pod} exited";
+        Unmounted: "{volume} を {pod} からアンマウントした", "{volume} was unmounted from {pod}";
         UnmountedTop:
-            "{volume} を 1 枚外した。{pod} にはまだ {count} 枚ある",
-            "one mount of {volume} was taken off; {pod} has {count} more";
+            "{volume} のマウントを 1 つ解除した。{pod} にはあと {count} 個残っている",
+            "one mount of {volume} was removed; {pod} has {count} more";
         UnmountedUnder:
-            "{volume} を外したが、{pod} のエージェントはその中で働いている",
-            "{volume} was unmounted, and the agent of {pod} works on in it";
-        NothingMounted: "{pod} には何もマウントされていない", "nothing is mounted for {pod}";
-        Wrote: "{pod} が {volume} に書いた", "{pod} wrote to {volume}";
+            "{volume} をアンマウントしたが、{pod} のエージェントは使い続けている",
+            "{volume} was unmounted, but the agent in {pod} is still using it";
+        NothingMounted: "{pod} には何もマウントされていない", "nothing is mounted in {pod}";
+        Wrote: "{pod} が {volume} に書き込んだ", "{pod} wrote to {volume}";
         WroteLocally:
-            "{pod} が emptyDir に書いた。ボリュームには残らない",
-            "{pod} wrote to its emptyDir, and not to the volume";
-        Hangs: "{pod} の書き込みが返ってこない", "a write of {pod} hangs";
-        FilesRemoved: "{pod} が {volume} のファイルを消した", "{pod} removed the files of {volume}";
+            "{pod} が emptyDir に書き込んだ。ボリュームには残らない",
+            "{pod} wrote to its emptyDir instead of the volume";
+        Hangs: "{pod} の書き込みがハングしている", "a write by {pod} hangs";
+        FilesRemoved: "{pod} が {volume} のファイルを削除した", "{pod} deleted the files on {volume}";
         Linked:
-            "{pod} のエージェントが user_data をリンクに置き換えた",
-            "the agent of {pod} put a link in the place of user_data";
+            "{pod} のエージェントが user_data をシンボリックリンクに置き換えた",
+            "the agent in {pod} replaced user_data with a symlink";
         Owned:
             "{pod} のエージェントが user_data を自分のディレクトリに置き換えた",
-            "the agent of {pod} put a directory of its own in the place of user_data";
+            "the agent in {pod} replaced user_data with its own directory";
         RemovedMountPoint:
-            "{pod} のエージェントが user_data を消した",
-            "the agent of {pod} removed user_data";
+            "{pod} のエージェントが user_data を削除した",
+            "the agent in {pod} deleted user_data";
         MountLost:
-            "{pod} のための {volume} のマウントが、黙って外れた",
-            "the mount of {volume} for {pod} went with it, silently";
+            "{pod} の {volume} のマウントが、エラーなしに解除された",
+            "the mount of {volume} in {pod} silently disappeared with it";
         UnmountedInside:
             "{pod} の中からは、もうボリュームが見えない",
-            "inside {pod} the volume is no longer to be seen";
-        Suspended: "{sandbox} を休ませた", "{sandbox} was suspended";
-        Resumed: "{sandbox} をまた動かす", "{sandbox} is to run again";
-        SandboxExpired: "{sandbox} は期限が切れた", "{sandbox} has expired";
-        SandboxGone: "サンドボックス {sandbox} が消えた", "the sandbox {sandbox} is gone";
-        RemovalBegan: "kubelet が {pod} の emptyDir を消し始めた", "the kubelet begins to remove the emptyDir of {pod}";
+            "the volume is no longer visible inside {pod}";
+        Suspended: "{sandbox} を一時停止した", "{sandbox} was suspended";
+        Resumed: "{sandbox} を再開した", "{sandbox} was resumed";
+        SandboxExpired: "{sandbox} が期限切れになった", "{sandbox} expired";
+        SandboxGone: "サンドボックス {sandbox} が削除された", "sandbox {sandbox} was deleted";
+        RemovalBegan: "kubelet が {pod} の emptyDir の削除を始めた", "the kubelet started deleting the emptyDir of {pod}";
         RemovalInside:
-            "kubelet が {pod} の emptyDir を消し始め、{volume} の中へ入った",
-            "the kubelet begins to remove the emptyDir of {pod}, and is inside {volume}";
-        Wiped: "kubelet が {volume} のファイルをすべて消した", "the kubelet removed all files of {volume}";
+            "kubelet が {pod} の emptyDir の削除を始め、{volume} の中まで進んだ",
+            "the kubelet started deleting the emptyDir of {pod} and descended into {volume}";
+        Wiped: "kubelet が {volume} のファイルをすべて削除した", "the kubelet deleted all files on {volume}";
         PartlyWiped:
-            "kubelet が {volume} のファイルを途中まで消した",
-            "the kubelet removed part of the files of {volume}";
-        Spared: "kubelet は {volume} のファイルを消せなかった", "the kubelet could not remove the files of {volume}";
+            "kubelet が {volume} のファイルの一部を削除した",
+            "the kubelet deleted some of the files on {volume}";
+        Spared: "kubelet は {volume} のファイルを削除できなかった", "the kubelet could not delete the files on {volume}";
         RemovalStuck:
-            "{pod} の emptyDir は、マウントがあるので消せない",
-            "the emptyDir of {pod} cannot be removed, because of the mount";
-        Removed: "{pod} の emptyDir が消えた", "the emptyDir of {pod} is gone";
+            "{pod} の emptyDir は、マウントが残っていて削除できない",
+            "the emptyDir of {pod} cannot be deleted while it contains a mount";
+        Removed: "{pod} の emptyDir が削除された", "the emptyDir of {pod} was deleted";
         RemovedWithWork:
-            "{pod} の emptyDir が、中の仕事ごと消えた",
-            "the emptyDir of {pod} is gone, and the work in it";
-        NodeDied: "{node} の電源が落ちた", "{node} lost its power";
-        NodeCutOff: "{node} に届かなくなった", "{node} cannot be reached";
-        NodeRevived: "{node} が戻った", "{node} is back";
-        Fenced: "{node} を確かに止めた", "{node} was switched off for certain";
-        Cordoned: "{node} は新しい Pod を受けない", "{node} takes no new pods";
-        DaemonStopped: "{node} のデーモンがいなくなった", "the daemon of {node} is gone";
-        DaemonStarted: "{node} のデーモンが戻った", "the daemon of {node} is back";
-        StorageFailed: "ファイルサーバーが答えなくなった", "the file server does not answer";
-        StorageRecovered: "ファイルサーバーがまた答える", "the file server answers again";
+            "{pod} の emptyDir が作業データごと削除された",
+            "the emptyDir of {pod} was deleted with the agent's data";
+        NodeDied: "{node} の電源が落ちた", "{node} lost power";
+        NodeCutOff: "{node} に到達できなくなった", "{node} is unreachable";
+        NodeRevived: "{node} が復帰した", "{node} is back";
+        Fenced: "{node} をフェンシングした", "{node} was fenced";
+        Cordoned: "{node} を cordon した", "{node} was cordoned";
+        DaemonStopped: "{node} のデーモンが停止した", "the daemon on {node} stopped";
+        DaemonStarted: "{node} のデーモンが復帰した", "the daemon on {node} is back";
+        StorageFailed: "ファイルサーバーが応答しなくなった", "the file server stopped responding";
+        StorageRecovered: "ファイルサーバーが復旧した", "the file server recovered";
         More: "ほかに {count} 件", "and {count} more";
     }
 }
 
 texts! {
-    /// Why nothing did.
+    /// The message for each rejection.
     pub(crate) enum Refused {
-        UnknownClaim: "クレーム {claim} はもうない。", "There is no claim {claim} any more.";
-        NoClaim: "そのようなクレームはない。", "There is no such claim.";
-        UnknownSandbox: "サンドボックス {sandbox} はもうない。", "There is no sandbox {sandbox} any more.";
-        NoSandbox: "そのようなサンドボックスはない。", "There is no such sandbox.";
-        UnknownPod: "{pod} はもうない。", "There is no pod {pod} any more.";
-        NoPod: "そのような Pod はない。", "There is no such pod.";
-        UnknownVolume: "{volume} はもうない。", "There is no {volume} any more.";
-        NoVolume: "そのようなボリュームはない。", "There is no such volume.";
-        UnknownNode: "そのようなノードはない。", "There is no such node.";
-        ClaimExists: "クレーム {claim} はすでにある。", "The claim {claim} exists already.";
-        VolumeExists: "{volume} はすでにある。", "{volume} exists already.";
+        UnknownClaim: "クレーム {claim} はもう存在しない。", "Claim {claim} no longer exists.";
+        NoClaim: "そのクレームは存在しない。", "The claim does not exist.";
+        UnknownSandbox: "サンドボックス {sandbox} はもう存在しない。", "Sandbox {sandbox} no longer exists.";
+        NoSandbox: "そのサンドボックスは存在しない。", "The sandbox does not exist.";
+        UnknownPod: "{pod} はもう存在しない。", "Pod {pod} no longer exists.";
+        NoPod: "その Pod は存在しない。", "The pod does not exist.";
+        UnknownVolume: "{volume} はもう存在しない。", "{volume} no longer exists.";
+        NoVolume: "そのボリュームは存在しない。", "The volume does not exist.";
+        UnknownNode: "そのノードは存在しない。", "The node does not exist.";
+        ClaimExists: "クレーム {claim} はすでに存在する。", "Claim {claim} already exists.";
+        VolumeExists: "{volume} はすでに存在する。", "{volume} already exists.";
         NoBidirectional:
             "gVisor のサンドボックスで Bidirectional は使えない。",
-            "A sandbox of gVisor takes no Bidirectional mount.";
+            "gVisor sandboxes do not support Bidirectional mounts.";
         PoolMissing:
-            "{claim} に渡すプール {pool} がない。",
-            "There is no pool {pool} for {claim}.";
-        NotDue: "今はする理由がない。", "There is no reason for it now.";
+            "{claim} が指定したプール {pool} が存在しない。",
+            "Pool {pool}, named by {claim}, does not exist.";
+        NotDue: "現時点では実行する必要がない。", "There is nothing to reconcile yet.";
         PoolNotProgressing:
-            "{sandbox} は置けるノードを待っている。作り直しても置けない。",
-            "{sandbox} waits for a node that would take it, and so would another.";
+            "{sandbox} はスケジュールできるノードを待っている。再作成しても変わらない。",
+            "{sandbox} is unschedulable, and a replacement would be too.";
         PodDeleting:
-            "{pod} は消える途中なので、ファイナライザは付けられない。",
-            "{pod} is to go, and gets no finalizer any more.";
+            "{pod} は削除中のため、ファイナライザーを追加できない。",
+            "{pod} is being deleted, so no finalizer can be added.";
         PvcNotBound:
-            "{volume} はまだない。マウントする宛先が分からない。",
-            "{volume} is not there yet, and has no address.";
-        NodeSilent: "{node} が答えない。", "{node} does not answer.";
-        NodeAnswers: "{node} は答えている。", "{node} answers.";
-        NoDaemonOnNode: "{node} にデーモンがいない。", "There is no daemon on {node}.";
-        NoNodeYet: "{pod} はまだどのノードにもない。", "{pod} is on no node yet.";
+            "{volume} は未バインドで、マウント元のアドレスが分からない。",
+            "{volume} is not bound yet, so it has no address to mount.";
+        NodeSilent: "{node} が応答しない。", "{node} is unreachable.";
+        NodeAnswers: "{node} は応答している。", "{node} is reachable.";
+        NoDaemonOnNode: "{node} でデーモンが動いていない。", "No daemon is running on {node}.";
+        NoNodeYet: "{pod} はまだスケジュールされていない。", "{pod} is not scheduled yet.";
         StorageUnreachable:
-            "ファイルサーバーが答えないので、{volume} を扱えない。",
-            "The file server does not answer for {volume}.";
-        AgentNotRunning: "{pod} のエージェントは働いていない。", "The agent of {pod} is not at work.";
+            "ファイルサーバーが応答しないため、{volume} を操作できない。",
+            "The file server for {volume} is not responding.";
+        AgentNotRunning: "{pod} のエージェントは動いていない。", "The agent in {pod} is not running.";
         StaleHandle:
-            "{volume} はサーバーから消えた。{pod} の手にあるのは古いハンドル。",
-            "{volume} is gone from the server, and {pod} holds a stale handle.";
+            "{volume} はサーバーから削除され、{pod} のファイルハンドルは無効になった。",
+            "{volume} was deleted on the server, so {pod} has a stale file handle.";
         ReadOnly: "{volume} は読み取り専用でマウントされている。", "{volume} is mounted read-only.";
         PermissionDenied:
-            "{pod} のエージェントには、そのディレクトリを変える権限がない。",
-            "The agent of {pod} may not change that directory.";
+            "{pod} のエージェントには、そのディレクトリを変更する権限がない。",
+            "The agent in {pod} has no permission to change that directory.";
         NotItsFiles:
-            "{volume} は root のもので、{pod} のエージェントには書けない。",
-            "{volume} is root's, and the agent of {pod} may not write there.";
+            "{volume} の所有者は root で、{pod} のエージェントは書き込めない。",
+            "{volume} is owned by root, so the agent in {pod} cannot write to it.";
         Busy:
-            "{volume} は外せない。まだ中で誰かが動いている。",
-            "{volume} cannot be unmounted: somebody is at work in it.";
-        NotVisible: "{pod} の中から {volume} は見えない。", "{volume} is not to be seen inside {pod}.";
-        NothingVisible: "{pod} の中からボリュームは見えない。", "No volume is to be seen inside {pod}.";
+            "{volume} は使用中のため、アンマウントできない。",
+            "{volume} cannot be unmounted: it is busy.";
+        NotVisible: "{pod} の中から {volume} は見えない。", "{volume} is not visible inside {pod}.";
+        NothingVisible: "{pod} の中からボリュームは見えない。", "No volume is visible inside {pod}.";
         ClaimFinalizer:
-            "{name} がファイナライザなしで書かれている。",
-            "{name} was written without the finalizer.";
+            "{name} にファイナライザーが指定されていない。",
+            "{name} does not specify the finalizer.";
         NoFinalizerLeft:
-            "{claim} にファイナライザがないので、{volume} はまだつながない。",
+            "{claim} にファイナライザーがないため、{volume} はバインドしない。",
             "{claim} has no finalizer, so {volume} is not bound.";
         MountBeforeOwnership:
-            "{pod} は、{volume} を使うクレームのものではない。",
-            "{pod} is not of a claim that uses {volume}.";
+            "{pod} は、{volume} を使うクレームに属していない。",
+            "{pod} does not belong to a claim that uses {volume}.";
         PodUnprotected:
-            "{pod} にはファイナライザがないか、もう消える途中にある。",
-            "{pod} has no finalizer, or is on its way out.";
+            "{pod} にファイナライザーがないか、すでに削除中。",
+            "{pod} has no finalizer, or is being deleted.";
         MountOnRoot:
-            "{volume} を {pod} の emptyDir そのものに重ねようとしている。",
-            "{volume} was to cover the emptyDir of {pod} itself.";
+            "{volume} を {pod} の emptyDir 自体に重ねてマウントしようとしている。",
+            "{volume} would be mounted over the emptyDir of {pod} itself.";
         MountPointOutside:
-            "{pod} のマウント先は、デーモンが作ったディレクトリではない。",
-            "What {pod} has to mount on is no directory of the daemon's.";
+            "{pod} のマウントポイントは、デーモンが作成したディレクトリではない。",
+            "The mount point in {pod} was not created by the daemon.";
         UnfitTemplate:
-            "{pod} のテンプレートでは、あとからのマウントが届かないか、エージェントに外される。",
-            "By its template {pod} does not get later mounts, or may undo them.";
+            "{pod} のテンプレートでは、後からのマウントが伝播しないか、エージェントが解除できてしまう。",
+            "The template of {pod} blocks later mounts, or lets the agent undo them.";
         AlreadyMounted:
-            "{pod} には、もうマウントしたことがある。",
-            "Something is or was mounted for {pod} already.";
+            "{pod} には、すでにマウントしたことがある。",
+            "{pod} already has, or has had, a mount.";
         VolumeHasLiveWriter:
             "{volume} は {other} にもマウントされている。",
-            "{volume} is mounted for {other} as well.";
+            "{volume} is also mounted in {other}.";
         SignalBeforeMount:
-            "{pod} にはまだ書けるボリュームがない。",
-            "{pod} has no volume yet that it can use.";
+            "{pod} にはまだ使えるボリュームがない。",
+            "{pod} has no usable volume yet.";
         ReadyOnVolume:
-            "{pod} への .ready を、ボリュームの中に書こうとしている。",
-            ".ready for {pod} was to be written into the volume.";
+            "{pod} の .ready を、ボリュームの中に書き込もうとしている。",
+            ".ready for {pod} would be written into the volume.";
         StopWritersFirst:
-            "{pod} のエージェントがまだ終わっていない。",
-            "The agent of {pod} has not ended.";
+            "{pod} のエージェントがまだ終了していない。",
+            "The agent in {pod} has not exited.";
         FinalizerBeforeUnmount:
             "{pod} にはまだ {volume} がマウントされている。",
-            "{volume} is still mounted for {pod}.";
+            "{volume} is still mounted in {pod}.";
         UnmountFirst:
             "{pod} にはまだボリュームがマウントされている。",
-            "A volume is still mounted for {pod}.";
+            "A volume is still mounted in {pod}.";
         NodeNotFenced:
-            "{node} が答えないので、{pod} が止まったかどうか分からない。",
-            "{node} does not answer, so nobody knows whether {pod} has stopped.";
-        VolumeInUse: "{volume} は {other} にマウントされている。", "{volume} is mounted for {other}.";
+            "{node} が応答しないため、{pod} の停止を確認できない。",
+            "{node} is unreachable, so termination of {pod} is unconfirmed.";
+        VolumeInUse: "{volume} は {other} にマウントされている。", "{volume} is mounted in {other}.";
     }
 }
 
 texts! {
-    /// Why a rule is there.
+    /// The rationale for each rule.
     pub(crate) enum Reason {
         UnknownClaim:
-            "消えたクレームは戻らない。同じ名前でも別のもの。",
-            "A claim that is gone does not come back; one of the same name is another.";
-        UnknownSandbox: "操作するサンドボックスが存在しなければならない。", "The sandbox must exist.";
+            "削除したクレームは戻らない。同じ名前で作成しても別のクレームになる。",
+            "A deleted claim cannot be restored. Reusing its name creates a different claim.";
+        UnknownSandbox: "対象のサンドボックスが存在する必要がある。", "The sandbox must exist.";
         UnknownPod:
-            "Pod は UID で数える。同じ名前で作り直された Pod は別の Pod。",
-            "A pod is its UID. One that was made again under the same name is another pod.";
-        UnknownVolume: "操作するボリュームが存在しなければならない。", "The volume must exist.";
-        UnknownNode: "操作するノードが存在しなければならない。", "The node must exist.";
-        ClaimExists: "同じ名前のクレームは同時に一つ。", "One name, one claim.";
-        VolumeExists: "同じ名前のボリュームは同時に一つ。", "One name, one volume.";
+            "Pod は UID で識別される。同じ名前で再作成した Pod は別の Pod。",
+            "A pod is identified by its UID. A pod recreated with the same name is a different pod.";
+        UnknownVolume: "対象のボリュームが存在する必要がある。", "The volume must exist.";
+        UnknownNode: "対象のノードが存在する必要がある。", "The node must exist.";
+        ClaimExists: "クレームの名前は一意。", "Claim names are unique.";
+        VolumeExists: "ボリュームの名前は一意。", "Volume names are unique.";
         NoBidirectional:
-            "サンドボックスの中のマウントは外へ出ない。だからデーモンはノードの側にいる。",
-            "No mount gets out of such a sandbox; that is why the daemon sits on the node.";
+            "サンドボックス内のマウントは外に伝播しない。そのためデーモンはノード側で動く。",
+            "Mounts do not propagate out of such a sandbox, which is why the daemon runs on the node.";
         PoolMissing:
-            "クレームはプールを名指しする。ないうちは、現れるのを待つ。",
-            "A claim names its pool, and waits for it while it is not there.";
+            "クレームはプールを名前で指定し、存在しなければ作成されるまで待つ。",
+            "A claim names its pool and waits until that pool exists.";
         NotDue:
-            "コントローラは見たものに応じて動く。応じるものがなければ動かない。",
-            "A controller acts on what it sees, and here is nothing to act on.";
+            "コントローラーは観測した状態に応じて動く。差分がなければ何もしない。",
+            "A controller acts on observed state, and here there is nothing to reconcile.";
         PoolNotProgressing:
-            "置けない Pod を作り直しても数が増えるだけなので、プールは待つ。",
-            "To replace a pod that no node takes would only make more of them, so the pool waits.";
+            "スケジュールできない Pod を再作成しても同じ結果になるため、プールは待つ。",
+            "Replacing an unschedulable pod would only create more of them, so the pool waits.";
         PodDeleting:
-            "消すと決まったものに、あとから引き止める理由は足せない。",
-            "Once something is to go, nothing new can hold it back.";
+            "削除が始まったオブジェクトには、ファイナライザーを追加できない。",
+            "Finalizers cannot be added to an object that is being deleted.";
         PvcNotBound:
-            "WaitForFirstConsumer は、名指しする Pod が置かれるまで作らない。遅延バインディングにそのような Pod はないので、Immediate にする。",
-            "WaitForFirstConsumer makes nothing until a pod that names the claim is placed. Late binding has no such pod, so the class must be Immediate.";
-        NodeSilent: "マウントもアンマウントも、そのノードの上で行う。", "Mounting and unmounting are done on the node itself.";
+            "WaitForFirstConsumer は、PVC を参照する Pod がスケジュールされるまでプロビジョニングしない。遅延バインディングにはその Pod がないため、Immediate にする。",
+            "WaitForFirstConsumer provisions nothing until a pod that references the PVC is scheduled. Late binding has no such pod, so the StorageClass must use Immediate.";
+        NodeSilent: "マウントもアンマウントも、そのノード上で実行する。", "Mounting and unmounting happen on the node itself.";
         NodeAnswers:
-            "止めるのは答えないノードだけ。答えるノードには、頼めばよい。",
-            "Only a silent node is switched off; one that answers can be asked.";
+            "フェンシングするのは応答しないノードだけ。応答するノードには停止を指示できる。",
+            "Only an unreachable node is fenced. A reachable one can simply be asked.";
         NoDaemonOnNode:
-            "デーモンはノードごとに要る。いないあいだは待つ。ファイナライザを無理に外してはいけない。",
-            "Every node needs its daemon. While it is away one waits, and never strips the finalizers.";
+            "デーモンはノードごとに必要。停止中は復帰を待ち、ファイナライザーを強制的に外してはいけない。",
+            "Every node needs its daemon. While it is down, wait, and never remove the finalizers by force.";
         StorageUnreachable:
-            "NFS のハードマウントは、サーバーが答えるまで待つ。",
-            "A hard NFS mount waits until the server answers.";
+            "NFS のハードマウントは、サーバーが応答するまで待ち続ける。",
+            "A hard NFS mount blocks until the server responds.";
         AgentNotRunning:
-            "エージェントは .ready を見てから働き、コンテナとともに終わる。",
-            "The agent goes to work when it sees .ready, and ends with its container.";
+            "エージェントは .ready を検知すると処理を始め、コンテナとともに終了する。",
+            "The agent starts working when it detects .ready, and exits with its container.";
         StaleHandle:
-            "サーバーから消えたものには、開いていたハンドルでも届かない。",
-            "What the server has deleted is out of reach, also for those who had it open.";
-        ReadOnly: "読み取り専用のマウントは、kubelet からも守る。", "A read-only mount keeps the kubelet out as well.";
+            "サーバーで削除されたファイルには、開いていたハンドルでもアクセスできない。",
+            "Files deleted on the server are inaccessible, even through open handles.";
+        ReadOnly: "読み取り専用マウントは、kubelet による削除も防ぐ。", "A read-only mount also prevents the kubelet from deleting files.";
         PermissionDenied:
-            "エージェントは uid 1000 で動く。root が作ったところには、chown されるまで書けない。",
-            "The agent is uid 1000. What root made is closed to it until it is given away.";
+            "エージェントは uid 1000 で動く。root が作成した場所には、chown されるまで書き込めない。",
+            "The agent runs as uid 1000. It cannot write to anything root created until ownership is changed.";
         Busy:
-            "使われているマウントは外れない。ノードからは、コンテナの中の作業ディレクトリも見えている。",
-            "A mount in use stays. The node sees into the container: its working directory counts.";
+            "使用中のマウントは解除できない。コンテナ内の作業ディレクトリも、ノードからは使用中と見なされる。",
+            "A busy mount cannot be unmounted. A working directory inside the container counts as use on the node.";
         NotVisible:
-            ".ready が見えても、ボリュームが見えるとは限らない。中身で確かめる。",
-            "To see .ready is not to see the volume: look for its contents.";
+            ".ready が見えても、ボリュームが見えるとは限らない。中身で確認する。",
+            ".ready can be visible when the volume is not, so check for the volume's contents.";
         ClaimFinalizer:
-            "クレームが残るかぎり、サンドボックスも Pod も片付けられない。なければ、消した途端に片付けが始まり、kubelet がファイルを消す。",
-            "While the claim stays, its sandbox and pod are not collected. Without it, deleting begins the clean-up, and the kubelet removes the files.";
+            "クレームが残っている限り、サンドボックスも Pod も GC されない。ファイナライザーがないと、削除と同時にクリーンアップが始まり、kubelet がファイルを削除する。",
+            "While the claim exists, its sandbox and pod are not garbage collected. Without the finalizer, deletion starts the cleanup, and the kubelet deletes the files.";
         MountBeforeOwnership:
-            "持ち主が決まる前にマウントすると、別の利用者のサンドボックスにファイルが見える。",
-            "What is mounted before there is an owner shows one tenant's files to another.";
+            "所有者が決まる前にマウントすると、別のテナントのサンドボックスにファイルが見えてしまう。",
+            "Mounting before the sandbox has an owner exposes one tenant's files to another.";
         PodUnprotected:
-            "消える途中の Pod にマウントすると、kubelet の片付けに巻き込まれる。ファイナライザが守るのはオブジェクトだけで、ファイルではない。",
-            "What is mounted into a pod that goes is removed with it. The finalizer holds the object, for finding the mount; it does not hold the files.";
+            "削除中の Pod にマウントすると、kubelet のクリーンアップに巻き込まれる。ファイナライザーが守るのはオブジェクトだけで、ファイルではない。",
+            "Anything mounted in a terminating pod is deleted with it. The finalizer keeps the object so that the mount can be found; it does not protect the files.";
         MountOnRoot:
-            "gVisor は起動時のディレクトリを持ち続けるので、重ねたものは見えない。.ready もボリュームの側に落ちる。",
-            "gVisor holds on to the directory from its start: what covers it is not seen, and .ready falls into the volume.";
+            "gVisor は起動時のディレクトリを保持し続けるため、上に重ねたマウントは見えない。.ready もボリューム側に書き込まれる。",
+            "gVisor keeps the directory that it opened at startup, so a mount on top is invisible, and .ready ends up in the volume.";
         MountPointOutside:
-            "エージェントは user_data をリンクに置き換えられる。root がたどれば、ノードのどこにでもマウントされる。",
-            "An agent can put a link in the place of user_data. Root follows it, and mounts anywhere on the node.";
+            "エージェントは user_data をシンボリックリンクに置き換えられる。root がそれをたどると、ノード上の任意の場所にマウントされる。",
+            "An agent can replace user_data with a symlink. Root would follow it and mount anywhere on the node.";
         UnfitTemplate:
-            "HostToContainer と force-shared、共有されたノードのマウントがそろって初めて、あとからのマウントが中に届く。特権のあるエージェントはそれを外せる。",
-            "A later mount gets inside only with HostToContainer, force-shared and a shared tree on the node; a privileged agent can undo it.";
+            "後からのマウントが伝播するには、HostToContainer、force-shared、ノード側の共有マウントがすべて必要。特権を持つエージェントはそれを解除できる。",
+            "A later mount propagates only with HostToContainer, force-shared and a shared mount on the node. A privileged agent can undo it.";
         AlreadyMounted:
-            "バインドは重なり、一度の umount では一枚しか外れない。前の .ready も残っていて、エージェントを早く起こす。",
-            "Binds stack, and one umount takes one of them off. The earlier .ready is still there as well, and wakes the agent too soon.";
+            "バインドマウントは重なり、1 回の umount では 1 つしか解除されない。前回の .ready も残っているため、エージェントが早く動き出す。",
+            "Bind mounts stack, and each umount removes only one. The earlier .ready also remains, and starts the agent too soon.";
         VolumeHasLiveWriter:
-            "Kubernetes は、同じボリュームを二つの Pod が書くことを止めない。止めるのはオーケストレーター。",
-            "Nothing in Kubernetes keeps two pods from writing to one volume here; the orchestrator has to.";
+            "この構成では、Kubernetes は 2 つの Pod による同じボリュームへの書き込みを防がない。オーケストレーターが防ぐ必要がある。",
+            "Kubernetes does not stop two pods from writing to one volume here, so the orchestrator must.";
         SignalBeforeMount:
-            "先に起きたエージェントは、ボリュームの下に隠れるところで働く。",
-            "An agent that wakes before works where the volume will hide it.";
+            "マウント前に動き出したエージェントは、ボリュームの下に隠れるディレクトリに書き込む。",
+            "An agent that starts before the mount writes to a directory that the volume then hides.";
         ReadyOnVolume:
-            "ボリュームの中の .ready は次のセッションにも残る。別のクライアントから書けば、30 秒近く見えない。",
-            "In the volume .ready is there for the next session too; written from another client it is not seen for half a minute.";
+            "ボリューム内の .ready は次のセッションにも残る。別のクライアントから書き込むと、30 秒近く見えない。",
+            "Inside the volume, .ready persists into the next session. If another client writes it, it stays invisible for about 30 seconds.";
         StopWritersFirst:
-            "umount -l も、コンテナが抱えた写しも、書き手を止めない。外したつもりのまま二つの Pod が書く。",
-            "Neither umount -l nor a container's own copy stops a writer: it looks unmounted, and two pods write.";
+            "umount -l を使った場合や、コンテナがマウントのコピーを持つ場合、書き込みは止まらない。アンマウント済みに見えたまま、2 つの Pod が書き込む。",
+            "A process keeps writing after umount -l, or through a container's own copy of the mount. The volume looks unmounted while two pods write to it.";
         FinalizerBeforeUnmount:
-            "外す前に手放すと、片付けが Pod に届き、kubelet がマウントの中まで消す。",
-            "Let go before it is unmounted, and the clean-up reaches the pod: the kubelet removes what is in the mount.";
+            "アンマウント前にファイナライザーを外すと、Pod がクリーンアップされ、kubelet がマウントの中身まで削除する。",
+            "If the finalizer is removed before the unmount, the pod is cleaned up, and the kubelet deletes the contents of the mount.";
         UnmountFirst:
-            "Pod が終われば、kubelet は emptyDir をマウントの中まで消す。Pod のファイナライザでは止まらない。",
-            "When a pod ends, the kubelet removes its emptyDir, and goes into mounts. The pod's finalizer does not stop it.";
+            "Pod が終了すると、kubelet は emptyDir をマウントの中身ごと削除する。Pod のファイナライザーでは防げない。",
+            "When a pod terminates, the kubelet deletes its emptyDir recursively, including mounts. The pod finalizer does not prevent this.";
         NodeNotFenced:
-            "届かないだけのノードでは、エージェントもマウントも生きている。戻れば kubelet が片付ける。",
-            "On a node that is only out of reach agent and mount live on, and when it is back the kubelet cleans up.";
+            "到達できないだけのノードでは、エージェントもマウントも残っている。復帰すると kubelet がクリーンアップする。",
+            "On a node that is merely unreachable, the agent and the mount are still active. The kubelet cleans up when the node returns.";
         VolumeInUse:
-            "Kubernetes が守るのは、Pod が名指しするボリュームだけ。ここでは誰も名指ししない。",
-            "Kubernetes protects volumes that a pod names. Here no pod does.";
+            "Kubernetes が保護するのは、Pod が参照しているボリュームだけ。ここではどの Pod も参照しない。",
+            "Kubernetes protects only volumes that a pod references. Here no pod does.";
     }
 }
 
 texts! {
-    /// What has gone wrong.
+    /// The message for each harmful outcome.
     pub(crate) enum Harmed {
         FilesWiped:
-            "{volume} のファイルは kubelet に消された。外しても戻らない。",
-            "The files of {volume} were removed by the kubelet, and unmounting does not bring them back.";
+            "{volume} のファイルは kubelet に削除された。アンマウントしても戻らない。",
+            "The kubelet deleted the files on {volume}. Unmounting does not bring them back.";
         Destroyed:
-            "{volume} は使われているあいだに消された。",
+            "{volume} は使用中に削除された。",
             "{volume} was deleted while it was in use.";
         TwoWriters:
-            "{volume} に二つの Pod が書ける。互いを知らない。",
-            "Two pods can write to {volume}, and do not know of each other.";
+            "2 つの Pod が、互いを知らずに {volume} に書き込める。",
+            "Two pods can write to {volume} without coordination.";
         StaleReady:
-            "{volume} の中に .ready があり、次のセッションのエージェントを早く起こす。",
-            ".ready lies in {volume}, and will wake the next session's agent too soon.";
+            "{volume} に .ready が残っており、次のセッションのエージェントが早く動き出す。",
+            ".ready remains in {volume} and will start the next session's agent too soon.";
         ForeignVolume:
-            "{pod} から、自分のものでないボリュームが見える。",
-            "{pod} sees a volume that is not its own.";
-        Stacked: "{pod} のマウントが二重になっている。", "Two mounts lie one over the other for {pod}.";
+            "{pod} から、他者のボリュームが見える。",
+            "{pod} can access someone else's volume.";
+        Stacked: "{pod} のマウントが二重になっている。", "{pod} has two stacked mounts.";
         Astray:
-            "{pod} のためのマウントが、ノードの別の場所を覆っている。",
-            "The mount for {pod} covers another place on the node.";
+            "{pod} 用のマウントが、ノード上の別のパスを覆っている。",
+            "The mount for {pod} covers a different path on the node.";
         BesideVolume:
-            "{pod} のエージェントは、ボリュームのつもりで別のところを使っている。",
-            "The agent of {pod} works beside its volume, and does not know it.";
+            "{pod} のエージェントは、気づかずにボリュームの外で処理している。",
+            "The agent in {pod} is unknowingly working outside its volume.";
         WaitsForEver:
-            "{pod} のエージェントには .ready が見えず、いつまでも待つ。",
-            "The agent of {pod} cannot see .ready, and waits for ever.";
+            "{pod} のエージェントには .ready が見えず、待ち続ける。",
+            "The agent in {pod} cannot see .ready and waits forever.";
         WorkLost:
-            "{pod} の仕事は emptyDir とともに消えた。",
-            "The work of {pod} went with its emptyDir.";
+            "{pod} のデータは emptyDir とともに失われた。",
+            "The data of {pod} was lost with its emptyDir.";
         Stuck:
-            "{pod} の片付けは、マウントが残るかぎり終わらない。",
-            "The clean-up of {pod} does not end while the mount is there.";
+            "{pod} のクリーンアップは、マウントがある限り完了しない。",
+            "Cleanup of {pod} cannot finish while the mount exists.";
     }
 }
 
 texts! {
-    /// How things stand with a session.
+    /// The status messages of a session.
     pub(crate) enum Stands {
         Nothing: "クレームはない。", "There is no claim.";
-        Claiming: "{claim} はサンドボックスを待っている。", "{claim} waits for a sandbox.";
-        Starting: "{claim} の {pod} は、まだ動いていない。", "{pod} of {claim} does not run yet.";
-        Stopped: "{claim} の {pod} は止まった。", "{pod} of {claim} is stopped.";
-        Pending: "{claim} は {pod} を得た。{volume} はまだない。", "{claim} has {pod}; {volume} is not there yet.";
-        Assigned: "{claim} は {pod} を得た。ボリュームはまだつながっていない。", "{claim} has {pod}, and no volume yet.";
+        Claiming: "{claim} はサンドボックスを待っている。", "{claim} is waiting for a sandbox.";
+        Starting: "{claim} の {pod} はまだ起動していない。", "{pod} of {claim} is not running yet.";
+        Stopped: "{claim} の {pod} は停止した。", "{pod} of {claim} has stopped.";
+        Pending: "{claim} に {pod} が割り当てられた。{volume} は未バインド。", "{claim} has {pod}; {volume} is not bound yet.";
+        Assigned: "{claim} に {pod} が割り当てられた。ボリュームは未マウント。", "{claim} has {pod}, but no volume yet.";
         Protected:
-            "{pod} にファイナライザが付いた。次はマウント。",
+            "{pod} にファイナライザーが付いた。次はマウント。",
             "{pod} has the finalizer; mounting is next.";
         Mounted:
-            "{volume} は {pod} にマウントされた。エージェントはまだ知らない。",
-            "{volume} is mounted for {pod}, and the agent does not know yet.";
-        Signalled: "{pod} に .ready を書いた。エージェントはこれから起きる。", ".ready is written for {pod}; the agent is about to wake.";
-        Working: "{pod} が {volume} で働いている。", "{pod} works in {volume}.";
-        Hanging: "{pod} は {volume} への書き込みで止まっている。", "{pod} hangs in a write to {volume}.";
+            "{volume} は {pod} にマウントされた。エージェントには未通知。",
+            "{volume} is mounted in {pod}; the agent has not been signaled.";
+        Signalled: "{pod} に .ready を書き込んだ。エージェントがまもなく動き出す。", ".ready was written for {pod}; the agent is about to start.";
+        Working: "{pod} が {volume} で処理中。", "{pod} is working on {volume}.";
+        Hanging: "{pod} は {volume} への書き込みでハングしている。", "{pod} is blocked writing to {volume}.";
         EndsMounted:
-            "{claim} は消える途中。{volume} はまだ {pod} にマウントされている。",
-            "{claim} is to go, and {volume} is still mounted for {pod}.";
+            "{claim} は削除中。{volume} はまだ {pod} にマウントされている。",
+            "{claim} is being deleted; {volume} is still mounted in {pod}.";
         EndsUnmounted:
-            "{claim} は消える途中。ボリュームはもう外れている。",
-            "{claim} is to go, and nothing is mounted any more.";
-        Expired: "{claim} は期限が切れ、サンドボックスを失った。", "{claim} has expired, and has no sandbox any more.";
-        Over: "{claim} は終わった。", "{claim} is over.";
+            "{claim} は削除中。ボリュームはアンマウント済み。",
+            "{claim} is being deleted; nothing is mounted.";
+        Expired: "{claim} は期限切れで、サンドボックスを失った。", "{claim} has expired and lost its sandbox.";
+        Over: "{claim} は終了した。", "{claim} has ended.";
         OverKept:
-            "{claim} は終わり、{volume} はファイルごと残った。次のクレームが、別の Pod で続きを始められる。",
-            "{claim} is over, and {volume} is kept with its files. The next claim can go on with it, in another pod.";
-        /// Between two events.
+            "{claim} は終了し、{volume} はファイルごと残った。次のクレームが別の Pod で再開できる。",
+            "{claim} has ended, and {volume} keeps its files. The next claim can resume with it in another pod.";
+        /// The separator between two events.
         Next: "。", "; ";
     }
 }
 
 texts! {
-    /// Who makes a move.
+    /// The actor names.
     pub(crate) enum Acts {
-        Everybody: "順番の来た者", "whoever's turn it is";
-        Person: "人", "a person";
+        Everybody: "該当するコンポーネント", "whichever component is next";
+        Person: "ユーザー", "the user";
         Orchestrator: "オーケストレーター", "the orchestrator";
-        Agent: "サンドボックスの中のエージェント", "the agent in the sandbox";
-        Fault: "故障", "a fault";
+        Agent: "サンドボックス内のエージェント", "the agent in the sandbox";
+        Fault: "障害", "a fault";
         Provisioner: "プロビジョナー", "the provisioner";
-        ClaimController: "クレームのコントローラ", "the claim controller";
-        PoolController: "プールのコントローラ", "the pool controller";
-        SandboxController: "サンドボックスのコントローラ", "the sandbox controller";
+        ClaimController: "クレームコントローラー", "the claim controller";
+        PoolController: "プールコントローラー", "the pool controller";
+        SandboxController: "サンドボックスコントローラー", "the sandbox controller";
         Scheduler: "スケジューラー", "the scheduler";
-        Kubelet: "kubelet（ノードの係）", "the kubelet";
-        Collector: "ガベージコレクター（片付け係）", "the garbage collector";
+        Kubelet: "kubelet", "the kubelet";
+        Collector: "ガベージコレクター", "the garbage collector";
     }
 }
 
 texts! {
-    /// A way to the end of a pod.
+    /// The ways in which a pod can terminate.
     pub(crate) enum Teardown {
-        DeleteClaim: "クレームを消す（既定の background）", "the claim is deleted, in the background";
+        DeleteClaim: "クレームの削除（デフォルトの background）", "the claim is deleted (background)";
         ExpireDelete: "クレームの期限切れ（Delete）", "the claim expires (Delete)";
-        DeleteForeground: "クレームを消す（foreground）", "the claim is deleted, in the foreground";
+        DeleteForeground: "クレームの削除（foreground）", "the claim is deleted (foreground)";
         ExpireForeground: "クレームの期限切れ（DeleteForeground）", "the claim expires (DeleteForeground)";
         ExpireRetain: "クレームの期限切れ（Retain）", "the claim expires (Retain)";
         ExpireSandbox: "サンドボックスの期限切れ", "the sandbox expires";
-        Suspend: "サンドボックスを休ませる", "the sandbox is suspended";
-        DeleteSandbox: "サンドボックスを消す", "the sandbox is deleted";
-        DeletePod: "Pod を消す", "the pod is deleted";
-        Drain: "ノードを空ける（drain）", "the node is drained";
-        Evict: "ノードの逼迫による追い出し、再起動しない終了", "eviction under pressure, or an end without restart";
-        NodeDeath: "ノードが落ち、止めたと確かめる", "the node dies and is fenced";
-        Restart: "コンテナが落ちて再起動する", "the container crashes and is restarted";
+        Suspend: "サンドボックスの一時停止", "the sandbox is suspended";
+        DeleteSandbox: "サンドボックスの削除", "the sandbox is deleted";
+        DeletePod: "Pod の削除", "the pod is deleted";
+        Drain: "ノードの drain", "the node is drained";
+        Evict: "ノードの圧迫による退避、再起動なしの終了", "node-pressure eviction, or exit without restart";
+        NodeDeath: "ノード障害とフェンシング", "the node fails and is fenced";
+        Restart: "コンテナのクラッシュと再起動", "the container crashes and restarts";
     }
 }
 
 texts! {
-    /// What a finalizer does.
+    /// The effect of a finalizer on a teardown route.
     pub(crate) enum Helps {
-        Yes: "効く。Pod は動き続ける", "helps: the pod goes on";
-        ObjectOnly: "オブジェクトが残るだけ", "keeps the object only";
-        No: "効かない", "does not help";
-        NotNeeded: "要らない", "not needed";
+        Yes: "有効。Pod は動き続ける", "keeps the pod running";
+        ObjectOnly: "オブジェクトが残るだけ", "keeps only the object";
+        No: "効果なし", "no effect";
+        NotNeeded: "不要", "not needed";
     }
 }
 
 texts! {
-    /// A part of the way.
+    /// The phases between creating a claim and using its volume.
     pub(crate) enum Part {
-        Schedule: "置くノードを決める", "finding a node";
-        Provision: "ボリュームを作る", "provisioning the volume";
-        Pull: "イメージを取る", "pulling the image";
-        Start: "サンドボックスを起こす", "starting the sandbox";
-        Adopt: "温まったサンドボックスを取る", "taking a warm sandbox";
-        Protect: "ファイナライザを付ける", "adding the finalizer";
-        Call: "デーモンを呼ぶ", "calling the daemon";
-        Mount: "マウントする", "mounting";
-        Chown: "ファイルをエージェントのものにする", "giving the files to the agent";
-        Poll: ".ready に気づく", "noticing .ready";
-        Cache: "キャッシュが切れるのを待つ", "waiting for the cache to run out";
+        Schedule: "スケジューリング", "scheduling";
+        Provision: "ボリュームのプロビジョニング", "provisioning the volume";
+        Pull: "イメージの取得", "pulling the image";
+        Start: "サンドボックスの起動", "starting the sandbox";
+        Adopt: "ウォームアップ済みサンドボックスの割り当て", "adopting a warm sandbox";
+        Protect: "ファイナライザーの追加", "adding the finalizer";
+        Call: "デーモンの呼び出し", "calling the daemon";
+        Mount: "マウント", "mounting";
+        Chown: "ファイルの所有者の変更", "changing file ownership";
+        Poll: ".ready の検知", "detecting .ready";
+        Cache: "キャッシュの期限切れ待ち", "waiting for the cache to expire";
     }
 }
 
 texts! {
-    /// What a figure rests on.
+    /// The source of a timing figure.
     pub(crate) enum Rests {
         Measured: "実測", "measured";
         Reported: "公表値", "published";
-        Illustrative: "桁の目安", "order of size";
+        Illustrative: "概算", "estimate";
     }
 }

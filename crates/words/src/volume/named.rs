@@ -1,25 +1,27 @@
-//! What a sentence names. A world keeps what is gone, so every id that it told has a name.
+//! The objects that a message names. A `World` keeps deleted objects, so every ID in its events
+//! resolves to a name.
 
 use crate::fill::fill_in;
 use tsunagu_model::place::NodeId;
 use tsunagu_model::volume::{ClaimId, VolumeId, World};
 
-/// For an id of another world: nothing is known of it.
+/// The name shown for an ID that is not in this simulation.
 const NOBODY: &str = "?";
 
-/// Whatever an event or a refusal speaks of. One type for all, so that there is one call that
-/// fills a template.
+/// The values that fill the placeholders of an event or rejection message. All messages share this
+/// type, so that there is a single call that fills a template.
 #[derive(Default)]
 pub(super) struct Named<'e> {
     pub(super) claim: Option<ClaimId>,
     pub(super) volume: Option<VolumeId>,
     pub(super) node: Option<NodeId>,
-    /// The node that has the volume.
+    /// The node that the volume is attached to.
     pub(super) holder: Option<NodeId>,
     pub(super) pod: &'e str,
     pub(super) zone: &'e str,
     pub(super) mode: &'e str,
-    /// What else is spoken of by name: the other pod, the node's zone, what does not exist.
+    /// Any other name in the message: the other pod, the node's zone, or an object that does not
+    /// exist.
     pub(super) other: &'e str,
     pub(super) count: u32,
 }

@@ -1,97 +1,99 @@
-//! The sentences of [`tsunagu_model::volume`], in both languages.
+//! The Japanese and English message tables for [`tsunagu_model::volume`].
+//!
+//! The Japanese texts keep the terms of the book's chapter (要求, 実体, 区画, 繋ぐ, 見せる).
 
 use crate::texts::texts;
 
 texts! {
-    /// What happened.
+    /// The message for each event.
     pub(crate) enum Happened {
         ClaimCreated:
             "要求 {claim} が {count} GiB、{mode} を求めた",
-            "the claim {claim} asked for {count} GiB, {mode}";
+            "PVC {claim} requested {count} GiB, {mode}";
         WaitsForFirstConsumer:
             "要求 {claim} は、使う Pod の置き場所が決まるまで待つ",
-            "the claim {claim} waits until the node of a pod is known";
-        ProvisionedIn: "{volume} を {zone} に作った", "{volume} was made in {zone}";
-        Provisioned: "{volume} を作った", "{volume} was made";
+            "PVC {claim} waits until a pod that uses it has a node";
+        ProvisionedIn: "{volume} を {zone} に作った", "{volume} was provisioned in {zone}";
+        Provisioned: "{volume} を作った", "{volume} was provisioned";
         Bound:
             "空いていた {volume} を {claim} に渡した。中身は前のまま",
-            "{volume} was free and went to {claim}, contents and all";
+            "{volume} was bound to {claim} with its existing data";
         Attached: "{volume} を {node} に繋いだ", "{volume} was attached to {node}";
         AlreadyAttached:
             "{volume} はもう {node} に繋がっている",
-            "{volume} is attached to {node} already";
-        Mounted: "{volume} を {pod} に見せた", "{volume} was shown to {pod}";
+            "{volume} is already attached to {node}";
+        Mounted: "{volume} を {pod} に見せた", "{volume} was mounted in {pod}";
         MountedAsWell:
             "{volume} を {pod} にも見せた。{node} の Pod {count} 個で共有している",
-            "{volume} was shown to {pod} as well: {count} pods of {node} share it";
+            "{volume} was also mounted in {pod}: {count} pods on {node} share it";
         AlreadyMounted:
             "{volume} はもう {pod} から見えている",
-            "{pod} sees {volume} already";
+            "{pod} already mounts {volume}";
         OneRival:
             "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
-            "{pod} may not be the only writer of {volume}: one pod was never seen to stop";
+            "{pod} may not be the only writer to {volume}: one pod may still be running";
         Rivals:
             "{volume} に書くのは {pod} だけとは限らない。止まったと確かめていない Pod が {count} 個ある",
-            "{pod} may not be the only writer of {volume}: {count} pods were never seen to stop";
-        Answered: "{node} が {pod} について答えた", "{node} answered for {pod}";
+            "{pod} may not be the only writer to {volume}: {count} pods may still be running";
+        Answered: "{node} が {pod} の状態を報告した", "{node} reported on {pod}";
         Unmounted:
             "{volume} を {pod} から見えなくした",
-            "{volume} was hidden from {pod}";
-        NothingMounted: "見えている Pod はない", "there is no pod to hide it from";
+            "{volume} was unmounted from {pod}";
+        NothingMounted: "見えている Pod はない", "no pod has it mounted";
         Detached:
             "{volume} を {node} から外した",
             "{volume} was detached from {node}";
         ForceDetached:
             "{volume} を、{node} の応答を待たずに外した",
-            "{volume} was taken from {node} without an answer";
+            "{volume} was force detached from {node}";
         LeftUnconfirmed:
             "{node} の {pod} が止まったかは、確かめていない",
-            "nobody has seen {pod} on {node} stop";
+            "{pod} on {node} may still be running";
         NothingAttached:
             "{volume} はどのノードにも繋がっていない",
-            "{volume} is attached to no node";
+            "{volume} is not attached";
         KeptByOne:
-            "要求 {claim} は消える途中。{count} 個の Pod が使っているあいだは残る",
-            "the claim {claim} is to go, and stays while one pod uses it";
+            "要求 {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
+            "PVC {claim} stays Terminating while one pod uses it";
         KeptByMany:
-            "要求 {claim} は消える途中。{count} 個の Pod が使っているあいだは残る",
-            "the claim {claim} is to go, and stays while {count} pods use it";
-        ClaimDeleted: "要求 {claim} が消えた", "the claim {claim} is gone";
-        Released: "{volume} は持ち主をなくした", "{volume} belongs to nobody now";
+            "要求 {claim} は削除中。{count} 個の Pod が使っているあいだは残る",
+            "PVC {claim} stays Terminating while {count} pods use it";
+        ClaimDeleted: "要求 {claim} が消えた", "PVC {claim} was deleted";
+        Released: "{volume} は Released になった", "{volume} is now Released";
         VolumeDeleted:
             "{volume} を中身ごと消した",
-            "{volume} was deleted, with its contents";
+            "{volume} and its data were deleted";
         MadeAvailable:
             "{volume} を次の要求のために空けた。中身は残っている",
-            "{volume} is free for the next claim, contents and all";
+            "{volume} is Available for the next PVC, data included";
         More: "ほかに {count} 件", "and {count} more";
     }
 }
 
 texts! {
-    /// Why nothing did.
+    /// The message for each rejection.
     pub(crate) enum Refused {
         UnknownClass:
-            "class {other} を用意している者がいない。",
-            "Nobody provides the class {other}.";
+            "class {other} は存在しない。",
+            "StorageClass {other} does not exist.";
         InvalidSize:
             "{other} が 0 GiB を要求している。",
-            "The claim {other} asks for 0 GiB.";
-        ClaimExists: "要求 {claim} はすでにある。", "The claim {claim} exists already.";
+            "PVC {other} requests 0 GiB.";
+        ClaimExists: "要求 {claim} はすでにある。", "PVC {claim} already exists.";
         UnknownClaim:
             "要求 {other} はもうない。",
-            "There is no claim {other} any more.";
-        NoSuchClaim: "そのような要求はない。", "There is no such claim.";
-        UnknownNode: "ノード {other} はない。", "There is no node {other}.";
-        NoSuchNode: "そのようなノードはない。", "There is no such node.";
-        UnknownVolume: "{other} はもうない。", "There is no {other} any more.";
-        NoSuchVolume: "空けられる実体はない。", "There is no volume that could be freed.";
+            "PVC {other} no longer exists.";
+        NoSuchClaim: "そのような要求はない。", "The PVC does not exist.";
+        UnknownNode: "ノード {other} はない。", "Node {other} does not exist.";
+        NoSuchNode: "そのようなノードはない。", "The node does not exist.";
+        UnknownVolume: "{other} はもうない。", "{other} no longer exists.";
+        NoSuchVolume: "空けられる実体はない。", "There is no PV to make Available.";
         ClaimTerminating:
-            "要求 {claim} は消える途中なので、新しくは使えない。",
-            "The claim {claim} is being deleted, so nothing new may use it.";
+            "要求 {claim} は削除中なので、新しくは使えない。",
+            "PVC {claim} is being deleted, so new pods cannot use it.";
         NotProvisioned:
             "要求 {claim} の実体はまだない。「繋ぐ」でノードが決まり、そこで作る。",
-            "The claim {claim} has no volume yet: attaching chooses a node, and the volume is made there.";
+            "PVC {claim} has no PV yet: attaching selects a node, and the PV is provisioned there.";
         ZoneMismatch:
             "{node} には繋がらない。{volume} は {zone} にあり、{node} は {other} にある。",
             "{volume} cannot be attached to {node}: {volume} is in {zone}, and {node} is in {other}.";
@@ -100,84 +102,84 @@ texts! {
             "{volume} cannot be attached to {node}: {holder} has it, and {mode} allows one node.";
         AttachedThere:
             "{node} の Pod には見せられない。{volume} が繋がっているのは {holder}。",
-            "No pod of {node} can see {volume}: it is attached to {holder}.";
+            "No pod on {node} can mount {volume}: it is attached to {holder}.";
         AttachedNowhere:
             "{node} の Pod には見せられない。{volume} はどのノードにも繋がっていない。",
-            "No pod of {node} can see {volume}: it is attached to no node yet.";
+            "No pod on {node} can mount {volume}: it is not attached yet.";
         SinglePodOnly:
             "{pod} には見せられない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
-            "{pod} cannot see {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
+            "{pod} cannot mount {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
         SeenByOne:
             "{volume} は外せない。まだ {count} 個の Pod から見えている。",
-            "{volume} cannot be detached: one pod still sees it.";
+            "{volume} cannot be detached: one pod still uses it.";
         SeenByMany:
             "{volume} は外せない。まだ {count} 個の Pod から見えている。",
-            "{volume} cannot be detached: {count} pods still see it.";
+            "{volume} cannot be detached: {count} pods still use it.";
         NotReleased:
             "{volume} は空けられない。空けられるのは、要求が消えて残った実体だけ。",
-            "{volume} cannot be freed: only a volume that was kept after its claim can.";
+            "{volume} cannot be made Available: it is not Released.";
     }
 }
 
 texts! {
-    /// Why a rule is there.
+    /// The rationale for each rule.
     pub(crate) enum Reason {
         UnknownClass:
-            "class が作り方を決める。ない class では誰も作れない。実物は要求を受け取り、Pending のまま待たせる。",
-            "The class says how volumes are made; without it nobody makes one. A real cluster takes the claim and leaves it Pending.";
-        InvalidSize: "要求の大きさは 0 より大きい。", "A claim must ask for more than 0 GiB.";
+            "作り方を決める class（StorageClass）が必要。実際のクラスターは要求を受け付け、Pending のままにする。",
+            "The StorageClass defines how PVs are provisioned, so it must exist. A real cluster accepts the PVC and leaves it Pending.";
+        InvalidSize: "要求の大きさは 0 より大きい。", "A PVC must request more than 0 GiB.";
         ClaimExists:
             "同じ名前の要求は一つ。もう一度求めても実体は増えない。",
-            "One name, one claim: asking twice does not make a second volume.";
+            "PVC names are unique: creating one twice does not add a second PV.";
         UnknownClaim:
             "消えた要求は戻らない。同じ名前でも、次は別の要求。",
-            "A claim that is gone does not come back; one of the same name is another claim.";
+            "A deleted PVC cannot be restored. Reusing its name creates a different PVC.";
         UnknownNode:
-            "繋ぐ相手のノードが存在しなければならない。",
-            "A volume is attached to a node that exists.";
+            "繋ぐ先のノードが存在する必要がある。",
+            "The target node must exist.";
         UnknownVolume:
-            "ない実体は扱えない。",
-            "The volume must exist.";
+            "存在しない実体は扱えない。",
+            "The PV must exist.";
         ClaimTerminating:
-            "消える途中の要求を、新しい Pod は使えない。使っている Pod はそのまま動く。",
-            "No new pod may use a claim that is being deleted. Pods that use it go on.";
+            "削除中の要求を、新しい Pod は使えない。使っている Pod はそのまま動く。",
+            "New pods cannot use a PVC that is being deleted. Existing pods keep running.";
         NotProvisioned:
-            "作る、繋ぐ、見せる。順は変えられない。",
-            "First there is a volume, then it is attached, then it is mounted.";
+            "作る（プロビジョニング）、繋ぐ（アタッチ）、見せる（マウント）の順。",
+            "A volume is provisioned, then attached, then mounted.";
         ZoneMismatch:
-            "ディスクは作った区画から動かせない。",
-            "A disk cannot leave the zone in which it was made.";
+            "ディスクは作った区画（ゾーン）から動かせない。",
+            "A disk stays in the zone where it was provisioned.";
         AttachedElsewhere:
             "二つのノードが別々に書くと、中身が壊れる。",
-            "Two nodes that write without knowing of each other destroy the contents.";
+            "Uncoordinated writes from two nodes corrupt the data.";
         NotAttachedHere:
             "見せるのはノードの kubelet。ノードにないものは見せられない。",
-            "The kubelet shows a pod only what its own node has.";
+            "The kubelet mounts only volumes attached to its node.";
         SinglePodOnly:
             "ReadWriteOncePod だけが Pod を数える。ほかのモードが数えるのはノード。",
             "Only ReadWriteOncePod counts pods. The other modes count nodes.";
         StillMounted:
-            "書いている最中のディスクを取り上げない。見えなくするのが先。",
-            "A disk is not taken away under a writer: first it is hidden from the pods.";
+            "書き込み中のディスクは外さない。見えなくする（アンマウント）のが先。",
+            "A volume must be unmounted from all pods before it is detached.";
         NotReleased:
-            "実体は結びついた要求のもの。要求が消えても残るのは Retain の実体だけで、空けるのは人。",
-            "A bound volume belongs to its claim. Only a Retain volume outlives it, and a person frees it.";
+            "実体は結びついた要求のもの。要求が消えても残るのは Retain の実体だけで、手動で空ける。",
+            "A bound PV belongs to its PVC. Only a Retain PV outlives it, and must be freed manually.";
     }
 }
 
 texts! {
-    /// How things stand: in a sentence, in a badge, and of pods that are too many to name.
+    /// Status messages for a PVC: full sentences, badges, and pod lists or counts.
     pub(crate) enum Stands {
-        Nothing: "要求がない。", "There is no claim.";
+        Nothing: "要求がない。", "There is no PVC.";
         Waiting:
             "要求 {claim} は、使う Pod を待っている。",
-            "The claim {claim} waits for its first pod.";
+            "PVC {claim} is waiting for its first pod.";
         Terminating:
-            "要求 {claim} は消える途中。",
-            "The claim {claim} is being deleted.";
+            "要求 {claim} は削除中。",
+            "PVC {claim} is being deleted.";
         TwoMayWrite:
-            "{volume} に、二つが別々に書いているかもしれない。",
-            "Two may be writing to {volume}.";
+            "{volume} に二重に書き込んでいるかもしれない。",
+            "{volume} may have two writers.";
         Unconfirmed:
             "{silent} の {unconfirmed}は、まだ {volume} に書いているかもしれない。",
             "{unconfirmed} on {silent} may still be writing to {volume}.";
@@ -186,7 +188,7 @@ texts! {
             "{volume} is in {zone}.";
         Made:
             "{volume} は、どのノードにも繋がっていない。",
-            "{volume} is attached to no node.";
+            "{volume} is not attached.";
         Attached:
             "{volume} は {nodes} に繋がっている。",
             "{volume} is attached to {nodes}.";
@@ -198,34 +200,34 @@ texts! {
             "{count} pods on {nodes} share {volume}.";
         SeenOfMany:
             "{volume} は {nodes} に繋がり、{pods}から見えている。",
-            "{volume} is attached to {nodes}, and {pods} uses it.";
+            "{volume} is attached to {nodes} and used by {pods}.";
         SharedOfMany:
             "{nodes} の {count} 個の Pod が {volume} を共有している。",
             "{count} pods on {nodes} share {volume}.";
         Gone:
             "要求 {claim} は消え、{volume} も中身ごと消えた。",
-            "The claim {claim} is gone, and {volume} with it, contents and all.";
+            "PVC {claim} was deleted, along with {volume} and its data.";
         GoneUnmade:
             "要求 {claim} は消えた。実体は作られていなかった。",
-            "The claim {claim} is gone. No volume had been made.";
+            "PVC {claim} was deleted. No PV was provisioned.";
         Kept:
             "要求 {claim} は消えたが、{volume} は中身ごと残っている。Retain だから。",
-            "The claim {claim} is gone, but {volume} stays with its contents, because of Retain.";
+            "PVC {claim} was deleted, but Retain keeps {volume} and its data.";
         Available:
             "要求 {claim} は消え、{volume} は次の要求を待っている。中身は残っている。",
-            "The claim {claim} is gone, and {volume} is free for the next claim, contents and all.";
+            "PVC {claim} was deleted, and {volume} is Available for the next PVC, data included.";
         Silent:
             "{silent} の {unconfirmed}が止まったかは、確かめられていない。",
-            "Nobody saw {unconfirmed} on {silent} stop.";
+            "{unconfirmed} on {silent} may still be running.";
         KeptOnNodes:
             "要求 {claim} は消えた。{volume} は {nodes} に繋がったまま残る。",
-            "The claim {claim} is gone. {volume} stays, attached to {nodes}.";
+            "PVC {claim} was deleted. {volume} stays attached to {nodes}.";
         GoesLater:
             "要求 {claim} は消えた。{volume} は {nodes} が手放すまで消えない。",
-            "The claim {claim} is gone. {volume} stays until it is detached from {nodes}.";
+            "PVC {claim} was deleted. {volume} stays until it is detached from {nodes}.";
 
-        NoVolume: "実体なし", "no volume";
-        NoVolumeYet: "実体なし ・ 待っている", "no volume · waiting";
+        NoVolume: "実体なし", "no PV";
+        NoVolumeYet: "実体なし ・ 待っている", "no PV · waiting";
         VolumeGone: "{volume} ・ 消えた", "{volume} · deleted";
         VolumeFree:
             "{volume} ・ 未接続",
@@ -235,36 +237,36 @@ texts! {
             "{volume} · {nodes}";
 
         FewPods: "{pods} ", "{pods}";
-        ManyPods: "{count} 個の Pod ", "{count} pods";
+        ManyPods: "{count} 個の Pod ", "{count} pod(s)";
     }
 }
 
 texts! {
-    /// Why things stand so, after the sentence of [`Stands`].
+    /// The reason that follows a [`StatusText`] sentence.
     pub(crate) enum Because {
         Waiting:
             "ノードが決まってから、そこで実体を作る。",
-            "The volume is made where that pod runs.";
+            "The PV is provisioned where it runs.";
         Terminating:
             "{pods}が使っているあいだ、pvc-protection が残す。",
-            "pvc-protection keeps it while {pods} uses it.";
+            "pvc-protection keeps it while used by {pods}.";
         TwoMayWrite:
-            "{silent} の {unconfirmed}が止まったところを、誰も見ていない。",
-            "Nobody saw {unconfirmed} on {silent} stop.";
+            "{silent} の {unconfirmed}の停止を確認できていない。",
+            "{unconfirmed} on {silent} may still be running.";
         Unconfirmed:
             "応答を待たずに外したので、止まったかどうか分からない。",
-            "The volume was taken away without an answer, so nobody knows.";
+            "After a force detach, pod termination is unconfirmed.";
         Zoned:
             "どのノードにも繋がっていない。ほかの区画へは移せない。",
-            "It is attached to no node, and it cannot leave its zone.";
+            "It is not attached, and it cannot leave its zone.";
         Made:
             "Pod から見えるのは、繋いだノードの上だけ。",
-            "Only pods on a node that has it can use it.";
+            "Pods can mount it only on an attached node.";
         Attached:
             "まだ、どの Pod からも見えていない。",
-            "No pod sees it yet.";
+            "No pod mounts it yet.";
         OneNode: "{mode} はノード 1 台まで。", "{mode} allows one node.";
-        OnePod: "{mode} はクラスタ全体で Pod 1 個まで。", "{mode} allows one pod in the whole cluster.";
+        OnePod: "{mode} はクラスター全体で Pod 1 個まで。", "{mode} allows one pod in the whole cluster.";
         NodesNotPods:
             "{mode} が数えるのは Pod ではなくノード。",
             "{mode} counts nodes, not pods.";
@@ -273,21 +275,21 @@ texts! {
 }
 
 texts! {
-    /// What another setting changed, when the same was asked again.
+    /// Messages that compare the same actions under two settings.
     pub(crate) enum Changed {
-        Allowed: "{before} では断られ、{after} なら通る。", "Refused with {before}, allowed with {after}.";
-        Refused: "{before} なら通り、{after} では断られる。", "Allowed with {before}, refused with {after}.";
+        Allowed: "{before} では拒否され、{after} なら通る。", "Rejected with {before}, allowed with {after}.";
+        Refused: "{before} なら通り、{after} では拒否される。", "Allowed with {before}, rejected with {after}.";
         OtherRule:
-            "{after} でも断られる。ただし理由が違う。",
-            "Refused with {after} too, but for another reason.";
-        Same: "{after} にしても、ここまでは同じ。", "With {after} it all goes the same way.";
+            "{after} でも拒否される。ただし理由が違う。",
+            "Also rejected with {after}, for a different reason.";
+        Same: "{after} にしても、ここまでは同じ。", "With {after}, the result is the same.";
     }
 }
 
 texts! {
-    /// What a choice means, and what joins the pieces of a sentence.
+    /// Separators and punctuation for composing messages.
     pub(crate) enum Punctuation {
-        /// Between two sentences.
+        /// The separator between two sentences.
         Space: "", " ";
         Comma: "、", ", ";
         And: " と ", " and ";
@@ -297,9 +299,9 @@ texts! {
 }
 
 texts! {
-    /// Who moves.
+    /// The actor names.
     pub(super) enum Who {
-        Person: "人", "a person";
+        Person: "ユーザー", "the user";
         AttachDetach: "attach/detach コントローラー", "the attach/detach controller";
         Kubelet: "kubelet", "the kubelet";
     }

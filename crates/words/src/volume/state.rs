@@ -1,4 +1,4 @@
-//! How things stand with a claim: the sentence, and the facts that it needs.
+//! Selects the status message for a PVC and collects the values that fill it.
 
 use super::sentences::{Because, Punctuation, Stands};
 use crate::fill::{fill, fill_in, list};
@@ -14,14 +14,14 @@ pub(super) struct State<'w> {
     facts: Option<Facts<'w>>,
 }
 
-/// A volume and where it is.
+/// A volume, with the nodes and pods that use it.
 struct Facts<'w> {
     volume: &'w Volume,
-    /// The nodes that have it.
+    /// The nodes that the volume is attached to.
     nodes: Vec<&'w str>,
-    /// The pods that see it.
+    /// The pods that mount the volume.
     pods: Vec<&'w str>,
-    /// The pods never seen to stop, and the nodes that did not answer for them.
+    /// The pods whose termination is unconfirmed. The next field holds their nodes.
     unconfirmed: Vec<&'w str>,
     silent: Vec<&'w str>,
 }
@@ -62,7 +62,7 @@ impl<'w> State<'w> {
         State { sentence, badge, tone, claim: name, facts: Some(facts) }
     }
 
-    /// Why it stands so, where there is more to say than the sentence.
+    /// Returns the reason for the status, or an empty string if the sentence needs none.
     pub(super) fn reason(&self, lang: Lang) -> String {
         let Some(facts) = &self.facts else {
             let waits = self.sentence == Stands::Waiting;
@@ -72,7 +72,7 @@ impl<'w> State<'w> {
             Stands::Terminating => Because::Terminating,
             Stands::TwoMayWrite => Because::TwoMayWrite,
             Stands::Unconfirmed => Because::Unconfirmed,
-            // Whatever else there is to say, this matters more.
+            // Unconfirmed pods take precedence over any other reason, unless the volume is deleted.
             Stands::Gone => return String::new(),
             _ if !facts.unconfirmed.is_empty() => Because::TwoMayWrite,
             Stands::Zoned => Because::Zoned,
@@ -94,9 +94,9 @@ impl<'w> State<'w> {
     fn fill(&self, template: &str, lang: Lang) -> String {
         let Some(of) = &self.facts else { return fill(template, &[("claim", self.claim)]) };
         let named = |names: &[&str]| list(names, Punctuation::Comma.text(lang), Punctuation::And.text(lang));
-        // Names up to three pods, counts more.
+        // Lists up to three pods by name, and counts longer lists.
         let pods = |names: &[&str]| {
-            // (On several nodes pods may share a name.)
+            // Pods on different nodes may share a name, so those are counted too.
             let many = if names.len() > 3 || of.nodes.len() > 1 { Stands::ManyPods } else { Stands::FewPods };
             fill(many.text(lang), &[("pods", &named(names)), ("count", &names.len().to_string())])
         };
@@ -138,7 +138,7 @@ impl<'w> Facts<'w> {
         Facts { volume, nodes, pods, unconfirmed, silent }
     }
 
-    /// What there is to say of a volume that is bound.
+    /// Selects the status message for a bound volume.
     fn bound(&self) -> Stands {
         match (self.nodes.len(), self.pods.len()) {
             _ if self.volume.two_may_write() => Stands::TwoMayWrite,

@@ -1,25 +1,38 @@
-//! The blackout table of the default cluster, and of the one that it is compared with: every single
-//! domain, for a minute, for a quarter of an hour, and for good. What is not told is as before.
+//! Snapshot test of the outage tables for the default cluster and the one it is compared with. Each
+//! failure domain is lost for one minute, for 15 minutes and permanently. Anything that a table
+//! does not list is unchanged.
 //!
-//! Reviewed line by line against the facts that the project keeps (`facts/kubernetes.md` 1, 2, 3,
-//! `facts/quorum.md` 1, 3, 5, 6, 7, 8, 11; `facts/late-binding.md` on silent nodes):
+//! The tables were reviewed line by line against the project's reference notes
+//! (`facts/kubernetes.md` 1, 2, 3; `facts/quorum.md` 1, 3, 5, 6, 7, 8, 11; `facts/late-binding.md`
+//! on unreachable nodes):
 //!
-//! - `writes`: two of three voters gone, never, and with them back after boot (10 to 120 s) and an
-//!   election (quorum 1, 6); a dead leader of three costs 0.8 to 4 s (11: 0.86 to 2.65 measured, and
-//!   one tied vote); any other single voter nothing. Two cords: power-b takes nothing (10, T7).
-//! - `api`: stacked, so a member without the leader serves nothing (7): cp-3 across the vpn, all without a quorum.
-//! - `stale-endpoints` for 50 s with writes, which is when Ready becomes Unknown (3, N), and for as long as nothing is written (7).
-//! - web on one dead node: 340 to 360 s and a start of 1 to 10; +10 s where a second node of the zone is tainted first (3).
-//! - db: never without a person or the node (3 b); wiki: never, Multi-Attach, the old pod is
-//!   still wanted (3 a), when its zone has another node, and else volume-affinity (4); shop likewise.
-//! - `for a minute`: no eviction, since 50 + 300 s were not over; pods start again where they were.
-//! - Without a quorum nobody is evicted in any row (hv-a, rack-a1, power-a, site-a of two sites), and
-//!   after it returned nobody either: each node has its whole grace period again (3, 7).
-//! - lb-a and rack-a2 of two sites: kubelets come through the balancer, so all zones are down: no
-//!   taint, no eviction (3, handleDisruption). Quorum yes, service no. hv-a: service yes, quorum no.
-//! - vpn: B's pods run on unseen; what is evicted there has a second copy in A (web) or none (shop, its disk is B's).
-//! - `do taint`: only for a node that is off, and only where the model shows that it frees somebody (3 c).
-//! - sessions: nothing is resumed without writes; a silent node is fenced first; power lost is mounts lost.
+//! - `writes`: never while two of three voting members are down; once they are back, after boot (10
+//!   to 120 s) and an election (quorum 1, 6). Losing the leader of three costs 0.8 to 4 s (11: 0.86
+//!   to 2.65 measured, plus one split vote); losing any other single member costs nothing. With
+//!   dual power supplies, losing power-b has no effect (10, T7).
+//! - `api`: etcd is stacked, so a member that cannot reach the leader serves nothing (7). This
+//!   affects cp-3 across the VPN, and all members when there is no quorum.
+//! - `stale-endpoints` lasts 50 s if writes work, which is when Ready becomes Unknown (3, N), and
+//!   otherwise for as long as writes fail (7).
+//! - web with one node down: 340 to 360 s plus 1 to 10 s of startup; 10 s more if a second node in
+//!   the zone is tainted first (3).
+//! - db: never recovers without an operator or the node (3 b). wiki: never recovers, because of
+//!   Multi-Attach while the old pod is still in the desired state (3 a) if its zone has another
+//!   node, and otherwise because of volume-affinity (4). The same applies to shop.
+//! - `for a minute`: no eviction, because 50 + 300 s have not elapsed; pods restart on the same
+//!   nodes.
+//! - Without a quorum, no pod is evicted in any row (hv-a, rack-a1, power-a, site-a of two sites).
+//!   None is evicted after the quorum returns either, because each node gets its full grace period
+//!   again (3, 7).
+//! - lb-a and rack-a2 of two sites: kubelets connect through the load balancer, so all zones are
+//!   down and there is no taint and no eviction (3, handleDisruption). The quorum survives but the
+//!   service does not. With hv-a, the service survives but the quorum does not.
+//! - vpn: the pods in B keep running unobserved. A pod evicted there gets a second copy in A (web)
+//!   or none (shop, whose disk is in B).
+//! - `do taint`: only for a node that is powered off, and only if the model shows that it unblocks
+//!   a pod (3 c).
+//! - sessions: nothing resumes without writes, an unreachable node is fenced first, and a power
+//!   loss also loses the mounts.
 
 use expect_test::expect_file;
 use std::fmt::Write;
@@ -29,7 +42,7 @@ use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
 use tsunagu_words::{Lang, blackout as words};
 
-/// A minute is longer than the grace period, a quarter of an hour than that and the toleration.
+/// One minute exceeds the grace period; 15 minutes exceeds the grace period plus the toleration.
 const LENGTHS: [(&str, Option<Millis>); 3] = [
     ("for a minute", Some(Millis::minutes(1))),
     ("for a quarter of an hour", Some(Millis::minutes(15))),
@@ -58,14 +71,14 @@ fn served(served: Served) -> String {
     served.rule().map_or("all".into(), |rule| format!("{} ({})", served.as_str(), rule.as_str()))
 }
 
-/// What is not as it was, a line each.
+/// Formats everything that changed, one line each.
 fn told(layout: &Layout, answer: &Answer) -> String {
     let mut text = String::new();
     let mut line = |what: &str, told: String| writeln!(text, "  {what:<10}{told}").unwrap();
     let machine = |at: usize| layout.machines()[at].name.as_str();
     let world = &answer.end.cluster;
     let node = |id: &NodeId| world.node(*id).unwrap().spec.name.to_string();
-    // How many pods are at each node, when it is more than one.
+    // Lists the nodes, with the pod count if it is more than one.
     let nodes = |ids: &[NodeId]| {
         let mut told: Vec<(String, usize)> = Vec::new();
         for name in ids.iter().map(node) {
@@ -182,7 +195,7 @@ fn the_tables_are_as_they_were_reviewed() {
     }
 }
 
-/// Every text of every answer says something in both languages, and names what it speaks of.
+/// Every text of every result is non-empty in both languages and has no missing names.
 #[test]
 fn every_answer_is_told_in_both_languages() {
     for town in Example::ALL {

@@ -1,5 +1,5 @@
-//! Every event, refusal, rule and state of `quorum` says something in both languages, and names
-//! what it speaks of.
+//! Checks that every event, rejection, rule and state of `quorum` renders in both languages, with
+//! the names that it refers to.
 
 use std::collections::BTreeSet;
 use tsunagu_lessons::quorum::Text;
@@ -13,9 +13,9 @@ use tsunagu_words::{Lang, Tone};
 
 fn says_something(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
-    assert!(!text.trim().is_empty(), "an empty sentence in {}", lang.tag());
+    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
     assert!(!text.contains('?') || text.ends_with('?'), "a name is missing: {text}");
-    assert!(!text.contains(['{', '}']), "a hole was not filled: {text}");
+    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
     assert!(!text.contains("  ") && text.trim() == text, "stray space: {text:?}");
     match lang {
         Lang::Ja => assert!(text.chars().any(japanese), "no Japanese: {text}"),
@@ -23,7 +23,7 @@ fn says_something(text: &str, lang: Lang) {
     }
 }
 
-/// Every event there is, with something of the article's picture in it.
+/// Returns every kind of event, with members and domains from the article's placement.
 fn events() -> Vec<Event> {
     let (one, all) = (member(1), Members::first(3));
     let added = |learner| Event::Added {
@@ -108,17 +108,18 @@ fn every_event_and_refusal_is_a_sentence_of_its_own_that_names_what_it_is_about(
             println!("{sentence}");
             sentences.insert(sentence);
         }
-        // `Free` and `Disturbed` say the same with other times, `Kept` and `Returned` the same.
-        assert_eq!(sentences.len(), events().len() - 1, "no two say the same");
+        // `Free` and `Disturbed` have the same text with different times; `Kept` and `Returned` are
+        // identical.
+        assert_eq!(sentences.len(), events().len() - 1, "messages are distinct");
         for refusal in refusals() {
             let sentence = words::refusal(&world, &refusal, lang);
             says_something(&sentence, lang);
             println!("{sentence}");
-            assert!(sentences.insert(sentence), "{refusal:?} says what another says");
+            assert!(sentences.insert(sentence), "{refusal:?} duplicates another message");
         }
     }
     let rules: BTreeSet<Rule> = refusals().iter().map(Refusal::rule).collect();
-    assert_eq!(rules.len(), Rule::ALL.len(), "a rule has no refusal here");
+    assert_eq!(rules.len(), Rule::ALL.len(), "a rule is missing from the list of rejections");
 }
 
 #[test]
@@ -145,7 +146,7 @@ fn every_fixed_text_speaks_its_language() {
     }
 }
 
-/// In every world that one or two losses make, how things stand is said, and a lost quorum is a danger.
+/// Every state after one or two failures has a verdict, and a lost quorum is shown as a danger.
 #[test]
 fn every_state_has_a_verdict() {
     let mut seen = BTreeSet::new();
@@ -202,7 +203,7 @@ fn the_article_s_rows_read_well() {
     );
 }
 
-/// The four questions and the runbook, for every picture, whoever leads.
+/// Checks the four questions and the runbook for every built-in placement and every leader.
 #[test]
 fn every_placement_gets_its_answers_and_its_runbook() {
     for text in Text::ALL {

@@ -1,4 +1,5 @@
-//! Late binding: every rule provoked by precedence, and every sentence said in both languages.
+//! Late binding: triggers every rule in order of precedence and renders every message in both
+//! languages.
 
 use std::collections::BTreeSet;
 use tsunagu_lessons::late_binding::latency::{Basis, cold, warm};
@@ -21,7 +22,7 @@ fn of(world: &World, text: &str) -> ClaimId {
     world.claim_named(&name(text)).unwrap()
 }
 
-/// A board, and what was done on it.
+/// The state after a sequence of commands.
 struct Stage(World);
 
 impl Stage {
@@ -43,7 +44,7 @@ impl Stage {
     }
 }
 
-/// Ids are minted by worlds; those of the first things are the same in all.
+/// IDs are allocated sequentially, so the first object of each kind always has the same ID.
 const CLAIM: ClaimId = board::SESSION;
 const POD: PodId = board::POD;
 const SANDBOX: SandboxId = board::SANDBOX;
@@ -76,7 +77,8 @@ fn working() -> Vec<Command> {
     [bound(), vec![signal(), Command::Settle]].concat()
 }
 
-/// What provokes a rule. No wildcard: a new rule does not compile until it has its scene.
+/// Returns a scenario that triggers `rule`. There is no wildcard arm, so a new rule does not
+/// compile until it has a scenario.
 fn scene(rule: Rule) -> (Stage, Command) {
     let node = board::board().node_ids().next().unwrap();
     let with = |template: Template, moves: &[Command]| {
@@ -205,14 +207,14 @@ fn every_rule_is_provoked_and_a_guard_lets_its_harm_through_when_it_is_passed() 
         let before = stage.0.clone();
         let told = stage.0.apply(&command).map_err(|refusal| refusal.rule);
         assert_eq!(told, Err(*rule), "{command:?}");
-        assert_eq!(stage.0, before, "a refusal changed the world: {command:?}");
+        assert_eq!(stage.0, before, "a rejected command changed the state: {command:?}");
         if rule.guards() {
             stage.did(Command::Pass { guard: *rule, past: true });
             let events = stage.0.apply(&command).unwrap_or_else(|refusal| panic!("{rule:?}: {refusal:?}"));
             assert_eq!(events[0], Event::WentPast { guard: *rule });
         }
     }
-    assert!(Rule::ALL.is_sorted(), "the rules compare by precedence");
+    assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
     assert!(Rule::GUARDS.iter().all(|rule| rule.guards()) && !Rule::ALL[0].guards());
 }
 
@@ -224,14 +226,14 @@ fn every_rule_has_a_slug_of_its_own_and_a_source() {
         assert_eq!(
             format!("{rule:?}").to_lowercase(),
             rule.as_str().replace('-', ""),
-            "the table is in order"
+            "the slug matches the variant name"
         );
         assert!(!rule.source().document.is_empty() && !rule.source().place.is_empty(), "{rule:?}");
     }
 }
 
-/// Where two rules forbid a move, the earlier is told: all that a binding is asked, one cured after
-/// the other.
+/// When several rules reject a command, the earliest is reported. This violates every check of a
+/// bind and then fixes them one at a time.
 #[test]
 fn a_binding_is_refused_by_precedence() {
     let mut setup = board::setup();
@@ -285,9 +287,9 @@ fn a_binding_is_refused_by_precedence() {
 
 fn says_something(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
-    assert!(!text.trim().is_empty(), "an empty sentence in {}", lang.tag());
+    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
     assert!(!text.contains('?'), "a name is missing: {text}");
-    assert!(!text.contains(['{', '}']), "a hole was not filled: {text}");
+    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
     assert!(!text.contains("  ") && text.trim() == text, "stray space: {text:?}");
     match lang {
         Lang::Ja => assert!(text.chars().any(japanese) || text.contains("kubelet"), "no Japanese: {text}"),
@@ -295,7 +297,8 @@ fn says_something(text: &str, lang: Lang) {
     }
 }
 
-/// Every world of a long walk that takes each offer in turn, with guards passed and heeded.
+/// Visits every state of a long random walk over the candidate commands, with guards both bypassed
+/// and enforced.
 fn walk(mut see: impl FnMut(&World, &Command, Result<&[Event], &Refusal>)) {
     let mut number = 1_u32;
     let mut below = |most: usize| {
@@ -316,7 +319,7 @@ fn walk(mut see: impl FnMut(&World, &Command, Result<&[Event], &Refusal>)) {
             world.apply(&Command::Pass { guard: *guard, past: true }).unwrap();
         }
         for command in working().into_iter().filter(|_| round % 2 > 0) {
-            // Where the setup forbids it the walk begins without.
+            // If the setup rejects the command, start the walk without it.
             let _ = world.apply(&command);
         }
         for step in 0..80 {
@@ -334,7 +337,7 @@ fn walk(mut see: impl FnMut(&World, &Command, Result<&[Event], &Refusal>)) {
     }
 }
 
-/// Moves that need a choice.
+/// Returns commands that need arguments to be chosen.
 fn extra(world: &World, step: usize) -> Vec<Command> {
     let late = *world.template();
     let mut moves = vec![
@@ -409,7 +412,7 @@ fn every_sentence_of_a_long_walk_says_something_in_both_languages() {
             }
         }
     });
-    assert_eq!((events.len(), harms.len()), (71, 11), "a kind was not met");
+    assert_eq!((events.len(), harms.len()), (71, 11), "an event or harm kind was not covered");
 }
 
 #[test]

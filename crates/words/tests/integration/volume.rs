@@ -1,5 +1,5 @@
-//! Every event, refusal, rule, state and label says something in both languages, and names what
-//! it speaks of.
+//! Checks that every event, rejection, rule, state and label renders in both languages, with the
+//! names that it refers to.
 
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_lessons::permalink::LinkError;
@@ -11,7 +11,7 @@ use tsunagu_tests::volume_fixture::Stage;
 use tsunagu_words::volume::{self, Departure};
 use tsunagu_words::{Label, Lang, Tone, bad_link, unknown_lesson};
 
-/// Presses that lead far, each continued by every press.
+/// Click sequences that reach interesting states. Each is extended with every possible click.
 const ROADS: [&[Press]; 8] = [
     &[],
     &[Press::Attach(NODE_A)],
@@ -33,7 +33,7 @@ fn every_setting() -> impl Iterator<Item = Settings> {
     })
 }
 
-/// Every world two presses off a road.
+/// Visits every state that is two clicks beyond a prefix.
 fn walk(mut see: impl FnMut(&Timeline<World, Given>)) {
     for settings in every_setting() {
         for road in ROADS {
@@ -49,9 +49,9 @@ fn walk(mut see: impl FnMut(&Timeline<World, Given>)) {
 
 fn says_something(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
-    assert!(!text.trim().is_empty(), "an empty sentence in {}", lang.tag());
+    assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
     assert!(!text.contains('?') || text.ends_with('?'), "a name is missing: {text}");
-    assert!(!text.contains(['{', '}']), "a hole was not filled: {text}");
+    assert!(!text.contains(['{', '}']), "unfilled placeholder: {text}");
     assert!(!text.contains("  ") && text.trim() == text, "stray space: {text:?}");
     match lang {
         Lang::Ja => assert!(text.chars().any(japanese), "no Japanese: {text}"),
@@ -107,9 +107,9 @@ fn every_event_of_the_page_is_a_sentence_in_both_languages() {
             }
         }
     });
-    // The page makes each pod anew and takes none away alone, so these two are of the model only:
-    // the test below has them.
-    assert_eq!(told.len(), 21 - 2, "told: {told:?}");
+    // The page always creates a new pod and never unmounts a single one, so these two events occur
+    // only in the model. They are tested below.
+    assert_eq!(told.len(), 21 - 2, "covered: {told:?}");
     assert!(!told.contains("AlreadyMounted") && !told.contains("Answered"));
 }
 
@@ -202,7 +202,7 @@ fn every_fault_of_a_link_is_a_sentence_with_its_number() {
             sentences.insert(sentence);
         }
     }
-    assert_eq!(sentences.len(), 10, "no two say the same");
+    assert_eq!(sentences.len(), 10, "messages are distinct");
     for lang in Lang::ALL {
         says_something(&unknown_lesson("nowhere", lang), lang);
         assert!(unknown_lesson("nowhere", lang).contains("nowhere"));
@@ -269,7 +269,8 @@ fn a_language_is_chosen_by_its_tag() {
     }
 }
 
-/// The small build of the lesson has no texts for these: see `FOREIGN` in `crates/words/src/texts.rs`.
+/// The small build of the lesson has no messages for these rejections; see `FOREIGN` in
+/// `crates/words/src/texts.rs`.
 #[test]
 fn the_chapter_never_comes_to_what_only_a_story_can_be_refused() {
     walk(|timeline| {

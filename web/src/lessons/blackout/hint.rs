@@ -1,11 +1,14 @@
-//! Which press shows the most now.
+//! Suggests the most instructive next click.
 
 use super::reducer::Demo;
 use tsunagu_lessons::blackout::Example;
 use tsunagu_lessons::blackout::state::{Lasts, Press};
 
-/// Without the voters users are served; without the entrance nobody is, however well the voters are. Without the site
-/// both are gone; three sites save the voters, and still not the disks. In the end one node is enough.
+/// The suggested sequence of clicks.
+///
+/// Losing the etcd majority leaves the apps up. Losing the load balancer takes them all down, even
+/// with etcd healthy. Losing the site does both. Three sites protect etcd, but still not the disks.
+/// Finally, a single node is enough to take an app down.
 const WAY: [Press; 6] = [
     Press::Lose("hv-a"),
     Press::Lose("lb-a"),
@@ -15,7 +18,7 @@ const WAY: [Press; 6] = [
     Press::Lose("node-a1"),
 ];
 
-/// The next step of the way, from the last thing on it that was lost.
+/// Returns the next step of the tour, after the last of its failures that the reader has tried.
 #[must_use]
 pub(super) fn next(demo: &Demo) -> Option<Press> {
     let asked = demo.asked();

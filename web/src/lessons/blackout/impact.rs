@@ -6,28 +6,28 @@ use tsunagu_words::Lang;
 use tsunagu_words::blackout::{self as words, Label};
 use yew::prelude::*;
 
-/// What an [`Impact`] is given.
+/// Properties for [`Impact`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ImpactProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// The cluster, and what is lost of it.
+    /// The lesson state, including the failed domain.
     pub(super) demo: UseReducerHandle<Demo>,
 }
 
-/// How it stands with etcd or with an app.
+/// The status of etcd or of one app.
 struct Standing<'a> {
     name: &'a str,
-    /// How many members or pods are at work, of how many.
+    /// The number of running members or pods, and the total.
     count: [usize; 2],
     shape: Shape,
-    /// As style sheets know it.
+    /// The tone, as named in the style sheet.
     tone: &'static str,
     says: AttrValue,
     back: AttrValue,
 }
 
-/// Whether anything can be written, who is served, and when it is all as before.
+/// Shows whether etcd accepts writes, which apps are available, and when each recovers.
 #[component]
 pub(super) fn Impact(ImpactProps { lang, demo }: &ImpactProps) -> Html {
     let lang = *lang;
@@ -70,7 +70,7 @@ fn etcd(demo: &Demo, lang: Lang) -> Standing<'static> {
 fn app(demo: &Demo, at: usize, lang: Lang) -> Standing<'_> {
     let work = &demo.layout().works()[at];
     let answer = demo.answer();
-    // Cut off from the others, one may run that was replaced.
+    // A partitioned pod may still be running after it was replaced, so cap the count.
     let working = answer.map_or(work.replicas, |answer| answer.working(at).min(work.replicas));
     let served = answer.map_or(Served::All, |answer| answer.service(at));
     let missing = work.replicas - working;

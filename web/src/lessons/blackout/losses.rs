@@ -7,21 +7,21 @@ use tsunagu_words::Lang;
 use tsunagu_words::blackout::{self as words, Losses as Label};
 use yew::prelude::*;
 
-/// What [`Losses`] are given.
+/// Properties for [`Losses`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct LossesProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
 }
 
-/// Below the lesson: every single loss, what it comes to, and what to do about it.
+/// The table below the lesson: every single failure, its impact, and the runbook steps.
 #[component]
 pub(super) fn Losses(LossesProps { lang }: &LossesProps) -> Html {
     let lang = *lang;
     let layout = Example::TwoSites.layout();
     let row = |id| {
         let mut world = Example::TwoSites.world();
-        // It is a domain of this cluster, so it can be lost.
+        // The domain belongs to this cluster, so the command is never rejected.
         let _ =
             world.apply(&Command::Lose(Question { lost: Domains::one(id), lasts: Lasts::Quarter.time() }));
         let answer = world.answer()?;

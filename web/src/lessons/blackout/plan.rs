@@ -5,20 +5,20 @@ use tsunagu_words::Lang;
 use tsunagu_words::blackout::Label;
 use yew::prelude::*;
 
-/// What a [`Plan`] is given.
+/// Properties for [`Plan`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct PlanProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// The cluster, and what is lost of it.
+    /// The lesson state, including the failed domain.
     pub(super) demo: UseReducerHandle<Demo>,
-    /// What stands out.
+    /// The name of the domain to highlight as the suggested click.
     pub(super) next: Option<AttrValue>,
-    /// Hears the name of what is pressed.
+    /// Called with the name of the clicked domain.
     pub(super) onlose: Callback<&'static str>,
 }
 
-/// The cluster as it stands: each thing in what it stands in, and each can be lost.
+/// A diagram of the cluster as nested failure domains. Clicking a domain makes it fail.
 #[component]
 pub(super) fn Plan(props: &PlanProps) -> Html {
     let drawing =
@@ -41,7 +41,7 @@ struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    /// A thing with all that stands in it.
+    /// Renders a domain and everything nested in it.
     fn place(&self, id: DomainId) -> Html {
         let layout = self.props.demo.layout();
         let inside = layout.inside(Some(id));
@@ -66,7 +66,7 @@ impl Drawing<'_> {
         let part = machine.map(|at| demo.layout().machines()[at].part);
         let kind = part.map_or(domain.kind.as_str(), Part::as_str);
         let next = next.as_deref() == Some(name);
-        // A feed is drawn as long as what hangs on it.
+        // A power feed is drawn long enough to span the racks that it supplies.
         let racks = demo
             .layout()
             .domain_ids()
@@ -90,7 +90,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// What it is for; of a node, its pods.
+    /// Renders the role of a domain or, for a node, its pods.
     fn does(&self, id: DomainId, lang: Lang) -> Html {
         let layout = self.props.demo.layout();
         let place = |part, machine| layout.of(part).position(|other| other == machine);
@@ -110,7 +110,7 @@ impl Drawing<'_> {
         html! { <small>{ label.text(lang) }</small> }
     }
 
-    /// Those that were there, and those that came.
+    /// Renders the pods that were on the node before the outage, and those that moved to it.
     fn pods(&self, node: Option<usize>) -> Html {
         let demo = &self.props.demo;
         let Some((node, _)) = node.and_then(|at| demo.now().cluster.nodes().nth(at)) else {

@@ -1,4 +1,4 @@
-//! The state of the lesson: what was pressed, and what the models answer to where that led.
+//! The state of the lesson: the reader's clicks, and the simulated outcome that they lead to.
 
 use std::rc::Rc;
 use tsunagu_lessons::blackout::state::{Asked, Press, Saved};
@@ -7,28 +7,28 @@ use tsunagu_model::Model;
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
 use yew::Reducible;
 
-/// What the reader can do.
+/// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// Something in the picture, or a setting.
+    /// A click in the diagram, or on a setting.
     Press(Press),
-    /// One step back.
+    /// Undoes the last click.
     Undo,
-    /// One step forward again.
+    /// Redoes the last undone click.
     Redo,
-    /// To the cluster in which nothing is lost.
+    /// Returns to the healthy cluster.
     Reset,
 }
 
-/// Every press, and what is so after the last that counts.
+/// The click history, and the state after the last applied click.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
     saved: Saved,
-    /// How many of the presses count; the others were undone.
+    /// The number of clicks that are applied. The rest have been undone.
     done: usize,
-    /// With the answer, once something is lost.
+    /// The simulated cluster, including the outcome once a domain has failed.
     world: World,
-    /// The models with nothing lost.
+    /// The state of the models before any failure.
     pub(super) before: Picture,
 }
 
@@ -52,7 +52,7 @@ impl Reducible for Demo {
 }
 
 impl Demo {
-    /// From the body of a link; what is none opens the lesson anew.
+    /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         let saved = Saved::read(body).unwrap_or(Saved { example: Example::TwoSites, presses: Vec::new() });
@@ -65,55 +65,55 @@ impl Demo {
         Demo { before: world.at_work(), saved, done, world }
     }
 
-    /// What is asked.
+    /// Returns the selected scenario.
     #[must_use]
     pub(super) fn asked(&self) -> Asked {
         self.saved.asked(self.done)
     }
 
-    /// The presses that count.
+    /// Returns the applied clicks.
     #[must_use]
     pub(super) fn presses(&self) -> &[Press] {
         &self.saved.presses[..self.done]
     }
 
-    /// The permalink code of this moment.
+    /// Returns the permalink code for the current state.
     #[must_use]
     pub(super) fn link(&self) -> String {
         self.saved.link(self.done)
     }
 
-    /// The cluster as it stands.
+    /// Returns the layout of the cluster.
     #[must_use]
     pub(super) fn layout(&self) -> &Layout {
         self.world.layout()
     }
 
-    /// What the models answer, once something is lost.
+    /// Returns the simulated outcome, or `None` if nothing has failed.
     #[must_use]
     pub(super) fn answer(&self) -> Option<&Answer> {
         self.world.answer()
     }
 
-    /// The models just before what was lost returns.
+    /// Returns the state of the models just before the outage ends.
     #[must_use]
     pub(super) fn now(&self) -> &Picture {
         self.answer().map_or(&self.before, |answer| &answer.dark)
     }
 
-    /// The slug of what it comes to.
+    /// Returns the slug of the outcome.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
         self.answer().map_or("ok", |answer| answer.outcome().as_str())
     }
 }
 
-/// The cluster, with the answer to what is asked.
+/// Builds the example cluster and simulates the scenario in it.
 pub(crate) fn world(Asked { example, lost, lasts }: Asked) -> World {
     let mut world = example.world();
     if let Some(lost) = lost.and_then(|at| u8::try_from(at).ok()) {
         let question = Question { lost: Domains::one(DomainId::numbered(lost)), lasts: lasts.time() };
-        // It is a domain of this cluster, so it can be lost.
+        // The domain belongs to this cluster, so the command is never rejected.
         let _ = world.apply(&Command::Lose(question));
     }
     world

@@ -8,25 +8,25 @@ use tsunagu_words::Lang;
 use tsunagu_words::sandbox::{self as words, Label};
 use yew::prelude::*;
 
-/// What a [`Frame`] is given.
+/// Properties for [`Frame`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct FrameProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// The run.
+    /// The run that this frame belongs to.
     pub(super) run: Rc<Run>,
-    /// Which of its moments.
+    /// The index of this frame in the run.
     pub(super) at: usize,
-    /// The step that leads to it.
+    /// The button for the step that leads to this frame.
     pub(super) children: Html,
 }
 
-/// Where a volume can be.
+/// The location of the volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Place {
     /// In the first session's pod.
     First,
-    /// In none.
+    /// In neither pod.
     Free,
     /// In the next session's pod.
     Next,
@@ -41,7 +41,7 @@ impl Place {
         }
     }
 
-    /// Which lanes lie between two places.
+    /// Returns the CSS class for the lanes between two locations.
     const fn to(self, other: Place) -> &'static str {
         match (self, other) {
             (Place::Next, Place::Free) | (Place::Free, Place::Next) => "lower",
@@ -51,7 +51,8 @@ impl Place {
     }
 }
 
-/// A moment of the run: both pods, and where the volume is. In words for those who do not see it.
+/// One frame of the run: both pods and the location of the volume, with a text version for screen
+/// readers.
 #[component]
 pub(super) fn Frame(FrameProps { lang, run, at, children }: &FrameProps) -> Html {
     let moment = &run.moments[*at];
@@ -86,9 +87,9 @@ pub(super) fn Frame(FrameProps { lang, run, at, children }: &FrameProps) -> Html
     let way = |place: Place| {
         let id = if place == Place::Next { next } else { POD };
         let pod = &world.pods()[id.index()];
-        // It was unmounted, and somebody has it open.
+        // The volume was unmounted, but a process still has it open.
         let lingers = place != Place::Free && pod.mounts.is_empty();
-        // The removal of the pod's directory stands still in it.
+        // The kubelet's removal of the pod directory is stuck inside the volume.
         let removed = place != Place::Free && pod.containers == Containers::Stopped;
         let from = were.iter().find(|_| !were.contains(&place));
         html! {
@@ -126,7 +127,7 @@ pub(super) fn Frame(FrameProps { lang, run, at, children }: &FrameProps) -> Html
     }
 }
 
-/// Where the volume is: in each pod that has it mounted or open, or else in none.
+/// Returns each pod that has the volume mounted or open, or `Free` if there is none.
 fn places(world: &World, next: PodId) -> Vec<Place> {
     let within = |id: PodId| {
         let pod = &world.pods()[id.index()];

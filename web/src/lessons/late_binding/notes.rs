@@ -6,14 +6,15 @@ use tsunagu_words::Lang;
 use tsunagu_words::sandbox::{self as words, Departure, Note};
 use yew::prelude::*;
 
-/// What [`Notes`] are given.
+/// Properties for [`Notes`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct NotesProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
 }
 
-/// For the curious: where the guide is wrong, which ends of a pod no finalizer holds, and what late binding is for.
+/// The article: where the guide is wrong, which pod terminations no finalizer prevents, and how
+/// much time late binding saves.
 #[component]
 pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
     let lang = *lang;
@@ -71,7 +72,7 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
     }
 }
 
-/// Seconds: the usual, and between which others it lies.
+/// Formats a timing in seconds, as the typical value followed by its range.
 fn range(takes: Timing) -> String {
     let [early, usual, late] =
         [takes.earliest, takes.usual, takes.latest].map(|Millis(time)| time as f64 / 1000.0);

@@ -1,24 +1,24 @@
-//! The state of the lesson: the runs that the reader has seen.
+//! The state of the lesson: the runs that the reader has viewed.
 
 use std::rc::Rc;
 use tsunagu_lessons::late_binding::{Change, Run, Step};
 use tsunagu_model::Timeline;
 use yew::Reducible;
 
-/// What the reader can do.
+/// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// See another run; the same again is the careful one.
+    /// Selects a run. Selecting the current one again returns to the run with every step.
     Change(Change),
-    /// One run back.
+    /// Returns to the previous run.
     Undo,
-    /// One run forward again.
+    /// Redoes the last undone selection.
     Redo,
-    /// To the first.
+    /// Returns to the first run.
     Reset,
 }
 
-/// The runs, one after the other.
+/// The history of runs.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo(pub(super) Timeline<Run>);
 
@@ -40,8 +40,9 @@ impl Reducible for Demo {
     }
 }
 
-/// The runs that show the most, in this order: what a persistent volume is thought to survive, the step that the guide
-/// lacks, the one that it trusts, and then what breaks the belief that every step together is safe.
+/// The suggested runs, in order: the omission that a persistent volume is assumed to survive, the
+/// step that the guide lacks, the step that it relies on, and finally the drain, which loses data
+/// even with every step.
 const TOUR: [Change; 4] = [
     Change::LeftOut(Step::Unmount),
     Change::LeftOut(Step::StopAgent),
@@ -50,26 +51,26 @@ const TOUR: [Change; 4] = [
 ];
 
 impl Demo {
-    /// From the body of a link; what is none opens the lesson anew.
+    /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         let change = Change::read(body).unwrap_or_default();
         Demo(Timeline::replay(Run::default(), Some(change).filter(|&change| change != Change::None)))
     }
 
-    /// The run that is shown.
+    /// Returns the current run.
     #[must_use]
     pub(super) fn run(&self) -> &Run {
         self.0.now()
     }
 
-    /// Whether a run was seen on the way here.
+    /// Returns whether a run is in the history.
     #[must_use]
     pub(super) fn saw(&self, change: Change) -> bool {
         self.0.past().iter().any(|step| step.command == change)
     }
 
-    /// The run that shows the most now.
+    /// Returns the suggested next run.
     #[must_use]
     pub(super) fn next(&self) -> Option<Change> {
         TOUR.into_iter().find(|&change| !self.saw(change))
@@ -98,7 +99,7 @@ mod tests {
         let expected =
             [Outcome::Kept, Outcome::FilesWiped, Outcome::TwoWriters, Outcome::Kept, Outcome::FilesWiped];
         assert_eq!(outcomes, expected);
-        assert_eq!(demo.run().change, Change::Drained, "last of all the careful run is broken");
+        assert_eq!(demo.run().change, Change::Drained, "the tour should end with the drain");
     }
 
     #[test]

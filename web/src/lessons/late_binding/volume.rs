@@ -1,18 +1,18 @@
 use yew::prelude::*;
 
-/// What a [`Volume`] is given.
+/// Properties for [`Volume`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct VolumeProps {
-    /// Its name.
+    /// The name of the volume.
     pub(super) name: AttrValue,
-    /// How many files are on it.
+    /// The number of files on the volume.
     pub(super) files: u32,
 }
 
-/// A volume with its files, each to be seen; crossed out when there is none left.
+/// A volume with one icon per file, crossed out if it is empty.
 #[component]
 pub(super) fn Volume(VolumeProps { name, files }: &VolumeProps) -> Html {
-    // The files stand in the middle, side by side.
+    // The files are centered in a row.
     let left = 28.5 - f64::from(*files) * 5.5;
     let file = |at: u32| {
         let x = left + f64::from(at) * 11.0;

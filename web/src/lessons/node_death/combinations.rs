@@ -5,14 +5,15 @@ use tsunagu_words::Lang;
 use tsunagu_words::node_death::{self as words, Label};
 use yew::prelude::*;
 
-/// What [`Combinations`] are given.
+/// Properties for [`Combinations`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct CombinationsProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
 }
 
-/// What comes of every workload, volume, failure and remedy: below the lesson, for the curious.
+/// The table below the lesson: the outcome of every combination of workload, volume, failure and
+/// fix.
 #[component]
 pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Html {
     let lang = *lang;

@@ -6,33 +6,35 @@ use tsunagu_words::Lang;
 use tsunagu_words::node_death::{self as words, Label};
 use yew::prelude::*;
 
-/// How the width is shared out, in minutes: before the failure, after it, and for what never ends. The
-/// style sheet has the same, to put what can be pressed in its place.
+/// The horizontal scale, in minutes: before the failure, after it, and for states that never end.
+/// The style sheet uses the same values to position the controls.
 const BEFORE: f64 = 3.0;
 const SHOWN: f64 = 20.0;
 const EVER: f64 = 2.0;
 
-/// The bars of node-a and node-b, from top to bottom; the names are above them.
+/// The y coordinates of the bars for node-a and node-b. The node names are drawn above them.
 const BARS: [f64; 2] = [20.0, 76.0];
 const THICK: f64 = 28.0;
 
-/// How wide the picture is in a book and on a phone, in pixels: a label that does not fit is left out.
+/// The width of the diagram in a book and on a phone, in pixels. Labels that do not fit are
+/// omitted.
 const WIDTHS: [f64; 2] = [648.0, 312.0];
 
-/// What a [`Picture`] is given.
+/// Properties for [`Picture`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct PictureProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// What happens.
+    /// The outage to draw.
     pub(super) outage: Outage,
-    /// What is to be seen, once it was guessed.
+    /// The timelines to draw, or `None` until the reader has guessed.
     pub(super) scenes: Option<Scenes>,
     /// The name of the pod.
     pub(super) pod: AttrValue,
 }
 
-/// Two nodes and the time, to scale: where the pod runs, where its disk is, and what it waits for.
+/// A to-scale timeline of both nodes: where the pod runs, where its volume is attached, and what it
+/// is waiting for.
 #[component]
 pub(super) fn Picture(props: &PictureProps) -> Html {
     let PictureProps { lang, outage, scenes, pod } = props;
@@ -64,7 +66,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
     }
 }
 
-/// The picture for those who do not see it: what is waited for, one after the other.
+/// Returns the text alternative of the diagram: each wait, in order.
 fn told(scenes: Option<&Scenes>, lang: Lang) -> String {
     let waits = scenes.into_iter().flat_map(|scenes| spans(&scenes.waits));
     let waits = waits.map(|(from, to, wait)| words::wait(wait, to.map(|to| to - from), lang));
@@ -73,11 +75,11 @@ fn told(scenes: Option<&Scenes>, lang: Lang) -> String {
     told.collect::<Vec<_>>().join(" → ")
 }
 
-/// What is on a node.
+/// What a node currently hosts.
 #[derive(Clone, Copy, PartialEq)]
 enum There {
     Pod,
-    /// The disk, and no pod that runs.
+    /// The volume, without a running pod.
     Disk,
     Nothing,
 }
@@ -115,7 +117,7 @@ fn lane(node: u32, outage: &Outage, scenes: &Scenes, pod: &str, lang: Lang) -> H
     drawn.collect()
 }
 
-/// From when on a pod runs on both nodes.
+/// Highlights the period in which a pod runs on both nodes.
 fn rivals(scenes: &Scenes, lang: Lang) -> Html {
     let [one, other] = &scenes.runs;
     let both = other.iter().find(|(from, runs)| *runs && at(one, *from) == Some(true));
@@ -137,7 +139,7 @@ fn waits((from, to, wait): (Millis, Option<Millis>, Wait), lang: Lang) -> Html {
     }
 }
 
-/// When somebody acts. Until it is decided how, only the handle is there.
+/// Renders the marker for the time of the fix. Until a fix is selected, only its handle is shown.
 fn mark(outage: &Outage, lang: Lang) -> Html {
     let at = x(minutes(outage.acts));
     let top = if outage.remedy == Remedy::Wait { BARS[1] + THICK } else { BARS[0] - 6.0 };
@@ -151,12 +153,12 @@ fn mark(outage: &Outage, lang: Lang) -> Html {
     }
 }
 
-/// The state at a moment.
+/// Returns the state at the given time.
 fn at<T: Copy>(course: &Course<T>, moment: Millis) -> Option<T> {
     course.iter().rfind(|one| one.0 <= moment).map(|one| one.1)
 }
 
-/// Each state with its beginning and its end; the last has none.
+/// Iterates over the states with their start and end times. The last state has no end.
 fn spans<T: Copy>(course: &Course<T>) -> impl Iterator<Item = (Millis, Option<Millis>, T)> {
     let ends = course.iter().skip(1).map(|next| Some(next.0)).chain([None]);
     course.iter().zip(ends).map(|(&(from, state), to)| (from, to, state))
@@ -166,7 +168,7 @@ fn minutes(time: Millis) -> f64 {
     time.0 as f64 / 60_000.0
 }
 
-/// Where a minute is.
+/// Returns the x coordinate of a minute.
 fn x(minute: f64) -> String {
     percent(minute + BEFORE)
 }
@@ -175,10 +177,10 @@ fn percent(minutes: f64) -> String {
     format!("{:.2}%", minutes / (BEFORE + SHOWN + EVER) * 100.0)
 }
 
-/// A bar on the lane of a node, from one minute to another or for ever, and what is written on it.
+/// Renders a labeled bar in a node's lane, between two minutes or open-ended.
 fn bar(class: &'static str, node: usize, from: f64, to: Option<f64>, label: &str) -> Html {
     let wide = to.unwrap_or(SHOWN + EVER) - from;
-    // About as wide as the text is.
+    // Estimate the width of the text.
     let needed: f64 =
         14.0 + label.chars().map(|letter| if letter.is_ascii() { 6.6 } else { 12.0 }).sum::<f64>();
     let [book, phone] = WIDTHS.map(|width| needed <= width * wide / (BEFORE + SHOWN + EVER));

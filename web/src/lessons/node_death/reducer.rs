@@ -1,4 +1,4 @@
-//! The state of the lesson, what the model says of it, and which press shows the most.
+//! The state of the lesson, its simulated outcome, and the suggested next click.
 
 use std::rc::Rc;
 use tsunagu_lessons::node_death::history::{self, Scenes, Wait};
@@ -7,27 +7,27 @@ use tsunagu_model::cluster::small::{Failure, Outage, Outcome, Remedy, Workload};
 use tsunagu_model::time::{Millis, Pace};
 use yew::Reducible;
 
-/// What the reader can do.
+/// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// Guess, act, or choose something else.
+    /// Sets the guess, the fix or a setting.
     Set(Saved),
-    /// One step back.
+    /// Undoes the last change.
     Undo,
-    /// One step forward again.
+    /// Redoes the last undone change.
     Redo,
-    /// To the question.
+    /// Returns to the opening question.
     Reset,
 }
 
-/// Where the reader is, and was.
+/// The current state and its undo history.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Demo {
-    /// Now.
+    /// The current state.
     pub(super) saved: Saved,
-    /// Before, the oldest first.
+    /// The earlier states, oldest first.
     past: Vec<Saved>,
-    /// What was taken back, the newest first.
+    /// The undone states, newest first.
     future: Vec<Saved>,
 }
 
@@ -50,7 +50,7 @@ impl Reducible for Demo {
                 return Rc::new(Demo { saved: after, past, future });
             }
         };
-        // Moving the same mark on is one step, however many moments it passes.
+        // Consecutive slider movements count as a single undo step.
         let at = |one: &Saved| Saved { outage: Outage { acts: Millis::ZERO, ..one.outage }, ..*one };
         let moved = next != saved
             && at(&next) == at(&saved)
@@ -66,29 +66,30 @@ impl Reducible for Demo {
 }
 
 impl Demo {
-    /// From the body of a link; what is none opens the lesson anew.
+    /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         Demo { saved: Saved::read(body).unwrap_or_default(), ..Demo::default() }
     }
 
-    /// How many steps lead here.
+    /// Returns the number of steps taken so far.
     #[must_use]
     pub(super) fn steps(&self) -> usize {
         self.past.len()
     }
 }
 
-/// What the model says of an outage.
+/// The result of simulating an outage.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Answer {
-    /// What is to be seen.
+    /// The timelines to draw.
     pub(super) scenes: Scenes,
-    /// What comes of each remedy, and what would if the machine ran on unseen.
+    /// For each fix, its outcome and the outcome if the node were still running.
     pub(super) remedies: [[Outcome; 2]; Remedy::ALL.len()],
-    /// The pod on node-a, and what is to run again: a Deployment's next pod has another name.
+    /// The name of the pod on node-a, and of what should run again. They differ for a Deployment,
+    /// whose replacement pod gets a new name.
     pub(super) names: [String; 2],
-    /// Whether the guess is right.
+    /// Whether the reader's guess is correct.
     pub(super) right: bool,
 }
 
@@ -122,13 +123,13 @@ impl Answer {
         }
     }
 
-    /// What comes of what is done.
+    /// Returns the outcome of the selected fix.
     #[must_use]
     pub(super) fn outcome(&self, saved: &Saved) -> &Outcome {
         &self.remedies[saved.outage.remedy as usize][0]
     }
 
-    /// The slug of what comes of it: `ok`, what is damaged, or the rule that everything waits for.
+    /// Returns the slug of the outcome: `ok`, the kind of damage, or the rule that blocks recovery.
     #[must_use]
     pub(super) fn slug(&self, saved: &Saved) -> &'static str {
         let outcome = self.outcome(saved);
@@ -141,8 +142,8 @@ impl Answer {
         }
     }
 
-    /// The press that shows the most now: the reflex of most people, what is better, and then the same
-    /// with a machine that was never off.
+    /// Returns the suggested next click: first the common reflex, then the better fix, then the
+    /// same fix on a node that was still running.
     #[must_use]
     pub(super) fn next(&self, saved: &Saved) -> Option<Saved> {
         let outage = saved.outage;
@@ -181,14 +182,14 @@ mod tests {
         Saved { outage: Outage { shared: true, ..state.outage }, ..state }
     }
 
-    /// Follows the press that stands out, and tells what came of each.
+    /// Follows the suggested clicks and returns the outcome of each.
     fn follow(mut saved: Saved) -> Vec<&'static str> {
         let mut slugs = vec![Answer::of(&saved).slug(&saved)];
         while let Some(next) = Answer::of(&saved).next(&saved) {
             saved = next;
             slugs.push(Answer::of(&saved).slug(&saved));
             assert_eq!(terminal::cause(&saved.link()), Some(Cause::NodeDead));
-            assert!(slugs.len() < 10, "it leads round and round: {slugs:?}");
+            assert!(slugs.len() < 10, "the suggestions loop: {slugs:?}");
         }
         slugs
     }

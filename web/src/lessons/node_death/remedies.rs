@@ -6,22 +6,22 @@ use tsunagu_words::Lang;
 use tsunagu_words::node_death::{self as words, Label};
 use yew::prelude::*;
 
-/// What [`Remedies`] are given.
+/// Properties for [`Fixes`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct RemediesProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// Where the reader is.
+    /// The current state of the lesson.
     pub(super) saved: Saved,
-    /// What the model says.
+    /// The simulation result.
     pub(super) answer: std::rc::Rc<Answer>,
-    /// The one that shows the most now.
+    /// The fix to highlight as the suggested click.
     pub(super) next: Option<Remedy>,
-    /// Hears which is taken.
+    /// Called with the new state when a fix is selected.
     pub(super) onact: Callback<Saved>,
 }
 
-/// Everything that can be done, each with when the pod runs again and what it risks.
+/// A card for each fix, showing when the pod runs again and what the fix risks.
 #[component]
 pub(super) fn Remedies(props: &RemediesProps) -> Html {
     let RemediesProps { lang, saved, answer, next, onact } = props;

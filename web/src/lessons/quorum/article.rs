@@ -5,14 +5,15 @@ use tsunagu_words::Lang;
 use tsunagu_words::quorum::{self as words, Departure, Label};
 use yew::prelude::*;
 
-/// What a [`Background`] is given.
+/// Properties for [`Background`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct BackgroundProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
 }
 
-/// All placements side by side, the questions of the text that the lesson comes from, and where that text is loose.
+/// The article: a comparison of all placements, the source article's four questions, and where it
+/// is imprecise.
 #[component]
 pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
     let lang = *lang;
@@ -36,7 +37,7 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
         html! { <li><strong>{ question.text(lang) }</strong>{ for answers }</li> }
     };
     let mut dark = Plan::text(Text::OneHypervisor).afresh();
-    // Every domain of a placement can be lost.
+    // Failing the domains of a placement is never rejected.
     let _ = dark.apply(&Command::Fail(dark.placement().domain_ids()));
     let work = |&work: &Work| {
         let mark = if dark.goes_on(work) { "✓ " } else { "✕ " };

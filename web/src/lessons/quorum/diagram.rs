@@ -1,44 +1,45 @@
-//! What is drawn where: groups of voters side by side, the lines between neighbours, and what is left.
+//! The layout of the diagram: groups of members side by side, the links between neighbors, and the
+//! remaining domains.
 
 use tsunagu_model::quorum::{DomainId, Domains, Ends, Kind, MemberId, Members, Needs, Placement};
 
-/// A domain that can be pressed.
+/// A clickable failure domain.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Thing {
-    /// What is lost.
+    /// The domain that fails on a click.
     pub(super) domain: DomainId,
-    /// What it needs to live: a switch is dark when its site is.
+    /// The domains that it depends on. For example, a switch is down when its site is.
     pub(super) needs: Needs,
 }
 
-/// A member, and the machine that is its own.
+/// A member and its dedicated machine.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Place {
-    /// Who.
+    /// The member.
     pub(super) member: MemberId,
-    /// What is lost when it is pressed; nothing, where it shares all that it needs.
+    /// The machine that fails on a click, or `None` if all of the member's dependencies are shared.
     pub(super) own: Option<Thing>,
 }
 
-/// Members that stand in one site; on one host, where no sites are known.
+/// The members in one site or, if no sites are defined, on one host.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Group {
-    /// The site or the host; none for those that are bound to none.
+    /// The site or host, or `None` for members that belong to neither.
     pub(super) site: Option<Thing>,
-    /// Who stands there.
+    /// The members of the group.
     pub(super) places: Vec<Place>,
-    /// What they share besides.
+    /// The other domains that the members share.
     pub(super) shared: Vec<Thing>,
-    /// The line to the next group.
+    /// The link to the next group.
     pub(super) line: Option<Thing>,
 }
 
-/// A placement, ready to be drawn. Each domain is in it once.
+/// A placement laid out for drawing. Each domain appears exactly once.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Diagram {
-    /// From left to right.
+    /// The groups, from left to right.
     pub(super) groups: Vec<Group>,
-    /// Lines between groups that are no neighbours, and what several groups share.
+    /// Links between groups that are not neighbors, and domains shared by several groups.
     pub(super) rest: Vec<Thing>,
 }
 
@@ -66,7 +67,8 @@ impl Diagram {
             let here: Domains = site.into_iter().collect();
             left = left.without(here);
             let thing = |domain| Thing { domain, needs: Needs::all(here.with(domain).iter()) };
-            // What only these members need, and of it what only one of them does.
+            // Find the domains that only this group depends on, and among them those used by a
+            // single member.
             let users = |domain| -> Members {
                 let uses = |id: &MemberId| {
                     needs(*id).is_some_and(|needs| needs.0.iter().any(|group| group.has(domain)))
@@ -91,7 +93,7 @@ impl Diagram {
             let shared = shared.iter().map(thing).collect();
             diagram.groups.push(Group { site: site.map(thing), places, shared, line: None });
         }
-        // A line between neighbours is the one that such a link needs and no other thing.
+        // Draw a link between neighbors if it depends on exactly one domain.
         for at in 1..diagram.groups.len() {
             let site = |at: usize| diagram.groups[at].site.as_ref().map(|site| site.domain);
             let ends = (site(at - 1), site(at));
@@ -109,7 +111,7 @@ impl Diagram {
     }
 }
 
-/// The one domain that is needed, if it is one.
+/// Returns the only required domain, if there is exactly one.
 fn alone(needs: &Needs) -> Option<DomainId> {
     match needs.0.as_slice() {
         [one] if one.len() == 1 => one.least(),

@@ -1,21 +1,22 @@
-//! Which press shows the most now.
+//! Suggests the most instructive next click.
 
 use super::reducer::Demo;
 use tsunagu_lessons::quorum::Text;
 use tsunagu_model::quorum::DomainId;
 
-/// Something to press or to choose.
+/// A suggested click or selection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Next {
-    /// Something in the picture.
+    /// Fail a domain in the diagram.
     Lose(DomainId),
-    /// Another placement.
+    /// Switch to another placement.
     Choose(Text),
 }
 
 impl Next {
-    /// Leads from two sites, of which one takes all with it, to three, which survive that; to a fourth vote, with which
-    /// they do not; and to votes that live and do not reach each other.
+    /// Returns the next step of the tour: two sites, where losing one stops all writes; three
+    /// sites, which survive that; a fourth member, with which they do not; and members that are
+    /// running but partitioned.
     #[must_use]
     pub(super) fn of(demo: &Demo) -> Option<Next> {
         let world = demo.world();
@@ -49,7 +50,7 @@ mod tests {
     use tsunagu_model::quorum::Needs;
     use yew::Reducible;
 
-    /// Follows the press that stands out, and tells where that leads and whether there are writes.
+    /// Follows the suggested clicks and returns each placement with whether it accepts writes.
     fn follow(body: &str) -> Vec<(Option<Text>, bool)> {
         let mut demo = Rc::new(Demo::open(body));
         let mut seen = Vec::new();
@@ -61,7 +62,7 @@ mod tests {
             seen.push((demo.picture(), demo.world().leader().is_some()));
             let lost = terminal::cause(&demo.link()) == Some(Cause::QuorumLost);
             assert_eq!(lost, demo.world().leader().is_none());
-            assert!(seen.len() < 20, "it leads round in a circle: {seen:?}");
+            assert!(seen.len() < 20, "the suggestions loop: {seen:?}");
         }
         seen
     }
@@ -69,7 +70,8 @@ mod tests {
     #[test]
     fn the_press_that_stands_out_leads_to_every_surprise() {
         let [two, three, four] = [Text::TwoSites, Text::ThreeSites, Text::FourVoters].map(Some);
-        // One site takes all; a third saves it; a fourth vote undoes that; and votes must reach each other.
+        // Losing a site stops writes, a third site fixes that, a fourth member breaks it again, and
+        // so does a partition.
         assert_eq!(follow(""), [(two, false), (three, true), (four, false), (three, true), (three, false)]);
     }
 
@@ -77,7 +79,7 @@ mod tests {
     fn it_ends_from_every_placement() {
         for text in Text::ALL {
             let code = tsunagu_lessons::quorum::Plan::text(text).link([]);
-            let (_, body) = tsunagu_lessons::permalink::decode(&code).expect("a link of ours");
+            let (_, body) = tsunagu_lessons::permalink::decode(&code).expect("the permalink should decode");
             assert!(!follow(body).is_empty(), "{text:?}");
         }
     }

@@ -6,21 +6,21 @@ use tsunagu_model::quorum::{DomainId, Needs, World};
 use tsunagu_words::Lang;
 use yew::prelude::*;
 
-/// What a [`Picture`] is given.
+/// Properties for [`Picture`].
 #[derive(Clone, PartialEq, Properties)]
 pub(crate) struct PictureProps {
-    /// The language.
+    /// The display language.
     pub(crate) lang: Lang,
-    /// What is lost, and who answers.
+    /// The state of the etcd cluster.
     pub(crate) world: Rc<World>,
-    /// What stands out.
+    /// The domain to highlight as the suggested click.
     #[prop_or_default]
     pub(crate) next: Option<DomainId>,
-    /// Hears what is pressed, with what it needs to live.
+    /// Called with the clicked domain and its dependencies.
     pub(crate) onpress: Callback<(DomainId, Needs)>,
 }
 
-/// Sites with their voters, the lines between them, and the votes that are left.
+/// A diagram of the sites with their members, the links between them, and the remaining votes.
 #[component]
 pub(crate) fn Picture(props: &PictureProps) -> Html {
     let PictureProps { lang, world, next, onpress } = props.clone();

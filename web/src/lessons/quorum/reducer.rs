@@ -1,4 +1,5 @@
-//! The state of the lesson: where the votes are, what was lost of it, and what placing them otherwise changed.
+//! The state of the lesson: the placement, its failed domains, and the effect of switching
+//! placements.
 
 use super::hint::Next;
 use std::rc::Rc;
@@ -7,39 +8,39 @@ use tsunagu_model::quorum::{Command, DomainId, Domains, Event, Needs, World};
 use tsunagu_model::{Start, Step, Timeline};
 use yew::Reducible;
 
-/// The placements that can be chosen, from one chance to several, and one that has too many votes.
+/// The selectable placements, from a single host to three sites, plus one with a member too many.
 pub(super) const PLACEMENTS: [Text; 4] =
     [Text::OneHypervisor, Text::TwoSites, Text::ThreeSites, Text::FourVoters];
 
-/// What the reader can do.
+/// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Action {
-    /// Lose a domain; or bring back what keeps it down.
+    /// Fails a domain or, if it is down, repairs whatever it depends on.
     Press(DomainId, Needs),
-    /// Place the votes otherwise, with the same things lost.
+    /// Switches to another placement, keeping the same failures.
     Choose(Text),
-    /// One step back.
+    /// Undoes the last step.
     Undo,
-    /// One step forward again.
+    /// Redoes the last undone step.
     Redo,
-    /// Nothing is lost yet.
+    /// Returns to the state without failures.
     Reset,
 }
 
-/// What a press on a domain asks for.
+/// Returns the command for a click on a domain.
 pub(crate) fn toggle(domain: DomainId, needs: &Needs, failed: Domains) -> Command {
     let missing = needs.missing(failed);
     if missing.is_empty() { Command::Fail(Domains::one(domain)) } else { Command::Repair(missing) }
 }
 
-/// A placement, and what happened to it.
+/// A placement and its history.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
-    /// What was done, and what came of it.
+    /// The commands and their outcomes.
     pub(super) timeline: Timeline<World, Plan>,
-    /// The placement before this one and what was left of it, until the next press.
+    /// The previous placement and its final state, kept until the next click.
     pub(super) before: Option<(Text, World)>,
-    /// The placements of which the reader lost something already.
+    /// The placements in which the reader has already caused a failure.
     pub(super) tried: Vec<Text>,
 }
 
@@ -71,7 +72,7 @@ impl Reducible for Demo {
 }
 
 impl Demo {
-    /// From the body of a link; what is none opens the lesson anew.
+    /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         let (plan, done) = Plan::read(body).unwrap_or_else(|_| (Plan::text(Text::TwoSites), Vec::new()));
@@ -89,50 +90,50 @@ impl Demo {
         }
     }
 
-    /// What is lost now, as another placement calls it.
+    /// Maps the currently failed domains to another placement by name.
     fn lost_in(&self, text: Text) -> Domains {
         let (old, new) = (self.world().placement(), text.placement());
         let lost = self.world().failed().iter().filter_map(|id| old.domain(id));
         lost.filter_map(|domain| new.domain_named(&domain.name)).collect()
     }
 
-    /// The world at this moment.
+    /// Returns the current state.
     #[must_use]
     pub(super) fn world(&self) -> &World {
         self.timeline.now()
     }
 
-    /// Which of the article's placements this is, if it is one.
+    /// Returns which of the article's placements this is, if any.
     #[must_use]
     pub(super) fn picture(&self) -> Option<Text> {
         self.timeline.start().picture()
     }
 
-    /// The permalink code of this moment.
+    /// Returns the permalink code for the current state.
     #[must_use]
     pub(super) fn link(&self) -> String {
         self.timeline.start().link(self.timeline.past().iter().map(|step| &step.command))
     }
 
-    /// The slug of the last step: `ok`, or the rule that refused it.
+    /// Returns the outcome of the last step: `ok`, or the slug of the rule that rejected it.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
         self.timeline.last().map_or("ok", Step::slug)
     }
 
-    /// The press that shows the most now.
+    /// Returns the suggested next click.
     #[must_use]
     pub(super) fn next(&self) -> Option<Next> {
         Next::of(self)
     }
 
-    /// The world in which nothing is lost yet.
+    /// Returns the state before any failure.
     #[must_use]
     pub(super) fn whole(&self) -> World {
         self.timeline.start().afresh()
     }
 
-    /// What a step told that the picture does not show.
+    /// Returns the events that the diagram does not already show.
     pub(super) fn told(events: &[Event]) -> Vec<Event> {
         let shown = |event: &&Event| {
             !matches!(
@@ -153,7 +154,7 @@ mod tests {
     use super::*;
 
     fn press(demo: Rc<Demo>, name: &str) -> Rc<Demo> {
-        let domain = demo.world().domain_named(name).expect("of the placement");
+        let domain = demo.world().domain_named(name).expect("the domain should exist");
         demo.reduce(Action::Press(domain, Needs::all([domain])))
     }
 
@@ -170,14 +171,14 @@ mod tests {
         let demo = press(Rc::new(Demo::open("")), "site-a");
         let placement = demo.world().placement();
         let (host, first) = (placement.domain_named("host-1"), placement.members()[0].needs.clone());
-        let demo = demo.clone().reduce(Action::Press(host.expect("of the article"), first));
+        let demo = demo.clone().reduce(Action::Press(host.expect("host-1 should exist"), first));
         assert!(demo.world().failed().is_empty());
     }
 
     #[test]
     fn what_is_lost_stays_lost_when_the_votes_are_placed_otherwise() {
         let demo = press(Rc::new(Demo::open("")), "site-a").reduce(Action::Choose(Text::ThreeSites));
-        let site = demo.world().domain_named("site-a").expect("of the article");
+        let site = demo.world().domain_named("site-a").expect("site-a should exist");
         assert_eq!(demo.world().failed(), Domains::one(site));
         assert!(demo.world().leader().is_some());
         assert!(
@@ -185,7 +186,7 @@ mod tests {
                 .as_ref()
                 .is_some_and(|(text, world)| *text == Text::TwoSites && world.leader().is_none())
         );
-        // What a placement does not have cannot be lost there.
+        // A failure is dropped if the new placement has no such domain.
         let demo = press(Rc::new(Demo::open("")), "vpn").reduce(Action::Choose(Text::ThreeSites));
         assert!(demo.world().failed().is_empty() && demo.before.is_none());
     }

@@ -6,22 +6,22 @@ use tsunagu_words::Lang;
 use tsunagu_words::quorum::Label;
 use yew::prelude::*;
 
-/// What a [`Site`] is given.
+/// Properties for [`Site`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SiteProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// What is lost, and who answers.
+    /// The state of the etcd cluster.
     pub(super) world: Rc<World>,
-    /// Who stands there.
+    /// The members and domains of the site.
     pub(super) group: Group,
-    /// What stands out.
+    /// The domain to highlight as the suggested click.
     pub(super) next: Option<DomainId>,
-    /// Hears what is pressed.
+    /// Called with the clicked domain.
     pub(super) onpress: Callback<Thing>,
 }
 
-/// A site with its voters: each can be lost alone, with what they share, or all at once.
+/// A site with its members. The reader can fail one member, a shared dependency, or the whole site.
 #[component]
 pub(super) fn Site(props: &SiteProps) -> Html {
     let SiteProps { lang, world, group, next, onpress } = props;
@@ -34,7 +34,7 @@ pub(super) fn Site(props: &SiteProps) -> Html {
     html! {
         <section class={classes!("site", format!("of-{}", group.places.len().max(1)), dark.then_some("dark"), next_here.then_some("next"))}>
             if let Some(site) = &group.site {
-                // It lies behind all that stands in the site.
+                // This button lies behind everything else in the site.
                 <Loss {world} thing={site.clone()} {onpress}><i class="switch" /></Loss>
             }
             <div class="voters">{ for group.places.iter().map(place) }</div>
@@ -45,30 +45,30 @@ pub(super) fn Site(props: &SiteProps) -> Html {
     }
 }
 
-/// The name of a domain.
+/// Returns the name of a domain.
 #[must_use]
 pub(super) fn name(world: &World, domain: DomainId) -> String {
     world.placement().domain(domain).map_or_else(String::new, |domain| domain.name.to_string())
 }
 
-/// What a [`Loss`] is given.
+/// Properties for [`DomainSwitch`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct LossProps {
-    /// What is lost.
+    /// The state of the etcd cluster.
     pub(super) world: Rc<World>,
-    /// What is lost or comes back.
+    /// The domain to toggle.
     pub(super) thing: Thing,
-    /// Whether it stands out.
+    /// Whether to highlight it as the suggested click.
     #[prop_or_default]
     pub(super) next: bool,
-    /// Hears that it is pressed.
+    /// Called when the switch is clicked.
     pub(super) onpress: Callback<Thing>,
-    /// What stands behind its name.
+    /// The content shown after the name.
     #[prop_or_default]
     pub(super) children: Html,
 }
 
-/// A domain that can be lost, and that comes back when it is pressed again: it is on or off.
+/// A switch that fails a domain, and repairs it on the next click.
 #[component]
 pub(super) fn Loss(props: &LossProps) -> Html {
     let LossProps { world, thing, next, onpress, children } = props;
@@ -95,7 +95,7 @@ pub(super) fn Loss(props: &LossProps) -> Html {
     }
 }
 
-/// What a [`Voter`] is given.
+/// Properties for [`Voter`].
 #[derive(Clone, PartialEq, Properties)]
 struct VoterProps {
     lang: Lang,
@@ -104,7 +104,7 @@ struct VoterProps {
     onpress: Callback<Thing>,
 }
 
-/// A member and what it answers. Pressed, its machine is lost.
+/// A member and its status. Clicking it fails its machine.
 #[component]
 fn Voter(VoterProps { lang, world, place, onpress }: &VoterProps) -> Html {
     let (state, shape, label) = answers(world, place.member);
@@ -132,7 +132,7 @@ fn Voter(VoterProps { lang, world, place, onpress }: &VoterProps) -> Html {
     }
 }
 
-/// What a member answers: as a stable name, a sign, and in words.
+/// Returns the status of a member as a stable name, an icon and a label.
 fn answers(world: &World, id: MemberId) -> (&'static str, Shape, Label) {
     let endpoint = world.endpoint(id);
     let member = world.placement().member(id);

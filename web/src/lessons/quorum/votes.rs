@@ -4,17 +4,17 @@ use tsunagu_words::Lang;
 use tsunagu_words::quorum::{self as words, Label};
 use yew::prelude::*;
 
-/// What a [`VoteBar`] is given.
+/// Properties for [`VoteBar`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct VoteBarProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// How they stand.
+    /// The current vote counts.
     pub(super) votes: Votes,
 }
 
-/// One field a vote: those that count together, those that live elsewhere, those that are gone; and how far it must be
-/// filled.
+/// A bar with one cell per voting member (connected, partitioned or down) and a marker at the
+/// quorum size.
 #[component]
 pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
     let (together, apart) = (votes.together.len(), votes.apart.len());

@@ -1,4 +1,4 @@
-//! The state of the lesson: the policy, what was pressed, and the cluster after that.
+//! The state of the lesson: the reclaim policy, the reader's clicks, and the resulting cluster.
 
 use crate::lessons::history::Presses;
 use std::rc::Rc;
@@ -7,37 +7,37 @@ use tsunagu_model::cluster::World;
 use tsunagu_model::volume::Reclaim;
 use yew::Reducible;
 
-/// What the reader can do.
+/// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// Delete something, or make it again.
+    /// Deletes or recreates an object.
     Press(Press),
-    /// Play the same presses under another policy.
+    /// Replays the same clicks under another policy.
     Choose(Reclaim),
-    /// One press back.
+    /// Undoes the last click.
     Undo,
-    /// One press forward again.
+    /// Redoes the last undone click.
     Redo,
-    /// To the pod that has its data.
+    /// Returns to the initial state, in which the pod has its data.
     Reset,
 }
 
-/// Something to press or to choose.
+/// A suggested click or selection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Next {
-    /// A press in the picture.
+    /// Click a button in the diagram.
     Press(Press),
-    /// A policy.
+    /// Select a policy.
     Choose(Reclaim),
 }
 
-/// The policy, everything that was pressed under it, and what came of it.
+/// The reclaim policy, the click history, and the resulting state.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
-    /// What becomes of a volume whose claim is gone.
+    /// What happens to a PV after its PVC is deleted.
     pub(super) reclaim: Reclaim,
     presses: Presses<Press>,
-    /// The cluster now.
+    /// The current state of the cluster.
     pub(super) world: World,
 }
 
@@ -58,7 +58,7 @@ impl Reducible for Demo {
 }
 
 impl Demo {
-    /// From the body of a link; what is none opens the lesson anew.
+    /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         let (reclaim, presses) = link::read(body).unwrap_or((Reclaim::Delete, Vec::new()));
@@ -73,13 +73,13 @@ impl Demo {
         Demo { reclaim, presses, world }
     }
 
-    /// What led here.
+    /// Returns the applied clicks.
     #[must_use]
     pub(super) fn presses(&self) -> &[Press] {
         self.presses.done()
     }
 
-    /// `ok` while the claim has the data, else where they are.
+    /// Returns `ok` while the PVC has the data, and otherwise a slug for where the data is.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
         match Data::of(&self.world) {
@@ -91,8 +91,8 @@ impl Demo {
         }
     }
 
-    /// The press that shows the most now: it deletes the claim, loses the data, keeps them, gets an empty disk for them,
-    /// and has them back.
+    /// Returns the next step of the tour: delete the PVC, lose the data, retain it instead, get an
+    /// empty disk, and finally recover the data.
     #[must_use]
     pub(super) fn next(&self) -> Option<Next> {
         let claim = link::claim_now(&self.world).is_some();
@@ -106,7 +106,7 @@ impl Demo {
             Data::Deleted => Next::Choose(Reclaim::Retain),
             Data::Released if claim => Next::Press(Press::ClearClaimRef),
             Data::Released => Next::Press(Press::Claim),
-            // A claim that has another volume must let go of it first, and so must its pod.
+            // A PVC that is bound to another PV must be deleted first, and so must its pod.
             Data::Available if claim && pod => Next::Press(Press::Pod),
             Data::Available => Next::Press(Press::Claim),
         })
@@ -134,7 +134,7 @@ mod tests {
                 if demo.outcome() == "claim-in-use" { Cause::InUseProtection } else { Cause::Healthy };
             let code = link::link(demo.reclaim, demo.presses());
             assert_eq!(terminal::cause(&code), there.then_some(cause));
-            assert!(outcomes.len() < 20, "it ends");
+            assert!(outcomes.len() < 20, "the suggestions should terminate");
         }
         let expected =
             ["claim-in-use", "deleted", "released", "released", "available", "available", "ok", "ok"];

@@ -4,25 +4,25 @@ use tsunagu_words::Lang;
 use tsunagu_words::reclaim::Label;
 use yew::prelude::*;
 
-/// What a [`VolumeCard`] is given.
+/// Properties for [`VolumeCard`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct VolumeCardProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// Its name.
+    /// The name of the PV.
     pub(super) name: AttrValue,
-    /// Where it stands.
+    /// The phase of the PV.
     pub(super) phase: VolumePhase,
-    /// What is on it.
+    /// The data on the volume.
     pub(super) contents: Vec<String>,
-    /// Whether it is the claim's.
+    /// Whether the PV is bound to the lesson's PVC.
     pub(super) claimed: bool,
-    /// What can be pressed here.
+    /// The action buttons for the PV.
     #[prop_or_default]
     pub(super) children: Html,
 }
 
-/// A volume, its disk, and what is on it.
+/// A PV with its disk and data.
 #[component]
 pub(super) fn VolumeCard(props: &VolumeCardProps) -> Html {
     let VolumeCardProps { lang, name, phase, contents, claimed, children } = props;

@@ -6,28 +6,28 @@ use tsunagu_words::Lang;
 use tsunagu_words::rule_book::Label;
 use yew::prelude::*;
 
-/// Sizes to try: two that look alike, one that looks right, and one that nobody has.
+/// The sizes to try: two that look alike, one that looks valid but is not, and one that no PV has.
 const SIZES: [&str; 4] = ["10G", "10Gi", "10GB", "50Gi"];
 
-/// Of the four, those that make a difference before these volumes.
+/// The access modes that make a difference for these PVs.
 const MODES: [AccessMode; 2] = [AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany];
 
-/// What a [`ClaimCard`] is given.
+/// Properties for [`ClaimCard`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct ClaimCardProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// What is written.
+    /// The current spec of the PVC and its pod.
     pub(super) request: Request,
-    /// What becomes of it, once somebody asked.
+    /// The binding result, or `None` before the first click.
     pub(super) answer: Option<Answer>,
-    /// The press that stands out.
+    /// The click to highlight as the suggestion.
     pub(super) next: Option<Press>,
-    /// Hears what is written anew.
+    /// Called when the reader changes a field.
     pub(super) onpress: Callback<Press>,
 }
 
-/// The claim as its manifest has it, and the pod that uses it.
+/// The PVC as an editable manifest, and the pod that uses it.
 #[component]
 pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
     let ClaimCardProps { lang, request, answer, next, onpress } = props;
@@ -53,7 +53,8 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
             };
             (option, Press::Choose(field, at))
         };
-        // To write `standard` is to leave the class out; only links do it.
+        // Selecting `standard` is equivalent to omitting the class, so it is shown only if a link
+        // sets it.
         let shown =
             |(option, press): &(ChoiceOption, Press)| option.value != "standard" || written(request, press);
         line(control, field.as_str(), field.options().iter().enumerate().map(option).filter(shown).collect())
@@ -71,7 +72,7 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
             Press::Mode(mode as usize),
         )
     };
-    // What only links bring.
+    // Values that only a link can set.
     let modes = request.modes.iter().map(|mode| mode.as_str()).collect::<Vec<_>>().join(", ");
     let more = [
         (
@@ -102,14 +103,14 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
     }
 }
 
-/// Whether a press would change nothing, for that is what is written.
+/// Returns whether a click would leave the request unchanged.
 fn written(request: &Request, press: &Press) -> bool {
     let mut after = request.clone();
     after.press(press);
     after == *request
 }
 
-/// A phase, as `kubectl` has it.
+/// Renders a phase as `kubectl` names it.
 fn status(phase: Option<(bool, &'static str)>) -> Html {
     let Some((good, phase)) = phase else { return Html::default() };
     let shape = if good { Shape::Check } else { Shape::Cross };

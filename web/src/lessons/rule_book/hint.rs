@@ -1,15 +1,15 @@
-//! Which press shows the most now.
+//! Suggests the most instructive next click.
 
 use tsunagu_lessons::rule_book::Press;
 use tsunagu_lessons::rule_book::static_provisioning::{Field, Outcome, Request};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::volume::AccessMode;
 
-/// The place of `standard`, the default class, when no class is written.
+/// The index of the option that omits the class, which selects the default, `standard`.
 const LEFT_OUT: usize = 3;
 
-/// Leads through the surprises: 10G is less than 10Gi, a shared volume, a class that is not written, and at last a claim
-/// that has its volume while its pod cannot start.
+/// Returns the next step of the tour: 10G is less than 10Gi, a shared volume, an omitted
+/// StorageClass, and finally a bound PVC whose pod cannot start.
 #[must_use]
 pub(super) fn next(presses: &[Press]) -> Option<Press> {
     if presses.is_empty() {
@@ -66,7 +66,7 @@ mod tests {
                 _ => Cause::Healthy,
             };
             assert_eq!(terminal::cause(&link(demo.presses())), Some(cause));
-            assert!(outcomes.len() < 20, "it ends");
+            assert!(outcomes.len() < 20, "the suggestions should terminate");
         }
         let expected =
             ["volume-too-small", "ok", "ok", "many-nodes-unsupported", "ok", "ok", "volume-affinity", "ok"];

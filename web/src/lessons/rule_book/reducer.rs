@@ -1,4 +1,4 @@
-//! The state of the lesson: what was pressed, and what is written after that.
+//! The state of the lesson: the reader's clicks, and the PVC that they produce.
 
 use super::hint;
 use crate::lessons::history::Presses;
@@ -7,20 +7,20 @@ use tsunagu_lessons::rule_book::static_provisioning::{Answer, Fit, Outcome, Requ
 use tsunagu_lessons::rule_book::{self as link, Press};
 use yew::Reducible;
 
-/// What the reader can do.
+/// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// Ask about a volume, or write something anew.
+    /// Asks about a PV, or changes a field.
     Press(Press),
-    /// One press back.
+    /// Undoes the last click.
     Undo,
-    /// One press forward again.
+    /// Redoes the last undone click.
     Redo,
-    /// To the first question.
+    /// Returns to the opening question.
     Reset,
 }
 
-/// Everything that was pressed.
+/// The click history.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo(Presses<Press>);
 
@@ -40,37 +40,38 @@ impl Reducible for Demo {
 }
 
 impl Demo {
-    /// From the body of a link; what is none opens the lesson anew.
+    /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         Demo(link::read(body).unwrap_or_default().into())
     }
 
-    /// What led here.
+    /// Returns the applied clicks.
     #[must_use]
     pub(super) fn presses(&self) -> &[Press] {
         self.0.done()
     }
 
-    /// What is written now.
+    /// Returns the current spec of the PVC and its pod.
     #[must_use]
     pub(super) fn request(&self) -> Request {
         Request::after(self.presses())
     }
 
-    /// What becomes of it.
+    /// Returns the binding result.
     #[must_use]
     pub(super) fn answer(&self) -> Answer {
         self.request().answer()
     }
 
-    /// The press that shows the most now.
+    /// Returns the suggested next click.
     #[must_use]
     pub(super) fn next(&self) -> Option<Press> {
         hint::next(self.presses())
     }
 
-    /// `ok`, or the rule by which the volume that was asked about, the claim or its pod is refused.
+    /// Returns `ok`, or the slug of the rule that rejects the PV that was asked about, the PVC or
+    /// its pod.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
         let Answer { outcome, fits, pod } = self.answer();

@@ -8,24 +8,25 @@ use tsunagu_words::Lang;
 use tsunagu_words::rule_book::{self as words, Label};
 use yew::prelude::*;
 
-/// What a [`VolumeList`] is given.
+/// Properties for [`VolumeList`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct VolumeListProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// What is written in the claim.
+    /// The current spec of the PVC.
     pub(super) request: Request,
-    /// What is said of each volume, once somebody asked.
+    /// The binding result for each PV, or `None` before the first click.
     pub(super) answer: Option<Answer>,
-    /// The volume that was just asked about, by its place.
+    /// The index of the PV that the reader just asked about.
     pub(super) about: Option<usize>,
-    /// The press that stands out.
+    /// The click to highlight as the suggestion.
     pub(super) next: Option<Press>,
-    /// Hears which volume is asked about.
+    /// Called when the reader asks about a PV.
     pub(super) onpress: Callback<Press>,
 }
 
-/// The volumes, each as long as it is large, with a mark at what the claim asks for; and the disk that could be made.
+/// The PVs as bars scaled to their capacity, with a marker at the requested size, followed by the
+/// disk that could be provisioned.
 #[component]
 pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
     let VolumeListProps { lang, request, answer, about, next, onpress } = props;
@@ -37,7 +38,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
         let fit = answer.map_or(Fit::Unseen, |answer| answer.fits[at]);
         let (slug, shape, wrong) = match fit {
             Fit::Unseen => ("unseen", None, None),
-            // The claim has it, and its pod cannot.
+            // The PVC may be bound to a PV that its pod cannot use.
             Fit::Chosen => ("ok", Some(Shape::Check), answer.and_then(|answer| answer.pod.err())),
             Fit::After(_) => ("after", None, None),
             Fit::Mismatch(rule) => (rule.as_str(), Some(Shape::Cross), Some(rule)),

@@ -1,23 +1,23 @@
-//! Which press shows the most now.
+//! Suggests the most instructive next click.
 
 use super::reducer::Demo;
 use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
 use tsunagu_model::volume::{AccessMode, Binding, Refusal, Rule};
 
-/// Something to press or to choose.
+/// A suggested click or selection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Next {
-    /// A press in the picture.
+    /// Click a button in the diagram.
     Press(Press),
-    /// A setting.
+    /// Change a setting.
     Choose(Settings),
-    /// Begin anew.
+    /// Reset the lesson.
     Reset,
 }
 
 impl Next {
-    /// Leads through the chapter: a second node is refused, a second pod is not; a disk in use stays where
-    /// it is; without an answer from the node two may write.
+    /// Returns the next step of the chapter's tour: a second node is rejected but a second pod is
+    /// not, a volume in use cannot be detached, and a force detach can leave two writers.
     #[must_use]
     pub(super) fn of(demo: &Demo) -> Option<Next> {
         let settings = demo.settings;
@@ -34,7 +34,8 @@ impl Next {
                 return Some(Next::Choose(Settings { mode: AccessMode::ReadWriteOnce, ..settings }));
             }
             Some(Refusal::ZoneMismatch { .. }) => {
-                // Waiting helps only if the disk is not in that zone because a pod was there first.
+                // WaitForFirstConsumer does not help if an earlier pod is the reason that the disk
+                // is in that zone.
                 let waiting = Settings { binding: Binding::WaitForFirstConsumer, ..settings };
                 let replayed = Press::replay(waiting, demo.presses());
                 let helps = replayed.last().is_some_and(|step| step.refusal().is_none());
@@ -82,7 +83,7 @@ mod tests {
         permalink::decode(&link).expect("a valid link").1.to_owned()
     }
 
-    /// Follows the press that stands out, from a link's body, and tells what came of each.
+    /// Follows the suggested clicks from a permalink body and returns the outcome of each.
     fn follow(body: &str, steps: usize) -> Vec<&'static str> {
         let mut demo = Rc::new(Demo::open(body));
         let mut outcomes = Vec::new();

@@ -1,4 +1,4 @@
-//! What happened, in words.
+//! The event log of the lesson.
 
 use std::collections::VecDeque;
 use tsunagu_model::volume::{Given, World};
@@ -7,10 +7,11 @@ use tsunagu_ui::components::LogLine;
 use tsunagu_words::{Lang, volume as words};
 use yew::prelude::*;
 
-/// So many steps are told; undo reaches all.
+/// The number of steps that the log shows. Undo is not limited by this.
 const TOLD: usize = 50;
 
-/// The newest first; how the world began is the last line. A step is put into words once.
+/// Returns the log lines, newest first, ending with the initial state. Each step is formatted only
+/// once.
 #[hook]
 pub(super) fn use_log(timeline: &Timeline<World, Given>, lang: Lang) -> Vec<LogLine> {
     let world = timeline.now();

@@ -1,4 +1,4 @@
-//! The nodes with a claim's disk and pods, and what can be pressed there.
+//! The diagram of the nodes, with the disk and pods of one PVC, and its buttons.
 
 use super::hint::Next;
 use tsunagu_diagnose::{PodPicture, PodState};
@@ -11,11 +11,11 @@ use tsunagu_words::Lang;
 use tsunagu_words::volume::{self as words, Label};
 use yew::prelude::*;
 
-/// What is drawn, and who hears the presses.
+/// The state to draw, and the callback for clicks.
 pub(super) struct Picture<'t, S> {
     pub(super) timeline: &'t Timeline<World, S>,
     pub(super) claim: ClaimId,
-    /// The press that stands out.
+    /// The click to highlight as the suggestion.
     pub(super) next: Option<Next>,
     pub(super) on_press: Callback<Press>,
     pub(super) lang: Lang,
@@ -71,7 +71,7 @@ impl<S: Start<World>> Picture<'_, S> {
         })
     }
 
-    /// What the last step did, if it was this press and changed nothing.
+    /// Returns the events of the last step if it was this click and changed nothing.
     fn idle(&self, press: Press) -> Option<&[Event]> {
         let step = self.timeline.last()?;
         let events = step.outcome.as_ref().ok()?;
@@ -95,14 +95,15 @@ struct PressButtonProps {
     onpress: Callback<Press>,
 }
 
-/// Presses can be compared and closures cannot: this is drawn anew only when it looks different.
+/// A button that takes a comparable action instead of a closure, so that it re-renders only when
+/// its appearance changes.
 #[component]
 fn PressButton(props: &PressButtonProps) -> Html {
     let PressButtonProps { action, label, next, press, .. } = *props;
     html! { <Button {action} note={&props.note} {next} onpress={props.onpress.reform(move |()| press)}>{ label }</Button> }
 }
 
-/// The pods of a node that see the volume, and those never seen to stop.
+/// Returns the pods on a node that mount the volume, and those whose termination is unconfirmed.
 fn pods(volume: &Volume, node: NodeId) -> Vec<PodPicture> {
     let here = volume.attachments.iter().filter(|at| at.node == node).flat_map(|at| &at.pods);
     let lost = volume.unconfirmed.iter().filter(|at| at.node == node).map(|at| &at.pod);
@@ -110,7 +111,7 @@ fn pods(volume: &Volume, node: NodeId) -> Vec<PodPicture> {
     here.map(pod(PodState::Uses)).chain(lost.map(pod(PodState::Unconfirmed))).collect()
 }
 
-/// What a refusal speaks of, if that stands between two nodes.
+/// Returns the barrier to draw between the nodes for a rejection, if any.
 fn barrier(refusal: &Refusal) -> Option<Barrier> {
     match refusal {
         Refusal::AttachedElsewhere { .. } => Some(Barrier::Mode),

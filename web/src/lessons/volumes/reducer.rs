@@ -1,4 +1,5 @@
-//! The state of the lesson: settings, a timeline of presses, and what changing a setting changed.
+//! The state of the lesson: the settings, a timeline of clicks, and the effect of changing a
+//! setting.
 
 use super::hint::Next;
 use std::rc::Rc;
@@ -7,41 +8,41 @@ use tsunagu_model::volume::{ClaimId, Given, Refusal, Volume, World};
 use tsunagu_model::{Step, Timeline};
 use yew::Reducible;
 
-/// What was pressed before the reader came: a pod runs on node-a, with its disk.
+/// The clicks that set up the initial state: a pod on node-a with the disk mounted.
 const OPENING: [Press; 2] = [Press::Attach(NODE_A), Press::Mount(NODE_A)];
 
-/// What the reader can do.
+/// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// Ask the world for something.
+    /// Sends a command to the model.
     Press(Press),
-    /// Play the same presses under other settings.
+    /// Replays the same clicks under other settings.
     Choose(Settings),
-    /// One step back.
+    /// Undoes the last step.
     Undo,
-    /// One step forward again.
+    /// Redoes the last undone step.
     Redo,
-    /// To the world in which nothing was asked yet.
+    /// Returns to the state before any command.
     Reset,
 }
 
-/// Settings, and everything that was pressed under them.
+/// The settings, and the clicks made under them.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
-    /// The settings.
+    /// The current settings.
     pub(super) settings: Settings,
-    /// The presses and what came of them.
+    /// The clicks and their outcomes.
     pub(super) timeline: Timeline<World, Given>,
-    /// After a setting was changed, until the next press: what that did.
+    /// The effect of the last settings change, kept until the next click.
     pub(super) change: Option<Change>,
 }
 
-/// A changed setting, and the first step that went another way because of it.
+/// A settings change, and the first step whose outcome it changed.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Change {
-    /// The settings before.
+    /// The previous settings.
     pub(super) before: Settings,
-    /// The step, and its outcome before; `None`: every step went the same way.
+    /// That step before and after the change, or `None` if no outcome changed.
     pub(super) step: Option<(Step<World>, Step<World>)>,
 }
 
@@ -65,7 +66,7 @@ impl Reducible for Demo {
 }
 
 impl Demo {
-    /// From the body of a link; what is none opens the lesson anew.
+    /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
         let (settings, presses) =
@@ -73,7 +74,7 @@ impl Demo {
         Demo { settings, timeline: Press::replay(settings, presses), change: None }
     }
 
-    /// The same presses under other settings.
+    /// Replays the same clicks under other settings.
     fn under(&self, settings: Settings) -> Demo {
         if settings == self.settings {
             return self.clone();
@@ -87,48 +88,48 @@ impl Demo {
         Demo { settings, timeline, change: Some(Change { before: self.settings, step }) }
     }
 
-    /// What led here.
+    /// Returns the applied clicks.
     pub(super) fn presses(&self) -> impl Iterator<Item = Press> + '_ {
         self.timeline.past().iter().filter_map(|step| Press::of(&step.command))
     }
 
-    /// The permalink code of this moment.
+    /// Returns the permalink code for the current state.
     #[must_use]
     pub(super) fn link(&self) -> String {
         self.settings.link(self.presses())
     }
 
-    /// The world at this moment.
+    /// Returns the current state.
     #[must_use]
     pub(super) fn world(&self) -> &World {
         self.timeline.now()
     }
 
-    /// The claim that the lesson is about.
+    /// Returns the PVC that the lesson is about.
     #[must_use]
     pub(super) fn claim(&self) -> ClaimId {
         volumes::newest(self.world())
     }
 
-    /// Its volume, once there is one.
+    /// Returns the PV of that PVC, if it has one.
     #[must_use]
     pub(super) fn volume(&self) -> Option<&Volume> {
         self.world().volume_of(self.claim()).ok()
     }
 
-    /// The slug of the last step: `ok`, or the rule that refused it.
+    /// Returns the outcome of the last step: `ok`, or the slug of the rule that rejected it.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
         self.timeline.last().map_or("ok", Step::slug)
     }
 
-    /// Why the last press was refused, if it was.
+    /// Returns why the last click was rejected, if it was.
     #[must_use]
     pub(super) fn refusal(&self) -> Option<&Refusal> {
         self.timeline.last().and_then(Step::refusal)
     }
 
-    /// The press that shows the most now.
+    /// Returns the suggested next click.
     #[must_use]
     pub(super) fn next(&self) -> Option<Next> {
         Next::of(self)

@@ -4,30 +4,31 @@ use tsunagu_words::Lang;
 use tsunagu_words::volume::Label;
 use yew::prelude::*;
 
-/// What [`SettingsRows`] are given.
+/// Properties for [`SettingsRows`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct SettingsRowsProps {
-    /// The language.
+    /// The display language.
     pub(super) lang: Lang,
-    /// What is chosen.
+    /// The current settings.
     pub(super) settings: Settings,
-    /// The settings of which the differing one stands out.
+    /// The suggested settings. The option that differs is highlighted.
     pub(super) next: Option<Settings>,
-    /// Hears what is chosen now.
+    /// Called with the new settings.
     pub(super) onchoose: Callback<Settings>,
-    /// The claim, at the left end of the way to its volume.
+    /// The name of the PVC, shown at the left end of the arrow to its PV.
     pub(super) claim: AttrValue,
-    /// The volume and where it is, at the right end.
+    /// The PV and where it is attached, shown at the right end.
     pub(super) badge: AttrValue,
 }
 
-/// Access mode and zones; below, the way from claim to volume with the binding mode on it.
+/// The access mode and zone controls, above an arrow from PVC to PV that carries the binding mode
+/// control.
 #[component]
 pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
     let SettingsRowsProps { lang, settings, next, onchoose, claim, badge } = props;
     let chosen = settings.chosen();
     let next = next.map(Settings::chosen);
-    // `at` is the place in `Settings::CHOICES`.
+    // `index` is the position in `Settings::CHOICES`.
     let callbacks = use_memo((chosen, onchoose.clone()), |_| {
         [0, 1, 2].map(|at: usize| {
             onchoose.reform(move |option| {
@@ -64,7 +65,7 @@ pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
     }
 }
 
-/// What the choice of zones is called, here and in the verdict.
+/// Returns the label of a zone option, which the verdict also uses.
 #[must_use]
 pub(super) fn zones(value: &'static str, lang: Lang) -> &'static str {
     let label = if value == "on" { Label::ZonesOn } else { Label::ZonesOff };

@@ -1,4 +1,5 @@
-//! A story that came with a link: nodes, claims and steps of its own, and what should be seen. It can be gone on with.
+//! Replays a story from a link, with its own nodes, PVCs, steps and expectations. The reader can
+//! continue from any step.
 
 use super::log::use_log;
 use super::picture::Picture;
@@ -14,7 +15,7 @@ use tsunagu_words::volume::{self as words, Label, StoryLabel};
 use tsunagu_words::{Lang, Tone};
 use yew::prelude::*;
 
-/// What the reader can do.
+/// An action that the reader can take.
 enum Action {
     Press(Press),
     Look(ClaimId),
@@ -28,17 +29,17 @@ struct Playback {
     title: Title,
     expectations: Vec<Expectation>,
     timeline: Timeline<World, Given>,
-    /// How many steps are still the story's own: whoever goes another way after three is not told what should be
-    /// seen after the fourth.
+    /// The number of steps that still match the story. If the reader diverges after step three, the
+    /// expectations for step four are hidden.
     own_steps: usize,
-    /// The claim that is looked at.
+    /// The selected PVC.
     claim: ClaimId,
 }
 
 impl Playback {
-    /// After the last step.
+    /// Opens the story at its last step.
     fn open(body: &str) -> Playback {
-        // `LESSON.read` has seen that it is one.
+        // `LESSON.read` has already validated the body.
         let Script { title, given, steps, expectations } = Script::read(body).unwrap_or_default();
         let mut timeline = Timeline::of(given);
         for command in steps {
@@ -77,7 +78,7 @@ impl Reducible for Playback {
             }
             Action::Undo => drop(story.timeline.undo()),
             Action::Redo => drop(story.timeline.redo()),
-            // What was told is still there, to be made again step by step.
+            // The story's steps are kept, so that they can be redone one by one.
             Action::Reset => story.timeline.seek(0),
         }
         story.claim = touched(&story.timeline);
@@ -85,7 +86,7 @@ impl Reducible for Playback {
     }
 }
 
-/// The claim that the last step was about, or the newest.
+/// Returns the PVC that the most recent step referred to, or else the newest PVC.
 fn touched(timeline: &Timeline<World, Given>) -> ClaimId {
     let world = timeline.now();
     let of = |step: &Step<World>| match step.outcome.as_deref() {
@@ -95,7 +96,7 @@ fn touched(timeline: &Timeline<World, Given>) -> ClaimId {
     timeline.past().iter().rev().find_map(of).unwrap_or_else(|| newest(world))
 }
 
-/// The component.
+/// The root component for a story.
 #[component]
 pub(super) fn Story(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
@@ -196,7 +197,7 @@ fn claim_choice(
     html! { <Choice control="claim" legend={Label::Claim.text(lang)} {options} {chosen} {onchoose} /> }
 }
 
-/// What is to be seen after which step. What an outcome should be is held against the step.
+/// Renders the expectations for each step. Expected outcomes are checked against the actual step.
 fn expected(story: &Playback, lang: Lang) -> Html {
     let item = |(at, expectation): (usize, &Expectation)| {
         let came = expectation.step.checked_sub(1).and_then(|at| story.timeline.past().get(at));

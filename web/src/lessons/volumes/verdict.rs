@@ -1,4 +1,4 @@
-//! What the lesson says of the present.
+//! The lesson's verdict on the current state.
 
 use super::reducer::{Change, Demo};
 use super::settings::zones;
@@ -6,7 +6,8 @@ use tsunagu_lessons::volumes::{NODE_B, Press, Settings};
 use tsunagu_words::volume::{self as words, Label, Verdict};
 use tsunagu_words::{Lang, Tone};
 
-/// What a changed setting changed, why the last press was refused, or how things stand; and whether that is a refusal.
+/// Returns whether the verdict is a rejection, and the verdict itself: the effect of a settings
+/// change, the reason that the last click was rejected, or the current status.
 #[must_use]
 pub(super) fn verdict(demo: &Demo, lang: Lang) -> (bool, Verdict) {
     let world = demo.world();
@@ -43,7 +44,7 @@ fn changed(demo: &Demo, change: &Change, lang: Lang) -> (bool, Verdict) {
     (refused.is_some(), verdict)
 }
 
-/// The setting that differs, before and after.
+/// Returns the value of the changed setting, before and after.
 fn named(before: Settings, after: Settings, lang: Lang) -> [&'static str; 2] {
     let (before, after) = (before.chosen(), after.chosen());
     let at = (0..before.len()).find(|&at| before[at] != after[at]).unwrap_or(0);

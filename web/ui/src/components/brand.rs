@@ -1,13 +1,13 @@
 use yew::prelude::*;
 
-/// What a [`Brand`] is given.
+/// Properties for [`Brand`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct BrandProps {
-    /// Where the page begins.
+    /// The URL of the home page.
     pub href: &'static str,
 }
 
-/// The mark and the name at the top of a page.
+/// The logo and name at the top of a page.
 #[component]
 pub fn Brand(props: &BrandProps) -> Html {
     html! {

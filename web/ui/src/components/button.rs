@@ -1,26 +1,27 @@
 use yew::prelude::*;
 
-/// What a [`Button`] is given.
+/// Properties for [`Button`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ButtonProps {
-    /// The stable name of what it does: `data-action`.
+    /// The stable name of the action, rendered as `data-action`.
     pub action: &'static str,
-    /// Hears the press.
+    /// Called when the button is clicked.
     pub onpress: Callback<()>,
-    /// Whether it is the press that shows the most now. It then stands out.
+    /// Whether to highlight the button as the suggested next click.
     #[prop_or_default]
     pub next: bool,
-    /// Whether it is on, for one that stays pressed.
+    /// The state of a toggle button, or `None` for a plain one.
     #[prop_or_default]
     pub pressed: Option<bool>,
-    /// What is said where it was pressed, for a press that changed nothing.
+    /// A note shown next to the button after a click that changed nothing.
     #[prop_or_default]
     pub note: Option<AttrValue>,
-    /// Its label.
+    /// The label.
     pub children: Html,
 }
 
-/// Something to press. It is never disabled: what cannot work is refused, and the refusal is the lesson.
+/// A button that is never disabled: an invalid action is rejected, and the rejection is what the
+/// lesson teaches.
 #[component]
 pub fn Button(props: &ButtonProps) -> Html {
     let ButtonProps { action, onpress, next, pressed, note, children } = props;

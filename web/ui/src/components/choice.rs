@@ -1,40 +1,40 @@
 use yew::prelude::*;
 
-/// One of the values of a [`Choice`].
+/// One option of a [`Choice`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChoiceOption {
-    /// The stable name: `data-value`.
+    /// The stable name, rendered as `data-value`.
     pub value: AttrValue,
-    /// What is read.
+    /// The visible label.
     pub label: AttrValue,
 }
 
-/// What a [`Choice`] is given.
+/// Properties for [`Choice`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ChoiceProps {
-    /// The stable name: `data-control`.
+    /// The stable name, rendered as `data-control`.
     pub control: &'static str,
-    /// What is chosen, for those who do not see the row.
+    /// The group label for screen readers.
     pub legend: AttrValue,
-    /// The values.
+    /// The options.
     pub options: Vec<ChoiceOption>,
-    /// A few words under each; none: nothing.
+    /// A short note below each option. May be empty.
     #[prop_or_default]
     pub notes: Vec<AttrValue>,
-    /// Which of them is chosen; beyond the last: none.
+    /// The index of the selected option. An out-of-range index selects none.
     pub chosen: usize,
-    /// Hears which is chosen now.
+    /// Called with the index of the newly selected option.
     pub onchoose: Callback<usize>,
-    /// The value that shows the most now. It then stands out.
+    /// The index of the option to highlight as the suggested click.
     #[prop_or_default]
     pub next: Option<usize>,
 }
 
-/// One value of several, side by side. The arrow keys go through them.
+/// A row of radio buttons, navigable with the arrow keys.
 #[component]
 pub fn Choice(props: &ChoiceProps) -> Html {
     let ChoiceProps { control, legend, options, notes, chosen, onchoose, next } = props;
-    // Radio buttons belong together by their name, which two lessons on a page must not share.
+    // Radio buttons are grouped by name, so two lessons on one page must not share a name.
     let group = use_memo((), |()| format!("{control}-{}", unique()));
     let option = |(at, option): (usize, &ChoiceOption)| {
         let onchange = onchoose.reform(move |_: Event| at);
@@ -56,7 +56,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
     }
 }
 
-/// A number that no other choice in this program has.
+/// Returns an ID that is unique within this process.
 fn unique() -> u32 {
     use std::sync::atomic::{AtomicU32, Ordering};
     static NEXT: AtomicU32 = AtomicU32::new(0);

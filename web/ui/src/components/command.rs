@@ -4,16 +4,17 @@ use tsunagu_words::{Label, Lang};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What a [`Command`] is given.
+/// Properties for [`Command`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct CommandProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
-    /// The line for a shell.
+    /// The shell command.
     pub line: AttrValue,
 }
 
-/// A line for a shell, and a button that copies it. Without a clipboard it can be selected.
+/// A shell command with a copy button. If the clipboard is unavailable, the text can still be
+/// selected.
 #[component]
 pub fn Command(CommandProps { lang, line }: &CommandProps) -> Html {
     let copied = use_state(AttrValue::default);

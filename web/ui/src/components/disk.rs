@@ -1,18 +1,18 @@
 use yew::prelude::*;
 
-/// What a [`Disk`] is given.
+/// Properties for [`Disk`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct DiskProps {
-    /// The volume that is there, or nothing.
+    /// The name of the attached volume, if any.
     pub volume: Option<AttrValue>,
-    /// What stands in the empty place.
+    /// The label shown when no volume is attached.
     pub empty: AttrValue,
 }
 
-/// A node's place for a disk, with a disk in it or without.
+/// A node's disk slot, with or without a disk in it.
 #[component]
 pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
-    /// More letters do not fit on a disk.
+    /// The number of characters that fit on a disk.
     const FIT: usize = 11;
     let label = volume.as_ref().unwrap_or(empty);
     let short = volume.as_ref().map(|name| match name.char_indices().nth(FIT) {
@@ -27,7 +27,7 @@ pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
                 <ellipse cx="64" cy="14" rx="50" ry="10" />
                 <text x="64" y="45">{ empty }</text>
             </g>
-            // It is always drawn, so that it can be seen to come and to go.
+            // The disk is always rendered, so that attaching and detaching can be animated.
             <g class="body">
                 <path d="M14 14v34c0 5.5 22 10 50 10s50-4.5 50-10V14z" />
                 <ellipse cx="64" cy="14" rx="50" ry="10" />

@@ -1,44 +1,45 @@
 use yew::prelude::*;
 
-/// A small drawing in a line of text or on a button.
+/// The shape of an icon in a line of text or on a button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shape {
-    /// It works.
+    /// Success.
     Check,
-    /// It does not.
+    /// Failure.
     Cross,
-    /// It is so, neither good nor bad.
+    /// Neutral.
     Dot,
-    /// It waits.
+    /// Waiting.
     Clock,
-    /// Something moves when it is pressed.
+    /// Starts an animation.
     Play,
-    /// Nobody knows.
+    /// Unknown.
     Question,
-    /// Somebody writes.
+    /// A write in progress.
     Pencil,
-    /// One step back.
+    /// Undo.
     Undo,
-    /// One step forward again.
+    /// Redo.
     Redo,
-    /// To the beginning.
+    /// Reset.
     Reset,
     /// A link.
     Link,
-    /// To the clipboard.
+    /// Copy to the clipboard.
     Copy,
-    /// A terminal that waits for a command.
+    /// A shell prompt.
     Prompt,
 }
 
-/// What an [`Icon`] is given.
+/// Properties for [`Icon`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct IconProps {
-    /// Which.
+    /// The shape to draw.
     pub shape: Shape,
 }
 
-/// One of the [`Shape`]s, in the colour of the text. What it means must stand beside it.
+/// One of the [`Shape`]s, in the current text color. Icons are decorative, so they need an
+/// accompanying label.
 #[component]
 pub fn Icon(props: &IconProps) -> Html {
     let path = match props.shape {

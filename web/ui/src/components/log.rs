@@ -5,36 +5,36 @@ use yew::prelude::*;
 /// One line of a [`Log`].
 #[derive(Clone, Debug, PartialEq, Properties)]
 pub struct LogLine {
-    /// Which step it was; 0 is how the world began.
+    /// The step number. Step 0 is the initial state.
     pub step: usize,
-    /// What happened, or why nothing did.
+    /// The events of the step, or the reason that it was rejected.
     pub text: AttrValue,
-    /// The slug of the rule that refused, or `ok`.
+    /// The slug of the rule that rejected the step, or `ok`.
     pub outcome: &'static str,
 }
 
-/// What a [`Log`] is given.
+/// Properties for [`Log`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct LogProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
-    /// The newest first: it is the one in sight.
+    /// The lines, newest first, so that the latest one is visible.
     pub lines: Vec<LogLine>,
 }
 
-/// What happened, the newest on top; the rest can be scrolled to.
+/// A scrollable event log, with the newest line on top.
 #[component]
 pub fn Log(LogProps { lang, lines }: &LogProps) -> Html {
     let line = |line: &LogLine| html! { <Line key={line.step} ..line.clone() /> };
     html! {
-        // It scrolls, so the keyboard must reach it.
+        // A scrollable region must be reachable by keyboard.
         <div class="log" data-role="log" role="log" aria-label={Label::Log.text(*lang)} tabindex="0">
             <ol reversed=true>{ for lines.iter().map(line) }</ol>
         </div>
     }
 }
 
-/// A component, so that it is drawn once.
+/// One log line. It is a separate component so that it renders only once.
 #[component]
 fn Line(LogLine { step, text, outcome }: &LogLine) -> Html {
     let shape = if *outcome == "ok" { Shape::Check } else { Shape::Cross };

@@ -5,29 +5,29 @@ use tsunagu_words::Lang;
 use tsunagu_words::volume::Label;
 use yew::prelude::*;
 
-/// What a [`NodeCard`] is given.
+/// Properties for [`NodeCard`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct NodeCardProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
     /// The node's name.
     pub name: AttrValue,
-    /// Its zone, where there are several.
+    /// The node's zone, if the cluster has more than one.
     #[prop_or_default]
     pub zone: Option<AttrValue>,
-    /// What is wrong with it.
+    /// A label for what is wrong with the node, if anything.
     #[prop_or_default]
     pub trouble: Option<AttrValue>,
-    /// The volume that is attached to it.
+    /// The volume attached to the node.
     pub volume: Option<AttrValue>,
-    /// The pods on it that see the volume, those that may, and those that wait for it.
+    /// The pods on the node that use the volume, may still be using it, or are waiting for it.
     pub pods: Vec<PodPicture>,
-    /// What can be pressed here.
+    /// The action buttons for the node.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// A node with its place for a disk, and the pods on it that use the disk.
+/// A node with its disk slot and the pods that use the disk.
 #[component]
 pub fn NodeCard(props: &NodeCardProps) -> Html {
     let NodeCardProps { lang, name, zone, trouble, volume, pods, children } = props;

@@ -4,21 +4,21 @@ use tsunagu_words::Lang;
 use tsunagu_words::volume::Label;
 use yew::prelude::*;
 
-/// More would make a node's card higher.
+/// The number of pods that fit without making the node's card taller.
 const SHOWN: usize = 2;
 
-/// What [`Pods`] is given.
+/// Properties for [`Pods`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct PodsProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
-    /// Those that see a disk, those that may, and those that wait for it.
+    /// The pods that use the disk, may still be using it, or are waiting for it.
     pub pods: Vec<PodPicture>,
-    /// Whether the disk is there.
+    /// Whether the disk is attached.
     pub wired: bool,
 }
 
-/// The pods below a disk, on their wire.
+/// The list of pods below a disk, connected to it by a line.
 #[component]
 pub fn Pods(PodsProps { lang, pods, wired }: &PodsProps) -> Html {
     let hidden = pods.len().saturating_sub(SHOWN);

@@ -5,39 +5,40 @@ use tsunagu_words::{Label, Lang};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// What [`Tools`] are given.
+/// Properties for [`Tools`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct ToolsProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
-    /// Whether there is more than going to the start.
+    /// Whether to show undo, redo and the permalink in addition to reset.
     pub full: bool,
-    /// The permalink code of the present.
+    /// The permalink code of the current state.
     pub code: AttrValue,
-    /// Whether going to the start shows the most now.
+    /// Whether to highlight reset as the suggested click.
     #[prop_or_default]
     pub next: bool,
-    /// One step back.
+    /// Called to undo a step.
     pub onundo: Callback<()>,
-    /// One step forward again.
+    /// Called to redo a step.
     pub onredo: Callback<()>,
-    /// To the start.
+    /// Called to reset the lesson.
     pub onreset: Callback<()>,
 }
 
-/// Given by whoever has the field of `#why`: whether a terminal shows anything where a permalink code leads.
+/// A context provided by pages that have the `#why` input. It returns whether a permalink code has
+/// a terminal view.
 pub type Terminal = Callback<AttrValue, bool>;
 
-/// What came of copying the link.
+/// The result of copying the link.
 #[derive(Clone, PartialEq)]
 enum Copied {
-    /// This code is on the clipboard.
+    /// The link for this code is on the clipboard.
     Done(AttrValue),
-    /// There is no clipboard here, so this is the address, to copy by hand.
+    /// The clipboard is unavailable, so the URL for this code is shown for manual copying.
     ByHand(AttrValue, String),
 }
 
-/// Back, forward, to the start, a link to the present, and the present as a terminal shows it: small, and aside.
+/// A compact toolbar: undo, redo, reset, a permalink, and a link to the terminal view.
 #[component]
 pub fn Tools(props: &ToolsProps) -> Html {
     let ToolsProps { lang, full, code, next, onundo, onredo, onreset } = props.clone();
@@ -57,14 +58,14 @@ pub fn Tools(props: &ToolsProps) -> Html {
             });
         })
     };
-    // Whoever comes back from there finds the lesson as it was left.
+    // Save the state in the URL, so that the back button restores the lesson.
     let onleave = {
         let code = code.clone();
         Callback::from(move |_: MouseEvent| {
             let _ = window().location().replace(&format!("#{code}"));
         })
     };
-    // After the next step the link leads elsewhere.
+    // The copy result applies only until the next step changes the link.
     let done = matches!(&*copied, Some(Copied::Done(old)) if *old == code);
     let by_hand = match &*copied {
         Some(Copied::ByHand(old, address)) if *old == code => Some(address.clone()),

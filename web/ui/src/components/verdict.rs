@@ -2,20 +2,20 @@ use super::icon::{Icon, Shape};
 use tsunagu_words::Tone;
 use yew::prelude::*;
 
-/// What a [`Verdict`] is given.
+/// Properties for [`Verdict`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct VerdictProps {
-    /// Whether the last press was refused.
+    /// Whether the last action was rejected.
     pub refused: bool,
-    /// How strongly it is shown.
+    /// The emphasis with which the verdict is displayed.
     pub tone: Tone,
-    /// The one bold sentence.
+    /// The one-sentence summary, shown in bold.
     pub sentence: AttrValue,
-    /// Why.
+    /// The reason.
     pub reason: AttrValue,
 }
 
-/// How things stand: one bold sentence and one reason, announced when they change.
+/// The current status as a bold sentence and a reason. Screen readers announce changes.
 #[component]
 pub fn Verdict(VerdictProps { refused, tone, sentence, reason }: &VerdictProps) -> Html {
     let shape = match tone {

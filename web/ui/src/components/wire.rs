@@ -1,23 +1,23 @@
 use super::icon::{Icon, Shape};
 use yew::prelude::*;
 
-/// What keeps a disk from a node.
+/// The reason that a disk cannot be attached to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Barrier {
-    /// Another node has it, and the access mode allows no second.
+    /// It is attached to another node, and the access mode allows only one.
     Mode,
     /// The disk is in another zone.
     Zone,
 }
 
-/// What a [`Wire`] is given.
+/// Properties for [`Wire`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct WireProps {
-    /// Why it is cut.
+    /// The reason that the connection is blocked.
     pub barrier: Barrier,
 }
 
-/// The way from one node to the other that a disk could not take: cut by the access mode, or walled off by the zone.
+/// The blocked path of a disk between two nodes: cut by the access mode, or walled off by the zone.
 #[component]
 pub fn Wire(props: &WireProps) -> Html {
     let class = match props.barrier {

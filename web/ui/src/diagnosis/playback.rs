@@ -8,31 +8,31 @@ use web_sys::HtmlInputElement;
 use yew::platform::{spawn_local, time::sleep};
 use yew::prelude::*;
 
-/// How long each picture is seen while it plays.
+/// How long each frame is shown during playback.
 const LOOK: Duration = Duration::from_millis(800);
 
-/// What a [`Happen`] is given.
+/// Properties for [`TimelineView`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct HappenProps {
-    /// The language.
+    /// The display language.
     pub lang: Lang,
-    /// How it is now.
+    /// The current state.
     pub now: Picture,
-    /// How it becomes.
+    /// The predicted future states.
     #[prop_or_default]
     pub frames: Vec<Frame>,
-    /// Whether it stays as it is for ever.
+    /// Whether the state will not change without action.
     #[prop_or_default]
     pub never: bool,
-    /// The seconds that the time line has room for at least, so that several have one scale.
+    /// The minimum length of the timeline in seconds, so that several timelines share one scale.
     #[prop_or_default]
     pub span: u64,
-    /// Whether it plays when it appears.
+    /// Whether to start playing on mount.
     #[prop_or_default]
     pub play: bool,
 }
 
-/// The reader's own nodes, disk and pods, on a time line along which one can move.
+/// The reader's own nodes, disk and pods, with a timeline to scrub through.
 #[component]
 pub fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps) -> Html {
     let lang = *lang;
@@ -71,7 +71,7 @@ pub fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps
         }
     };
     let line = frames.last().map(|end| {
-        // The last quarter shows what comes after the longest wait.
+        // The last quarter shows the state after the longest wait.
         let whole = end.at.max(*span) * 4 / 3 + 1;
         let place = |at: u64| format!("{}%", at * 100 / whole);
         html! {
@@ -104,7 +104,7 @@ pub fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps
     }
 }
 
-/// What the paste does not name is called by its kind.
+/// Renders a node. Objects that the input does not name are labeled with their kind.
 fn node(node: &NodePicture, at: usize, picture: &Picture, lang: Lang) -> Html {
     let or = |name: &str, kind: &str| if name.is_empty() { kind } else { name }.to_owned();
     let (kind, trouble) = match node.state {

@@ -1,5 +1,5 @@
-//! Pictures of waits in which no disk moves from node to node: a driver that refuses, a class that is not
-//! there. They show what the answer says, and nothing between now and its end.
+//! Draws problems in which no volume moves between nodes, such as a driver error or a missing
+//! StorageClass. The pictures show only the current and final states that the diagnostic describes.
 
 use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState};
 use crate::answer::{Cause, LocalizedAnswer};
@@ -7,7 +7,7 @@ use crate::simulation::Ends;
 use tsunagu_kubectl::message::What;
 use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, Situation, text};
 
-/// Where the disk is.
+/// Where the volume is.
 #[derive(Clone, Copy, PartialEq)]
 enum Disk {
     Nowhere,
@@ -47,7 +47,7 @@ pub(super) fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pic
         Cause::MountFailed => Disk::OwnNode,
         Cause::NodeDead if diskless && !waiting => Disk::OwnNode,
         Cause::InUseProtection if pod.is_some_and(|pod| pod.status.is(PodStatus::Running)) => Disk::OwnNode,
-        // An event alone does not say whether the pod waits, or is itself on that node.
+        // An event alone does not show whether the pod is waiting or is itself on that node.
         Cause::NodeDead if pod?.status.is_none() && about(answer, "pod/", name).is_none() => return None,
         Cause::HeldByRunningPod
         | Cause::NodeDead
@@ -103,7 +103,7 @@ pub(super) fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pic
             vec![card(there, holder, Some(label), other.map(|other| (other, holds))), own(None)]
         }
     };
-    // Where two pods want one disk, a way out may be that this one gives up.
+    // If two pods need the same volume, a fix may remove this pod instead of starting it.
     let runs = waiting && !matches!(answer.cause, Cause::HeldByRunningPod | Cause::Rwop);
     let moves = matches!(answer.cause, Cause::ZoneConflict | Cause::TooManyVolumes | Cause::NodeNameSet);
     let end = |after: Option<[u64; 2]>| {
@@ -121,13 +121,13 @@ pub(super) fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pic
     })
 }
 
-/// The object of a kind that is nearest to the first cause, but for one.
+/// Returns the object of a kind that is closest to the root cause, other than `except`.
 fn about<'a>(answer: &'a LocalizedAnswer, kind: &str, not: &str) -> Option<&'a str> {
     let objects = answer.because.iter().rev().flat_map(|because| &because.objects);
     objects.filter_map(|object| object.strip_prefix(kind)).find(|name| !["", "?", not].contains(name))
 }
 
-/// Whether a pod has yet to start.
+/// Returns whether a pod has yet to start.
 fn waits(pod: &Pod) -> bool {
     !matches!(
         pod.status.value(),

@@ -1,23 +1,24 @@
-//! Other names for the same things.
+//! Anonymizes object names.
 
 use std::cell::RefCell;
 use tsunagu_kubectl::message::reason_phrases;
 
-/// What a reduced situation calls its objects.
+/// How objects are named in a minimized input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Names {
-    /// What the paste calls them.
+    /// The names from the input.
     Kept,
-    /// Something else, from which the real names cannot be worked out.
+    /// Pseudonyms, from which the real names cannot be recovered.
     Replaced,
 }
 
-/// Words of Kubernetes in names and keys. Answers hang on them, and they are the same in every cluster.
+/// Kubernetes words that occur in names and keys. Diagnostics depend on them, and they are the same
+/// in every cluster.
 const COMMON: &str = "kubernetes k8s io beta csi pv pvc node nodes default scheduler topology zone region \
     hostname no provisioner protection external attacher volume finalizer out of service nodeshutdown \
     unreachable not ready unschedulable role control plane NoSchedule NoExecute http https one";
 
-/// What the scheduler's plugins say of nodes (pkg/scheduler/framework/plugins).
+/// The words in the filter messages of the scheduler's plugins (pkg/scheduler/framework/plugins).
 const SCHEDULER: &str = "node(s) node nodes pod pods pod's didn't did not no match had has have were is are in \
     to the that due of with and or by for one more another same name mode access already in-use using \
     affinity anti-affinity affinity/selector selector rules topology spread constraints volume volumes \
@@ -31,11 +32,11 @@ const TREES: [&str; 16] = [
     "rowan", "spruce", "teak", "yew",
 ];
 
-/// The letters of which controllers make the ends of names (apimachinery, pkg/util/rand).
+/// The characters of generated name suffixes (apimachinery, pkg/util/rand).
 const GENERATED: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
 
-/// Replaces word by word, so that `data-web-0` still belongs to `web-0`. A word's replacement
-/// hangs only on how many came before it.
+/// Replaces names word by word, so that `data-web-0` still matches `web-0`. The replacement for a
+/// word depends only on how many distinct words came before it.
 pub(super) struct Dictionary {
     names: Names,
     words: RefCell<Vec<String>>,
@@ -46,13 +47,13 @@ impl Dictionary {
         Dictionary { names, words: RefCell::default() }
     }
 
-    /// A name, an address, a label or a list of them.
+    /// Anonymizes a name, an address, a label or a list of them.
     pub(super) fn of(&self, name: &str) -> String {
         if self.names == Names::Kept {
             return name.to_owned();
         }
         let apart = |letter: char| !letter.is_alphanumeric();
-        // One small number is an ordinal; several may be an address.
+        // A single small number is an ordinal. Several numbers may be an address.
         let numbers = name.split(apart).filter(|word| word.parse::<u32>().is_ok()).count();
         let piece = |piece: &str| {
             let (word, gap) = piece.split_at(piece.trim_end_matches(apart).len());
@@ -70,7 +71,7 @@ impl Dictionary {
             words.len() - 1
         });
         if matches!(word.len(), 5 | 8..=10) && word.bytes().all(|byte| GENERATED.contains(&byte)) {
-            // That it was generated tells of a Deployment.
+            // Keep it looking generated, because that identifies the pod of a Deployment.
             let base = GENERATED.len();
             let letter =
                 |place: usize| GENERATED[(at / base.pow(place as u32 % 3) + 7 * place) % base] as char;
@@ -78,7 +79,7 @@ impl Dictionary {
         }
         match at / TREES.len() {
             _ if word.bytes().all(|byte| byte.is_ascii_hexdigit()) && word.contains(char::is_numeric) => {
-                // Above every ordinal.
+                // Larger than any ordinal.
                 (256 + at).to_string()
             }
             0 => TREES[at].to_owned(),
@@ -86,7 +87,7 @@ impl Dictionary {
         }
     }
 
-    /// What may stand in a place of a message's form instead of what stood there.
+    /// Returns the anonymized value for a placeholder of a message pattern.
     pub(super) fn filled(&self, place: &str, text: &str) -> String {
         let first = |text: &str| text.split_whitespace().next().unwrap_or_default().to_owned();
         match place {
@@ -96,7 +97,7 @@ impl Dictionary {
             }
             "step" | "kind" => first(text),
             "node" if text == "one node" => text.to_owned(),
-            // A name at the end of a form has all that follows it.
+            // A placeholder at the end of a pattern also captures all the text after the name.
             _ => {
                 let names = text.split_whitespace().take_while(|word| word.ends_with(',')).count() + 1;
                 text.split_whitespace().take(names).map(|name| self.of(name)).collect::<Vec<_>>().join(" ")
@@ -104,7 +105,7 @@ impl Dictionary {
         }
     }
 
-    /// The scheduler's own words, its numbers, and taints.
+    /// Keeps only the scheduler's own words, numbers and anonymized taints.
     fn reasons(&self, text: &str) -> String {
         let end = ["preemption:", "no new claims"].iter().filter_map(|words| text.find(words)).min();
         let word = |word: &str| {

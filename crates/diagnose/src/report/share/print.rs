@@ -1,4 +1,5 @@
-//! Facts as rows of `kubectl get` and lines of `kubectl describe`. What was not seen has no column and no line.
+//! Prints facts as `kubectl get` rows and `kubectl describe` lines. Unknown fields get no column or
+//! line.
 
 use super::anonymize::Dictionary;
 use crate::answer::LocalizedAnswer;
@@ -7,14 +8,14 @@ use tsunagu_kubectl::observed::{self, Kind, Meta, Object, Observation, Situation
 use tsunagu_kubectl::print::{age, table};
 use tsunagu_model::time::Millis;
 
-/// How many objects of a kind are looked at, those of the answer first.
+/// The maximum number of objects per kind. Those that the diagnostic names come first.
 const MOST: usize = 30;
 
 type Cell = (&'static str, Option<String>);
 
-/// Something that can be left out.
+/// A piece of output that can be dropped independently.
 pub(super) struct Item {
-    /// Whether the answer names it.
+    /// Whether the diagnostic names the object.
     pub(super) needed: bool,
     output: Output,
 }
@@ -24,7 +25,8 @@ enum Output {
     Text(String),
 }
 
-/// Rows with the same columns are one table. A `prompt` at the end says that no event was cut off.
+/// Prints the items, merging rows with the same columns into one table. A trailing `prompt` shows
+/// that no event was cut off.
 pub(super) fn print(seen: &Situation, items: &[Item], prompt: bool) -> String {
     let together = |a: &Item, b: &Item| match (&a.output, &b.output) {
         (Output::Row { head: a, .. }, Output::Row { head: b, .. }) => a == b,
@@ -39,7 +41,7 @@ pub(super) fn print(seen: &Situation, items: &[Item], prompt: bool) -> String {
                 Output::Text(_) => None,
             });
             let (names, rows): (Vec<_>, Vec<_>) = rows.unzip();
-            // A second whole list would take the first back.
+            // A second complete list would replace the first.
             let whole = seen.lists(*kind) && !listed.contains(kind);
             listed.push(*kind);
             let which = if whole || *kind == Kind::Event { "-A".into() } else { names.join(" ") };
@@ -50,7 +52,7 @@ pub(super) fn print(seen: &Situation, items: &[Item], prompt: bool) -> String {
     items.chunk_by(together).map(output).collect::<Vec<_>>().join("\n") + end
 }
 
-/// All that may have to do with an answer.
+/// Returns every item that may be relevant to a diagnostic.
 pub(super) fn items(seen: &Situation, answer: &LocalizedAnswer, names: &Dictionary) -> Vec<Item> {
     if answer.object == "etcd" {
         return vec![Item { needed: true, output: Output::Text(etcd(&seen.etcd, names)) }];
@@ -88,9 +90,9 @@ pub(super) fn items(seen: &Situation, answer: &LocalizedAnswer, names: &Dictiona
 
 struct Printer<'s> {
     names: &'s Dictionary,
-    /// Kind and name of what the answer names.
+    /// The kinds and names of the objects that the diagnostic names.
     named: Vec<(&'s str, &'s str)>,
-    /// Their names, and those of what they refer to.
+    /// The names of those objects and of the objects that they refer to.
     near: Vec<&'s str>,
     items: Vec<Item>,
 }
@@ -106,7 +108,7 @@ impl Printer<'_> {
         state(name.map(|name| self.names.of(name)).as_deref())
     }
 
-    /// One below the other, as `describe` has labels.
+    /// Formats values one per line, as `describe` prints labels.
     fn list(&self, all: impl Iterator<Item = String>) -> Option<String> {
         state(Some(&all.map(|one| self.names.of(&one)).collect::<Vec<_>>().join("\n    ")))
     }
@@ -123,7 +125,7 @@ impl Printer<'_> {
         (!namespace.is_empty()).then(|| self.names.of(namespace))
     }
 
-    /// An object that only an event names has no first cell, and no row.
+    /// Adds a table row. An object that appears only in events has no first cell, and gets no row.
     fn row(&mut self, kind: Kind, meta: &Meta, suffix: &str, cells: &[Cell]) {
         if cells[0].1.is_none() {
             return;
@@ -307,7 +309,8 @@ impl Printer<'_> {
     }
 }
 
-/// Ids, versions and sizes were not kept, and are zero.
+/// Prints the etcd members and endpoints. IDs, versions and sizes were not recorded, so they are
+/// placeholders.
 fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Dictionary) -> String {
     let mut text = String::new();
     if !etcd.members.is_empty() {
@@ -342,7 +345,7 @@ fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Dictionary) -> String {
     text.trim_start().to_owned()
 }
 
-/// A cell as it is; an empty one says so.
+/// Formats a cell, printing `<none>` if it is empty.
 fn state(word: Option<&str>) -> Option<String> {
     word.map(|word| if word.is_empty() { "<none>" } else { word }.to_owned())
 }

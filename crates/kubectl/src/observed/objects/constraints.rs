@@ -38,7 +38,7 @@ pub struct Constraints {
     /// Whether the spec has changed since the pod was created, as it does in an in-place resize.
     pub edited: bool,
     pub(crate) has_deadline: bool,
-    /// `terminationGracePeriodSeconds`
+    /// The pod's `terminationGracePeriodSeconds`.
     pub grace: u32,
     /// Whether the pod has an `emptyDir` volume, whose contents an eviction deletes.
     pub has_empty_dir: bool,
@@ -64,7 +64,7 @@ impl Constraints {
         Arc::make_mut(&mut self.scheduling).node_affinity = None;
     }
 
-    /// How long the pod stays on an unreachable node.
+    /// Returns how long the pod tolerates an unreachable node.
     pub fn tolerates(&self) -> Tolerates {
         let toleration = |key, value| self.scheduling.toleration(key, value, Effect::NoExecute);
         match toleration(UNREACHABLE, "").map(|toleration| toleration.seconds) {
@@ -75,6 +75,8 @@ impl Constraints {
         }
     }
 
+    /// Returns what the pod counts against a ResourceQuota.
+    ///
     /// Source: Kubernetes v1.36, `pkg/quota/v1/evaluator/core/pods.go`.
     pub fn quota_usage(&self) -> QuotaUsage {
         let Requirements { requests, limits } = self.resources.total();

@@ -8,18 +8,18 @@ use crate::syntax::lines::Lines;
 /// five minutes each.
 pub const REPEAT_INTERVAL: u64 = 900;
 
-/// An event, or a message that stands alone.
+/// An event, or a standalone message.
 #[derive(Clone, Debug, Default)]
 pub struct Event {
-    /// The kind of the object that it is about.
+    /// The kind of the involved object.
     pub kind: Kind,
-    /// Its namespace, if it was said.
+    /// The namespace of the involved object, or empty if it is unknown.
     pub namespace: String,
-    /// Its name; empty if it was not said.
+    /// The name of the involved object, or empty if it is unknown.
     pub name: String,
     /// The event's reason, such as `FailedMount`.
     pub reason: String,
-    /// What it says.
+    /// The parsed message.
     pub message: Message,
     /// When it was last seen.
     pub last: When,
@@ -30,22 +30,22 @@ pub struct Event {
     pub count: Option<u32>,
     /// Whether it is from the `kubectl describe` output of its object.
     pub described: bool,
-    /// Where it stands.
+    /// The input lines that it came from.
     pub lines: Lines,
 }
 
 impl Event {
-    /// Whether it is too old to be about an ongoing error.
+    /// Returns whether it is too old to be about an ongoing error.
     pub fn outdated(&self) -> bool {
         self.last.ago > Some(REPEAT_INTERVAL)
     }
 
-    /// Whether it reports a failure in words that are not recognized.
+    /// Returns whether it reports a failure with an unrecognized message.
     pub fn unrecognized_failure(&self) -> bool {
         self.message.what == What::Other && self.reason.contains("Failed")
     }
 
-    /// Whether it was surely seen before another.
+    /// Returns whether it is known to have last occurred before `other`.
     pub fn older_than(&self, other: &Event) -> bool {
         self.last.ago.zip(other.last.ago).is_some_and(|(ours, theirs)| ours > theirs)
     }

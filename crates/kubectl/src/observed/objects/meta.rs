@@ -2,20 +2,20 @@
 
 use crate::observed::values::{Fact, Kind, When};
 
-/// What every object has.
+/// The metadata that all objects have.
 #[derive(Clone, Debug, Default)]
 pub struct Meta {
-    /// Its namespace; empty where the paste does not say it, and for objects that have none.
+    /// The namespace. Empty if it is unknown or the object is cluster-scoped.
     pub namespace: String,
-    /// Its name; empty for the one that a paste is about without naming it.
+    /// The name. Empty if the input describes the object without naming it.
     pub name: String,
-    /// The line where it was first seen.
+    /// The line on which the object first appears.
     pub line: u32,
-    /// When it was made.
+    /// When the object was created.
     pub made: When,
-    /// Since when it is being deleted.
+    /// When its deletion was requested.
     pub deleted: Option<Fact<When>>,
-    /// Its finalizers.
+    /// The finalizers.
     pub finalizers: Option<Fact<Vec<String>>>,
     /// Whether the input has its `kubectl describe` output, down to the events.
     pub described: bool,
@@ -36,7 +36,8 @@ impl Meta {
         if self.namespace.is_empty() { "default" } else { &self.namespace }
     }
 
-    /// Its finalizers, but for those that Kubernetes itself takes away when nothing uses the object.
+    /// Returns its finalizers other than PVC and PV protection, which Kubernetes removes once the
+    /// object is unused.
     pub fn foreign_finalizers(&self) -> Option<String> {
         let all = self.finalizers.as_ref()?.value.iter().map(String::as_str);
         let foreign: Vec<&str> = all
@@ -46,13 +47,13 @@ impl Meta {
     }
 }
 
-/// An object with a name.
+/// A named Kubernetes object.
 pub trait Object: Clone + Default {
-    /// Its kind in events.
+    /// The kind of the object.
     const KIND: Kind;
-    /// What every object has.
+    /// Returns the metadata.
     fn meta(&self) -> &Meta;
-    /// The same, to learn more of it.
+    /// Returns the metadata for modification.
     fn meta_mut(&mut self) -> &mut Meta;
 }
 
@@ -61,7 +62,7 @@ macro_rules! objects {
         $(#[$doc])*
         #[derive(Clone, Debug, Default)]
         pub struct $name {
-            /// Name, age, deletion.
+            /// The object's metadata.
             pub meta: Meta,
             $($(#[$field_doc])* pub $field: $type,)*
         }

@@ -8,34 +8,35 @@ use tsunagu_model::cluster::{Background, HOSTNAME, Label, ResourceList, Taint, Z
 objects! {
     /// A node.
     Node: Node {
-        /// The word in the column STATUS of `kubectl get nodes`.
+        /// The STATUS column of `kubectl get nodes`.
         status: Option<Fact<NodeStatus>>,
         /// `spec.taints`
         taints: Option<Vec<Fact<NodeTaint>>>,
-        /// Since when it is Ready, or is not.
+        /// The last transition time of its Ready condition.
         since: When,
-        /// In a hypothesis: the scheduler rules it out for the pod that waits, and not because of storage.
+        /// In a hypothesis, whether the scheduler filters it out for the blocked pod for a reason
+        /// other than storage.
         unfit: bool,
         /// `status.allocatable`
         allocatable: Option<ResourceList>,
-        /// In a hypothesis: the node's pods that the hypothesis leaves out.
+        /// In a hypothesis, the node's pods that are not simulated.
         background: Background,
         /// Its labels.
         labels: Vec<(String, String)>,
-        /// The volumes that it still uses.
+        /// Its `status.volumesInUse`.
         in_use: Option<Vec<Fact<String>>>,
-        /// The CSI drivers on it, with how many volumes each can have there.
+        /// The CSI drivers that are registered on it, each with its volume limit.
         drivers: Option<Fact<Vec<(String, Option<u32>)>>>,
     }
 }
 
 impl Node {
-    /// Whether it was seen to be Ready.
+    /// Returns whether the node is known to be Ready.
     pub fn ready(&self) -> bool {
         self.status.value().is_some_and(|status| status.readiness == Readiness::Ready)
     }
 
-    /// Whether it was seen not to answer.
+    /// Returns whether the node is known to be NotReady or Unknown.
     pub fn silent(&self) -> bool {
         self.status
             .value()
@@ -47,12 +48,12 @@ impl Node {
         self.status.value().is_some_and(|status| status.cordoned)
     }
 
-    /// Whether it takes new pods.
+    /// Returns whether the node is Ready and not cordoned.
     pub fn open(&self) -> bool {
         self.ready() && !self.cordoned()
     }
 
-    /// That taint, if it was seen to have it.
+    /// Returns its out-of-service taint, if it is known to have one.
     pub fn out_of_service(&self) -> Option<&Fact<NodeTaint>> {
         self.taints.iter().flatten().find(|taint| taint.value.key == OUT_OF_SERVICE)
     }
@@ -62,7 +63,8 @@ impl Node {
         self.labels.iter().find(|(key, _)| key == ZONE).map(|(_, zone)| zone.as_str())
     }
 
-    /// The taints that prevent scheduling, except those that the model derives from the node's state.
+    /// Returns the taints that prevent scheduling, except those that the model derives from the
+    /// node's state.
     pub fn custom_taints(&self) -> impl Iterator<Item = Taint> {
         let taints = self.taints.iter().flatten().filter_map(|taint| {
             let NodeTaint { key, value, effect } = &taint.value;
@@ -73,7 +75,8 @@ impl Node {
         })
     }
 
-    /// How many volumes of a driver its CSINode allows (`allocatable.count`), if it sets a limit.
+    /// Returns how many volumes of a driver the CSINode allows (`allocatable.count`), if it sets a
+    /// limit.
     pub fn attach_limit(&self, driver: &str) -> Option<u32> {
         self.drivers.as_ref()?.value.iter().find(|(name, _)| name == driver)?.1
     }

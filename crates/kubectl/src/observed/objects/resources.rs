@@ -33,7 +33,7 @@ pub struct Container {
 /// Everything that contributes to the requests and limits of a pod.
 #[derive(Clone, Debug, Default)]
 pub struct PodResources {
-    /// In start order.
+    /// The containers, in start order.
     pub containers: Vec<Container>,
     /// `spec.resources`, which overrides the sum of the containers.
     pub(crate) pod_level: Requirements,
@@ -48,7 +48,7 @@ impl Requirements {
         self.limits.default_to(&defaults.limits);
     }
 
-    /// Only those requests and limits that `other` has too.
+    /// Returns only the requests and limits that `other` also sets.
     pub fn restricted_to(&self, other: &Requirements) -> Requirements {
         let shared = |ours: &ResourceList, theirs: &ResourceList| {
             ours.iter().filter(|(name, _)| theirs.get(name).is_some()).collect()
@@ -83,7 +83,8 @@ impl PodResources {
         requests
     }
 
-    /// An init container runs alongside only the sidecars that started before it.
+    /// Sums the selected amounts over the pod. An init container runs alongside only the sidecars
+    /// that started before it.
     fn sum(&self, select: fn(&Requirements) -> &ResourceList) -> ResourceList {
         let (mut running, mut peak) = (ResourceList::default(), ResourceList::default());
         for container in &self.containers {

@@ -9,98 +9,99 @@ use crate::placeholder;
 use tsunagu_model::cluster::{Label, Requirement, Term};
 use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
 
-/// The provisioner of a class whose volumes are made by hand.
+/// The provisioner of a StorageClass whose PVs are statically provisioned.
 pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 objects! {
-    /// A claim (PersistentVolumeClaim).
+    /// A PersistentVolumeClaim.
     Claim: Pvc {
         /// Pending, Bound, Lost or Terminating.
         status: Option<Fact<ClaimStatus>>,
-        /// Its volume; empty when it has none.
+        /// The name of its PV, or an empty string if it has none.
         volume: TextFact,
-        /// What it has.
+        /// Its current capacity.
         capacity: Option<Fact<Size>>,
-        /// What it asks for.
+        /// Its requested size.
         request: Option<Fact<Size>>,
-        /// Its access modes, shortened as kubectl does: RWO,RWX.
+        /// Its access modes, abbreviated as by kubectl: `RWO,RWX`.
         modes: Option<Fact<AccessModes>>,
-        /// Its class; empty when it names none.
+        /// The name of its StorageClass, or an empty string if it has none.
         class: TextFact,
         /// Filesystem or Block.
         volume_mode: Option<Fact<Parsed<VolumeMode>>>,
-        /// Whether it was seen to say `storageClassName: ""`, and so gets no default class.
+        /// Whether it explicitly sets `storageClassName: ""`, and so does not get the default
+        /// StorageClass.
         classless: bool,
         /// The pods that use it.
         used_by: Option<Fact<Vec<String>>>,
-        /// The node that the scheduler chose for it.
+        /// The node that the scheduler selected for it.
         selected_node: TextFact,
-        /// Who is to make its volume.
+        /// The provisioner that was asked to provision its volume.
         provisioner: TextFact,
-        /// What its conditions say: type and message.
+        /// The type and message of each of its conditions.
         conditions: Vec<Fact<String>>,
-        /// The labels that its volume must have.
+        /// The label selector that its PV must match.
         selector: Option<Fact<Vec<Requirement>>>,
         /// The object with which it is garbage-collected, such as `pod/web-0`.
         owner: Option<Fact<Owner>>,
     }
-    /// A volume (PersistentVolume).
+    /// A PersistentVolume.
     Volume: Pv {
         /// Available, Bound, Released, Failed or Terminating.
         status: Option<Fact<VolumeStatus>>,
-        /// The claim that it belongs to, as namespace/name.
+        /// Its `claimRef`, as `namespace/name`.
         claim: TextFact,
-        /// Its class; empty when it has none.
+        /// The name of its StorageClass, or an empty string if it has none.
         class: TextFact,
-        /// Its size.
+        /// Its capacity.
         capacity: Option<Fact<Size>>,
-        /// Its access modes, shortened.
+        /// Its access modes, abbreviated.
         modes: Option<Fact<AccessModes>>,
         /// Retain or Delete.
         reclaim: Option<Fact<Parsed<Reclaim>>>,
         /// Filesystem or Block.
         volume_mode: Option<Fact<Parsed<VolumeMode>>>,
-        /// What a node's labels must be: key and allowed values.
+        /// Its node affinity, simplified to label keys and allowed values.
         places: Option<Places>,
-        /// The same exactly, where a manifest was seen.
+        /// Its exact node affinity, if the input has its manifest.
         affinity: Option<Vec<Term>>,
-        /// Its labels, among which older volumes have their zone.
+        /// Its labels, which include the zone of older PVs.
         labels: Vec<Label>,
         /// Its CSI driver.
         driver: TextFact,
-        /// What the driver calls it.
+        /// Its CSI `volumeHandle`.
         handle: TextFact,
-        /// Whether a provisioner made it.
+        /// Whether it was dynamically provisioned.
         provisioned: Option<bool>,
     }
-    /// A class (StorageClass).
+    /// A StorageClass.
     Class: StorageClass {
-        /// Who makes its volumes.
+        /// Its provisioner.
         provisioner: TextFact,
         /// Immediate or WaitForFirstConsumer.
         binding: Option<Fact<Parsed<Binding>>>,
-        /// Whether it is the default.
+        /// Whether it is the default StorageClass.
         default: Option<bool>,
-        /// Whether its volumes can grow.
+        /// Its `allowVolumeExpansion`.
         grows: Option<bool>,
         /// The reclaim policy of the PVs that it provisions: Retain or Delete.
         reclaim: Option<Fact<Parsed<Reclaim>>>,
-        /// Where it may make volumes: key and allowed values.
+        /// Its `allowedTopologies`, as label keys and allowed values.
         places: Option<Places>,
     }
-    /// An attachment (VolumeAttachment).
+    /// A VolumeAttachment.
     Attachment: VolumeAttachment {
-        /// The driver.
+        /// The name of the attacher.
         driver: TextFact,
-        /// The volume.
+        /// The name of the PV.
         volume: TextFact,
-        /// The node.
+        /// The name of the node.
         node: TextFact,
-        /// Whether the volume is attached there.
+        /// Whether the volume is attached to the node.
         attached: Option<Fact<bool>>,
-        /// Why it could not be attached.
+        /// The message of `status.attachError`.
         attach_error: TextFact,
-        /// Why it could not be detached.
+        /// The message of `status.detachError`.
         detach_error: TextFact,
     }
     /// A CSIDriver.
@@ -111,7 +112,7 @@ objects! {
 }
 
 impl Claim {
-    /// What a sentence calls it.
+    /// Returns the name for use in messages, or a placeholder if it is unknown.
     pub fn name(&self) -> &str {
         placeholder::or(&self.meta.name, placeholder::CLAIM)
     }
@@ -137,7 +138,7 @@ pub fn many_nodes(modes: &Option<Fact<AccessModes>>) -> bool {
 }
 
 impl Class {
-    /// Whether it was seen to have no provisioner.
+    /// Returns whether the StorageClass is known to have no provisioner.
     pub fn by_hand(&self) -> bool {
         text(&self.provisioner) == Some(NO_PROVISIONER)
     }

@@ -3,7 +3,7 @@
 use super::meta::{Meta, Object};
 use std::collections::HashMap;
 
-/// Objects of one kind, found by name.
+/// The objects of one kind, indexed by name.
 #[derive(Clone, Debug)]
 pub struct Table<T> {
     all: Vec<T>,
@@ -36,12 +36,12 @@ impl<T: Object> Table<T> {
         self.all.iter_mut()
     }
 
-    /// The place of the first with this name.
+    /// Returns the index of the first object with this name.
     pub fn position(&self, name: &str) -> Option<u32> {
         self.find("", name).map(|at| at as u32)
     }
 
-    /// All, in the order in which they were seen.
+    /// Iterates over the objects in input order.
     pub fn iter(&self) -> std::slice::Iter<'_, T> {
         self.all.iter()
     }
@@ -51,18 +51,18 @@ impl<T: Object> Table<T> {
         self.all.iter().filter(move |object| object.meta().namespace == namespace)
     }
 
-    /// Whether none was seen.
+    /// Returns whether the table is empty.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.all.is_empty()
     }
 
-    /// The one with this name. A namespace that was not said fits every other.
+    /// Returns the object with this name. An unknown namespace matches any namespace.
     pub fn get(&self, namespace: &str, name: &str) -> Option<&T> {
         self.find(namespace, name).map(|at| &self.all[at])
     }
 
-    /// The one with this name, to learn more of it.
+    /// Returns the object with this name for modification.
     pub fn get_mut(&mut self, namespace: &str, name: &str) -> Option<&mut T> {
         self.find(namespace, name).map(|at| &mut self.all[at])
     }
@@ -74,7 +74,7 @@ impl<T: Object> Table<T> {
         named.iter().find(same).or_else(|| named.iter().find(fits)).copied()
     }
 
-    /// Adds one, or replaces that of its name; says its place.
+    /// Adds an object, or replaces the one with the same name. Returns its index.
     pub fn insert(&mut self, object: T) -> u32 {
         let at = self.place(&object.meta().namespace, &object.meta().name, 0);
         self.all[at] = object;
@@ -107,7 +107,7 @@ impl<T: Object> Table<T> {
         })
     }
 
-    /// The one with this name, which is made if it is not there yet.
+    /// Returns the object with this name, inserting it if necessary.
     pub fn entry(&mut self, namespace: &str, name: &str, line: u32) -> &mut T {
         let at = self.place(namespace, name, line);
         let object = &mut self.all[at];

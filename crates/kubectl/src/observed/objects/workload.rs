@@ -16,62 +16,62 @@ use tsunagu_model::volume::Reclaim;
 /// The label that holds the revision of a StatefulSet's pod.
 pub(crate) const REVISION_LABEL: &str = "controller-revision-hash";
 
-/// Kind, namespace and name.
+/// The kind, namespace and name of a workload.
 pub type WorkloadKey<'s> = (Kind, &'s str, &'s str);
 
 objects! {
     /// A pod.
     Pod: Pod {
-        /// The word in the column STATUS of `kubectl get pods`.
+        /// The STATUS column of `kubectl get pods`.
         status: Option<Fact<PodStatus>>,
-        /// Whether its phase is Succeeded or Failed, which that word does not always tell.
+        /// Whether its phase is Succeeded or Failed, which the STATUS column does not always show.
         terminal: Option<bool>,
         /// Whether `status.phase` is Running, as it is even while a container is in CrashLoopBackOff.
         phase_running: bool,
-        /// Whether its containers run and are ready.
+        /// Whether its containers are running and ready.
         ready: Option<Fact<bool>>,
-        /// Its node; an empty text when it has none yet.
+        /// The name of its node, or an empty string if it is not scheduled.
         node: TextFact,
-        /// The claims that it mounts.
+        /// The names of the PVCs that it mounts.
         claims: Option<Vec<Fact<String>>>,
-        /// Those of them that are made for it and go with it.
+        /// The names of the PVCs of its generic ephemeral volumes.
         ephemeral: Vec<String>,
         /// The `volumeClaimTemplate` of each generic ephemeral volume.
         ephemeral_templates: Vec<Claim>,
         /// Its controller. The inner `None` means that the pod is known to have none.
         owner: Option<Fact<Option<Owner>>>,
-        /// Whether any of its containers runs.
+        /// Whether any of its containers is running.
         runs: Option<bool>,
-        /// The node that was cleared for it: pods with lower priority go.
+        /// The node on which lower-priority pods are being preempted for it (`nominatedNodeName`).
         nominated: TextFact,
-        /// When its last container ended.
+        /// When its last container terminated.
         ended: Option<When>,
-        /// Whether its containers run, but the cluster has lost sight of them.
+        /// Whether its containers are ready but the pod is not, as on an unreachable node.
         cut_off: Option<Fact<bool>>,
-        /// The labels that its node must have.
+        /// Its `nodeSelector`.
         selector: Vec<Fact<(String, String)>>,
-        /// Who is to place it.
+        /// Its `schedulerName`.
         scheduler: TextFact,
-        /// What holds it back from the scheduler.
+        /// Its scheduling gates.
         gates: Option<Fact<Vec<String>>>,
-        /// Why the scheduler has not placed it, or why a container waits.
+        /// The reason why it is not scheduled, or why a container is waiting.
         message: TextFact,
-        /// Whether the scheduler has ever looked at it.
+        /// Whether a scheduler has ever processed it.
         considered: Option<bool>,
-        /// Whether the description of its node has it among those that have not ended.
+        /// Whether `kubectl describe node` lists it among the non-terminated pods.
         listed_by_node: bool,
-        /// What else it asks of its node.
+        /// Its other scheduling, admission and eviction constraints.
         constraints: Constraints,
     }
     /// A Deployment, StatefulSet, ReplicaSet, DaemonSet or Job.
     Workload: Other {
-        /// How many pods it wants.
+        /// The desired number of pods.
         replicas: u32,
-        /// `status.readyReplicas`, if its status was seen.
+        /// `status.readyReplicas`, if the input has its status.
         ready_replicas: Option<Fact<u32>>,
-        /// Whether its status shows fewer pods than it wants, Ready or not.
+        /// Whether its status shows fewer pods than desired, Ready or not.
         lacks_pods: bool,
-        /// How it renews them.
+        /// Its update strategy.
         strategy: Option<WorkloadKind>,
         /// How a StatefulSet orders and updates its pods.
         stateful: StatefulSetPolicy,
@@ -85,9 +85,9 @@ objects! {
         min_ready_seconds: u32,
         /// How a Job replaces its pods.
         job: Option<JobPolicy>,
-        /// In a hypothesis: only some of its pods are simulated, each on its own.
+        /// In a hypothesis, whether only some of its pods are simulated, each on its own.
         partial: bool,
-        /// What its pods are made from.
+        /// Its pod template.
         template: Pod,
         /// `volumeClaimTemplates`
         claim_templates: Vec<Claim>,
@@ -103,27 +103,27 @@ objects! {
 }
 
 impl Pod {
-    /// What a sentence calls it.
+    /// Returns the name for use in messages, or a placeholder if it is unknown.
     pub fn name(&self) -> &str {
         placeholder::or(&self.meta.name, placeholder::POD)
     }
 
-    /// Where its status stands, or else where it was first seen.
+    /// Returns the line of its status, or else the line on which it first appears.
     pub fn lines(&self) -> Lines {
         if self.status.is_some() { lines(&self.status) } else { (self.meta.line, self.meta.line) }
     }
 
-    /// Its scheduler, if that is not the usual one.
+    /// Returns its scheduler, unless that is the default one.
     pub fn other_scheduler(&self) -> Option<&str> {
         text(&self.scheduler).filter(|name| *name != "default-scheduler")
     }
 
-    /// Its node, if it was seen to have one.
+    /// Returns the name of its node, if it is known to be scheduled.
     pub fn on(&self) -> Option<&str> {
         filled(&self.node)
     }
 
-    /// The claims that it was seen to mount.
+    /// Returns the names of the PVCs that it is known to mount.
     pub fn claim_names(&self) -> impl Iterator<Item = &str> {
         self.claims.iter().flatten().map(|claim| claim.value.as_str())
     }
@@ -133,7 +133,7 @@ impl Pod {
         self.claim_names().any(|name| name == claim)
     }
 
-    /// Whether its containers have ended for good.
+    /// Returns whether its containers have terminated and will not be restarted.
     pub fn finished(&self) -> bool {
         self.terminal.unwrap_or(self.status.value().is_some_and(PodStatus::is_terminal))
     }
@@ -145,7 +145,7 @@ impl Pod {
             && self.meta.deleted.is_none()
     }
 
-    /// Kind and name of what controls it.
+    /// Returns the kind and name of its controller.
     pub fn controller(&self) -> Option<(Kind, &str)> {
         self.owner.value()?.as_ref().map(|owner| (owner.kind, owner.name.as_str()))
     }
@@ -166,7 +166,8 @@ impl Pod {
 }
 
 impl Workload {
-    /// The name of the object that owns a Deployment or StatefulSet. It is usually an operator's custom resource.
+    /// Returns the name of the object that owns a Deployment or StatefulSet. It is usually an
+    /// operator's custom resource.
     pub fn operator(&self) -> Option<&str> {
         Some(&self.owner.value()?.name)
     }
@@ -179,7 +180,7 @@ impl Workload {
         })
     }
 
-    /// The name of the Deployment that owns this ReplicaSet.
+    /// Returns the name of the Deployment that owns this ReplicaSet.
     pub fn deployment(&self) -> Option<&str> {
         self.owner.value().filter(|owner| owner.kind == Kind::Deployment).map(|owner| owner.name.as_str())
     }

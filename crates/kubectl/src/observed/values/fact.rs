@@ -3,12 +3,12 @@
 use crate::syntax::lines::Lines;
 use std::fmt::Display;
 
-/// Something seen, and the line that says it.
+/// An observed value and the input line that it came from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact<T> {
-    /// What it is.
+    /// The value.
     pub value: T,
-    /// Where it stands, from 1.
+    /// The line number, starting at 1.
     pub line: u32,
 }
 
@@ -52,45 +52,46 @@ pub(crate) fn parsed<T: for<'t> From<&'t str>>(text: TextFact) -> Option<Fact<T>
     text.map(|text| Fact::new(text.value.as_str().into(), text.line))
 }
 
-/// A text that may not have been seen.
+/// A string fact that may be unknown.
 pub type TextFact = Option<Fact<String>>;
 
-/// Labels and the values that a node may have for each.
+/// Topology requirements: node label keys and the allowed values for each.
 pub type Places = Fact<Vec<(String, Vec<String>)>>;
 
-/// The text, if it was seen.
+/// Returns the string, if it is known.
 #[must_use]
 pub fn text(said: &TextFact) -> Option<&str> {
     said.as_ref().map(|fact| fact.value.as_str())
 }
 
-/// The text, if it was seen and is not empty.
+/// Returns the string, if it is known and not empty.
 pub fn filled(said: &TextFact) -> Option<&str> {
     text(said).filter(|text| !text.is_empty())
 }
 
-/// The line of a fact, as a range; 0 for one that was not seen.
+/// Returns the line of a fact as a range, or `(0, 0)` if the fact is unknown.
 pub fn lines<T>(fact: &Option<Fact<T>>) -> Lines {
     fact.as_ref().map_or((0, 0), |fact| (fact.line, fact.line))
 }
 
-/// Makes a fact of a text.
+/// Creates a string fact.
 pub fn fact(value: impl Into<String>, line: u32) -> TextFact {
     Some(Fact { value: value.into(), line })
 }
 
-/// A paste with dates does not say when it was made. Something in a cluster writes a date at least
-/// this often, in seconds, so the latest of them is about so old.
+/// The uncertainty of ages that are derived from timestamps, in seconds. The input does not say
+/// when it was captured, but a cluster writes some timestamp at least this often, so the latest one
+/// is at most about this old.
 pub(crate) const BLUR: u64 = 40;
 
-/// When something happened, in seconds before the paste was made.
+/// The time of an occurrence, in seconds before the input was captured.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct When {
-    /// Seconds ago, at least.
+    /// The minimum age in seconds.
     pub ago: Option<u64>,
-    /// How many seconds more it may be; `None` if the input gives no upper bound.
+    /// How many seconds older it may be, or `None` if the input gives no upper bound.
     blur: Option<u64>,
-    /// Seconds since 1970, where the paste has a date and not an age.
+    /// The time in Unix seconds, if the input has a timestamp instead of an age.
     pub at: Option<i64>,
 }
 
@@ -104,12 +105,13 @@ impl When {
         When { at: seconds, ..When::default() }
     }
 
-    /// Seconds ago, at most.
+    /// Returns the maximum age in seconds.
     pub fn most(self) -> Option<u64> {
         Some(self.ago?.saturating_add(self.blur?))
     }
 
-    /// Adds what a later output says. An age from a table and a date from a manifest complement each other.
+    /// Merges a later observation. An age from a table and a timestamp from a manifest complement
+    /// each other.
     pub fn update(&mut self, later: When) {
         *self = When { at: later.at.or(self.at), ..if later.ago.is_some() { later } else { *self } };
     }

@@ -2,7 +2,7 @@
 
 use crate::placeholder;
 
-/// The kinds of objects that are told apart.
+/// The kinds of objects that the parser recognizes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
     /// A pod.
@@ -39,7 +39,7 @@ pub enum Kind {
     ResourceQuota,
     /// A LimitRange.
     LimitRange,
-    /// Any other, or not said.
+    /// Any other kind, or an unknown one.
     #[default]
     Other,
 }
@@ -49,7 +49,7 @@ impl Kind {
     pub const WORKLOADS: [Kind; 5] =
         [Kind::Deployment, Kind::StatefulSet, Kind::ReplicaSet, Kind::DaemonSet, Kind::Job];
 
-    /// From any name that kubectl knows it by.
+    /// Parses any name that kubectl accepts for a kind.
     #[must_use]
     pub fn named(name: &str) -> Kind {
         let name = name.split('.').next().unwrap_or_default();
@@ -75,12 +75,12 @@ impl Kind {
         }
     }
 
-    /// An object as answers name it: `pod/web-0`, `pod/?`.
+    /// Formats an object as diagnostics name it: `pod/web-0`, or `pod/?` if the name is unknown.
     pub fn object(self, name: &str) -> String {
         format!("{}/{}", self.short(), placeholder::or(placeholder::as_seen(name), "?"))
     }
 
-    /// The shortest name that kubectl knows it by.
+    /// Returns the name of the kind for use in kubectl commands.
     #[must_use]
     pub const fn short(self) -> &'static str {
         match self {

@@ -3,7 +3,7 @@
 use std::fmt;
 use strum::{Display, EnumString};
 
-/// How the reasons end with which the kubelet says that a container does not run
+/// The suffixes of the reasons that the kubelet reports for a container that is not running
 /// (pkg/kubelet/images, pkg/kubelet/kuberuntime).
 const FAILING: &[&str] = &[
     "Error",

@@ -19,7 +19,7 @@ pub enum TaintEffect {
 }
 
 impl TaintEffect {
-    /// `None` for `PreferNoSchedule`, which only affects scoring.
+    /// Parses a taint effect. Returns `None` for `PreferNoSchedule`, which only affects scoring.
     pub(crate) fn to_model(&self) -> Option<Effect> {
         match self {
             Self::PreferNoSchedule => None,

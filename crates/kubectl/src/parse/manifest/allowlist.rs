@@ -99,7 +99,8 @@ const QUOTA: &[Rule] = &[
 const LIMIT_RANGE: &[Rule] =
     &[("spec.limits", "default defaultRequest max min type=Container|Pod|PersistentVolumeClaim")];
 
-/// The paths of the fields of `object` that are not on the allowlist, such as `spec.resourceClaims`.
+/// Returns the paths of the fields of `object` that are not on the allowlist, such as
+/// `spec.resourceClaims`.
 pub(crate) fn unmodelled(kind: Kind, object: &Node<'_>) -> Vec<String> {
     let rules = match kind {
         Kind::Pod => POD,
@@ -129,7 +130,7 @@ fn descend<'n, 't>(object: &'n Node<'t>, path: &str) -> Vec<&'n Node<'t>> {
     })
 }
 
-/// The items of a list, nothing for `null`, or else the value itself.
+/// Returns the items of a list, nothing for `null`, or else the value itself.
 fn items<'n, 't>(node: &'n Node<'t>) -> &'n [Node<'t>] {
     match &node.value {
         Value::List(items) => items,

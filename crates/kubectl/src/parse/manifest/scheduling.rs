@@ -99,7 +99,7 @@ impl SchedulingReader<'_> {
     }
 }
 
-/// A node selector term in which `matchFields` are treated as labels.
+/// Parses a node selector term, treating `matchFields` as labels.
 fn node_term(term: &Node<'_>) -> Term {
     let all = ["matchExpressions", "matchFields"].into_iter().flat_map(|key| term.list_at(&[key]));
     Term { expressions: all.filter_map(|one| requirement(one, "key")).collect(), fields: false }

@@ -3,13 +3,13 @@
 use crate::syntax::tree::{Node, Value};
 use tsunagu_model::cluster::{Label, Operator, Requirement, Term};
 
-/// The `nodeSelectorTerms` of a volume.
+/// Parses the `nodeSelectorTerms` of a PV.
 pub(super) fn terms(node: &Node<'_>) -> Vec<Term> {
     let term = |one| Term { expressions: selector(one), fields: !one.list_at(&["matchFields"]).is_empty() };
     node.list().iter().map(term).collect()
 }
 
-/// `matchLabels` and `matchExpressions`
+/// Parses the `matchLabels` and `matchExpressions` of a selector.
 pub(super) fn selector(node: &Node<'_>) -> Vec<Requirement> {
     let expressions = node.list_at(&["matchExpressions"]).iter().filter_map(|one| requirement(one, "key"));
     labels(node.at(&["matchLabels"])).into_iter().map(Requirement::is).chain(expressions).collect()

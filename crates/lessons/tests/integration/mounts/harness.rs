@@ -1,4 +1,5 @@
-//! One node, one pod, every guard passed: what the experiments did, move by move.
+//! A harness that replays the experiments step by step, with one node, one pod and all guards
+//! bypassed.
 
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;
@@ -12,7 +13,7 @@ pub(crate) struct Bench {
     pub(crate) pod: PodId,
 }
 
-/// Plain Linux and the container's propagation, as in the id of a row.
+/// Returns a plain Linux (runc) template with the mount propagation named in a row's ID.
 pub(crate) fn linux(id: &str) -> Template {
     let propagation = match id {
         _ if id.contains("rprivate") => Propagation::None,
@@ -43,12 +44,12 @@ impl Bench {
         Bench { world, pod }
     }
 
-    /// The second pod.
+    /// Returns the second pod.
     pub(crate) fn second(&self) -> PodId {
         self.world.pod_ids().nth(1).unwrap()
     }
 
-    /// A volume with so many files of the agent's.
+    /// Provisions a volume with `files` files owned by the agent.
     pub(crate) fn volume(&mut self, name: &str, files: u32, nested: bool) -> VolumeId {
         self.volume_of(name, files, nested, Owner::Agent)
     }
@@ -65,7 +66,7 @@ impl Bench {
         self.world.apply(&command).unwrap_or_else(|refusal| panic!("{command:?}: {refusal:?}"))
     }
 
-    /// `ok`, or the rule that refused.
+    /// Applies a command and returns `ok`, or the rule that rejected it.
     pub(crate) fn tried(&mut self, command: Command) -> &'static str {
         self.world.apply(&command).map_or_else(|refusal| refusal.rule.as_str(), |_| "ok")
     }
@@ -95,7 +96,7 @@ impl Bench {
         self.did(Command::Signal { pod: self.pod, mark });
     }
 
-    /// The agent goes to where `user_data` is now.
+    /// Starts the agent in whatever `user_data` currently resolves to.
     pub(crate) fn work(&mut self, pod: PodId) {
         self.did(Command::Signal { pod, mark: Mark::Directory });
         self.did(Command::Wake { pod });
@@ -109,7 +110,7 @@ impl Bench {
         self.tried(Command::Tamper { pod: self.pod, how })
     }
 
-    /// Ends the pod up to the removal of its emptyDir.
+    /// Terminates the pod, up to the point where the removal of its emptyDir starts.
     pub(crate) fn begin_removal(&mut self) {
         let pod = self.pod;
         self.did(Command::DeletePod { pod, force: false });
@@ -117,7 +118,7 @@ impl Bench {
         self.did(Command::RemoveDir { pod });
     }
 
-    /// What the removal says: `ok`, or the error that it ends with.
+    /// Terminates the pod and returns the result of the removal: `ok` or its error.
     pub(crate) fn remove(&mut self) -> &'static str {
         self.begin_removal();
         self.end_removal()
@@ -152,7 +153,7 @@ impl Bench {
         self.world.sees_ready(self.it())
     }
 
-    /// How many files are left of those from before.
+    /// Returns how many of the original files remain.
     pub(crate) fn left(&self, volume: VolumeId) -> u32 {
         self.world.volumes()[volume.index()].old
     }
@@ -161,7 +162,7 @@ impl Bench {
         self.world.volumes()[volume.index()].wiped
     }
 
-    /// Whether this pod's work is on the volume.
+    /// Returns whether this pod's writes reached the volume.
     pub(crate) fn wrote(&self, pod: PodId, volume: VolumeId) -> bool {
         self.world.volumes()[volume.index()].written.contains(&pod)
     }

@@ -1,4 +1,4 @@
-//! The rows: which moves an id stands for, and which of its answers the model has.
+//! Maps each row ID to its steps and to the measurements that the model can reproduce.
 
 use super::harness::{Bench, linux};
 use super::storage::{nfs, others};
@@ -7,7 +7,7 @@ use tsunagu_model::sandbox::{
     Access, Command, Event, Mark, Mode, Propagation, Runtime, Tamper, Target, Template, Wiped,
 };
 
-/// What was asked, what was measured, what the model says.
+/// The label, the measured value and the modeled value of each comparison.
 pub(crate) type Compared = Vec<(&'static str, Value, Value)>;
 
 pub(crate) fn say(
@@ -35,17 +35,18 @@ pub(crate) fn play(id: &str, result: &Value) -> Compared {
     said
 }
 
-/// The error of a removal as the bench tells it.
+/// Converts a measured removal error to the name that the harness uses.
 pub(crate) fn error_of(text: &Value) -> &'static str {
     match text.as_str().unwrap_or_default() {
         text if text.ends_with("RemoveAll ok") => "ok",
         text if text.contains("errno=16") => "busy",
         text if ["errno=30", "errno=13", "errno=116"].iter().any(|end| text.contains(end)) => "spared",
-        text => panic!("an error of another kind: {text}"),
+        text => panic!("unexpected error: {text}"),
     }
 }
 
-/// Files of a listing below a folder; a folder that is empty is listed as itself.
+/// Counts the files under `dir` in a listing. Empty directories are listed too, and are not
+/// counted.
 pub(crate) fn files(listing: &Value, folder: &str) -> usize {
     let names = listing.as_array().unwrap().iter().map(|name| name.as_str().unwrap());
     names.filter(|name| name.starts_with(folder) && !name.ends_with('/')).count()
@@ -104,7 +105,7 @@ fn removal(id: &str, result: &Value, said: &mut Compared) {
             bench.did(Command::Signal { pod: bench.pod, mark: Mark::Directory });
             say(said, "link", "ok", bench.tamper(Tamper::Link));
         }
-        _ => panic!("{id} is a row of a new kind"),
+        _ => panic!("unknown kind of row: {id}"),
     }
     let mut error = bench.remove();
     let mut mounts = bench.mounts();
@@ -112,7 +113,7 @@ fn removal(id: &str, result: &Value, said: &mut Compared) {
         while bench.mounts() > 0 {
             say(said, "umount", "ok", bench.umount());
         }
-        // Nothing is left in the way, so the kubelet tries again.
+        // Nothing blocks the removal any more, so the kubelet retries.
         bench.did(Command::RemoveDir { pod: bench.pod });
         error = bench.end_removal();
         mounts = bench.mounts();
@@ -172,7 +173,7 @@ fn propagation(id: &str, result: &Value, said: &mut Compared) {
             say(said, "umount_in_container", result["umount_in_container"][0] == 32, nothing);
             let left = result["host_mounts_left"].as_array().unwrap().len();
             say(said, "host_mounts_left", left, bench.mounts());
-            say(said, "what it sees then", false, bench.sees());
+            say(said, "sees the volume afterwards", false, bench.sees());
         }
         _ if id.contains("-umount-") => {
             bench.bind_as(volume, Mode::ReadWrite, target);
@@ -189,7 +190,7 @@ fn propagation(id: &str, result: &Value, said: &mut Compared) {
             let key = ".ready written by host after the mount lands on volume";
             say(said, "ready lands on the volume", result[key].clone(), on_volume);
             say(said, "ready by path", result[".ready seen by path"].clone(), bench.sees_ready());
-            // A gofer holds the root from before, as the process with the root fd did.
+            // A gVisor gofer keeps the old root open, like the process that held the root fd.
             if template.propagation != Propagation::Bidirectional {
                 let gvisor = Template { runtime: Runtime::Gvisor, ..template };
                 let mut bench = Bench::on(gvisor, Access::Bind, id.contains("hostshared"), false);
@@ -231,7 +232,7 @@ fn busy(id: &str, result: &Value, said: &mut Compared) {
         say(said, "on_volume", result["on_volume"].clone(), bench.wrote(pod, volume));
         return;
     }
-    // A working directory stands for whatever the agent holds.
+    // A working directory stands in for anything that the agent holds open.
     if !id.contains("idle") {
         bench.work(pod);
     }
@@ -260,14 +261,15 @@ fn lazy(id: &str, result: &Value, said: &mut Compared) {
     say(said, "writers", 2, bench.world.writers(volume).count());
 }
 
-/// An agent with its directory in the volume, a lazy umount, and a second pod with the volume.
+/// Sets up an agent whose working directory is in the volume, unmounts lazily, and mounts the
+/// volume into a second pod.
 pub(crate) fn lingering(bench: &mut Bench, volume: tsunagu_model::sandbox::VolumeId, said: &mut Compared) {
     let (pod, second) = (bench.pod, bench.second());
     bench.bind(volume);
     bench.work(pod);
     say(said, "umount_l", "ok", bench.umount_lazy());
-    say(said, "the path after it", false, bench.sees());
-    say(said, "write after it", "ok", bench.write(pod));
+    say(said, "visible by path after the lazy unmount", false, bench.sees());
+    say(said, "write after the lazy unmount", "ok", bench.write(pod));
     bench.bind_second(volume);
     bench.work(second);
     say(said, "the second pod sees it", true, bench.pod_sees(second));
@@ -294,7 +296,7 @@ fn ready(id: &str, result: &Value, said: &mut Compared) {
             say(said, "on_volume", false, bench.world.volumes()[volume.index()].ready);
         }
         "READY-hidden-writes" | "READY-hidden-teardown" => {
-            say(said, "a directory of its own", "ok", bench.tamper(Tamper::Own));
+            say(said, "the agent creates its own directory", "ok", bench.tamper(Tamper::Own));
             bench.work(pod);
             let early = bench.write(pod);
             bench.bind(volume);
@@ -307,10 +309,10 @@ fn ready(id: &str, result: &Value, said: &mut Compared) {
             let on_volume = result["cwd_write_on_volume"].as_bool().unwrap_or(false);
             say(said, "cwd_write_on_volume", on_volume, bench.wrote(pod, volume));
             say(said, "umount", "ok", bench.umount());
-            say(said, "what was written is in the directory", true, bench.it().local);
+            say(said, "the writes went to the local directory", true, bench.it().local);
             if id == "READY-hidden-teardown" {
                 say(said, "error", error_of(&result["error"]), bench.remove());
-                say(said, "it is lost", true, bench.it().lost);
+                say(said, "the writes are lost", true, bench.it().lost);
             }
         }
         "READY-inside-volume" => {
@@ -363,6 +365,6 @@ fn tampering(id: &str, result: &Value, said: &mut Compared) {
     }
     if result.get("host_then_writes_to_user_data").is_some() {
         bench.ready(Mark::Volume);
-        say(said, "what the host writes then", false, bench.world.volumes()[volume.index()].ready);
+        say(said, "a later host write reaches the volume", false, bench.world.volumes()[volume.index()].ready);
     }
 }

@@ -1,4 +1,4 @@
-//! Rows about what storage itself does: NFS, its squash, mounts upon mounts, owners and times.
+//! Rows about the storage itself: NFS, root squash, stacked mounts, ownership and timing.
 
 use super::harness::{Bench, linux};
 use super::rows::{Compared, error_of, files, lingering, say};
@@ -22,7 +22,7 @@ pub(crate) fn nfs(id: &str, result: &Value, said: &mut Compared) {
             say(said, "server_files_after", files(&result["server_files_after"], ""), bench.left(volume));
         }
         "RM-bindsub" | "RM-bindtwice" => {
-            // The session's directory of a share that all sessions have.
+            // The session's directory within a share that all sessions use.
             let mut bench = Bench::new(linux("rslave"), Access::Bind);
             let (own, rest) = (bench.volume("u1", 1, true), bench.volume("rest", 4, true));
             bench.bind(own);
@@ -33,7 +33,7 @@ pub(crate) fn nfs(id: &str, result: &Value, said: &mut Compared) {
             say(said, "removeall", error_of(&result["removeall"]), bench.remove());
             let listing = &result["server_files_after"];
             say(said, "users/u1", files(listing, "users/u1/"), bench.left(own));
-            say(said, "the others", files(listing, ""), bench.left(rest));
+            say(said, "other files", files(listing, ""), bench.left(rest));
         }
         "STACK" | "STACK-bind" => stack(kind, result, said),
         "BUSY-cwd" | "BUSY-openfd" | "BUSY-idle" => {
@@ -83,7 +83,7 @@ pub(crate) fn nfs(id: &str, result: &Value, said: &mut Compared) {
                 Event::Chowned { files, .. } => Some(u64::from(*files)),
                 _ => None,
             });
-            // Besides a call a file there are those of the directory.
+            // There is one call per file, plus a few for the directory.
             say(
                 said,
                 "chown_R_1000_files",
@@ -91,7 +91,7 @@ pub(crate) fn nfs(id: &str, result: &Value, said: &mut Compared) {
                 seen.is_some_and(|files| (files..files + 10).contains(&calls)),
             );
         }
-        _ => panic!("{version}-{kind} is a row of a new kind"),
+        _ => panic!("unknown kind of row: {version}-{kind}"),
     }
 }
 
@@ -111,7 +111,7 @@ fn stack(kind: &str, result: &Value, said: &mut Compared) {
     say(said, "umounts", result["umounts"].clone(), umounts(&mut bench));
 }
 
-/// Three umounts, as umount(2) answers.
+/// Unmounts three times and returns the results as umount(2) reports them.
 fn umounts(bench: &mut Bench) -> Value {
     let mut answers = Vec::new();
     for _ in 0..3 {
@@ -123,7 +123,7 @@ fn umounts(bench: &mut Bench) -> Value {
 
 fn squash(squash: bool, result: &Value, said: &mut Compared) {
     let eacces = |value: &Value| if *value == "EACCES" { "permission-denied" } else { "ok" };
-    // A share of root's.
+    // A share owned by root.
     let mut bench = Bench::on(linux("rslave"), Access::Nfs, true, squash);
     let volume = bench.volume_of("a", 4, true, Owner::Root);
     let refused = bench.bind(volume).iter().any(|event| matches!(event, Event::ChownRefused { .. }));
@@ -133,7 +133,7 @@ fn squash(squash: bool, result: &Value, said: &mut Compared) {
         let create = eacces(&result["uid1000_create_root_owned_export"]);
         say(said, "uid1000_create_root_owned_export", create, bench.write(bench.pod));
     }
-    // A share of the agent's.
+    // A share owned by the agent.
     let mut bench = Bench::on(linux("rslave"), Access::Nfs, true, squash);
     let volume = bench.volume("a", 4, true);
     bench.bind(volume);
@@ -167,7 +167,7 @@ fn down(bench: &mut Bench, result: &Value, said: &mut Compared) {
     say(said, "mounts_after", result["mounts_after"].clone(), bench.mounts());
     bench.did(Command::StorageUp);
     let queued = result["server_files"].as_array().unwrap().contains(&json!("queued.txt"));
-    say(said, "what was queued", queued, bench.wrote(pod, volume));
+    say(said, "queued write", queued, bench.wrote(pod, volume));
 }
 
 pub(crate) fn others(id: &str, result: &Value, said: &mut Compared) {
@@ -223,7 +223,7 @@ pub(crate) fn others(id: &str, result: &Value, said: &mut Compared) {
                 for seconds in result[version].as_array().unwrap() {
                     let millis = (seconds.as_f64().unwrap() * 1000.0) as u64;
                     let within = (cache.earliest.0..=cache.latest.0).contains(&millis);
-                    say(said, "seconds until it is seen", millis > 20_000, late && within);
+                    say(said, "seconds until visible", millis > 20_000, late && within);
                 }
             }
         }
@@ -238,18 +238,19 @@ pub(crate) fn others(id: &str, result: &Value, said: &mut Compared) {
             let key = if id == "TIME-bind-0ctr" { "bind_cmd" } else { "nsenter_mount_bind_cmd" };
             say(
                 said,
-                "a bind by command, ms",
+                "bind mount command, ms",
                 true,
                 within(Access::Bind, Stretch::Mount, &result[key]["median_ms"]),
             );
         }
         "NFS-TIME" => {
-            // The machine is emulated: what counts is how many binds a mount is worth.
+            // The machine is emulated, so only the ratio of an NFS mount to a bind mount is
+            // meaningful.
             let (mount, bind) = (&result["mount_v3_cmd"][0], &result["bind_cmd"][0]);
             let worth = mount.as_f64().unwrap() / bind.as_f64().unwrap();
             let bind = part(Access::Bind, Stretch::Mount);
             let scaled = json!(worth * bind.usual.0 as f64);
-            say(said, "a mount in binds", true, within(Access::Nfs, Stretch::Mount, &scaled));
+            say(said, "NFS mount time relative to a bind mount", true, within(Access::Nfs, Stretch::Mount, &scaled));
         }
         "NFS-CHOWN" => {
             for version in ["v3", "v4.1"] {
@@ -282,7 +283,8 @@ fn permissions(result: &Value, said: &mut Compared) {
         bench.work(bench.pod);
         bench
     };
-    // What nobody gave to the agent is root's: here because the server does not let root give.
+    // Files stay owned by root unless they are chowned to the agent, which root squash prevents
+    // here.
     let mut before = at_work(true);
     let measured = eacces(&result["after_mount_volume_root_owned"]);
     say(said, "after_mount_volume_root_owned", measured, before.write(before.pod));

@@ -1,4 +1,4 @@
-//! Why nothing happens: from what is seen down to the one fact that everything waits for.
+//! Explains why something is stuck, as a chain of blockers from the symptom to the root cause.
 
 use super::chain::{Chain, Ends, Link, closed};
 use crate::cluster::api::call::{Call, Kind};
@@ -15,7 +15,8 @@ use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
 
 impl World {
-    /// Why a pod does not run, or does not end: empty if nothing waits.
+    /// Returns why a pod is not running or not terminating. The chain is empty if nothing blocks
+    /// it.
     #[must_use]
     pub fn why(&self, pod: PodId) -> Vec<Link> {
         let mut chain = Chain::default();
@@ -25,7 +26,7 @@ impl World {
         self.unwritten(chain)
     }
 
-    /// Why a workload has not the pods that it should have.
+    /// Returns why a workload does not have its desired pods.
     #[must_use]
     pub fn why_workload(&self, id: WorkloadId) -> Vec<Link> {
         let mut chain = Chain::default();
@@ -48,7 +49,7 @@ impl World {
         self.unwritten(chain)
     }
 
-    /// A StatefulSet that cannot make its next pod.
+    /// Appends the reason why a StatefulSet cannot create its next pod.
     fn why_kept_back(&self, id: WorkloadId, workload: &Workload, chain: &mut Chain) {
         let next = (0..).find(|ordinal| self.replica(workload, *ordinal).is_none()).unwrap_or_default();
         let stateful = workload.spec.kind == WorkloadKind::StatefulSet && !workload.gone;
@@ -68,7 +69,7 @@ impl World {
         }
     }
 
-    /// Why a claim is not bound, or does not go.
+    /// Returns why a PVC is not bound, not expanded or not removed.
     #[must_use]
     pub fn why_claim(&self, id: ClaimId) -> Vec<Link> {
         let mut chain = Chain::default();
@@ -98,7 +99,7 @@ impl World {
         }
     }
 
-    /// While nothing is written, every wait is for that.
+    /// Finishes a chain. During an API outage, the outage is the root cause of every wait.
     fn unwritten(&self, mut chain: Chain) -> Vec<Link> {
         if let Some(last) = chain.links.last_mut().filter(|_| self.unwritable.is_some()) {
             last.ends = Ends::WithNext;
@@ -145,7 +146,7 @@ impl World {
         chain.end(Rule::NodeSilent, about, ends);
     }
 
-    /// A pod that is deleted and not gone.
+    /// Appends the reason why a pod is stuck Terminating.
     fn why_not_ended(&self, id: PodId, pod: &Pod, node: &Node, chain: &mut Chain) {
         let about = About::pod(id).on(pod.on());
         if self.why_stalled(Operation::FinalizePod(id), pod.on(), chain)
@@ -171,7 +172,7 @@ impl World {
         chain.end(Rule::UnconfirmedEnd, about, ends);
     }
 
-    /// A pod on a node that does not answer, which its workload still counts on.
+    /// Appends the reason why a pod on an unreachable node has not been evicted yet.
     fn why_not_evicted(&self, id: PodId, on: NodeId, chain: &mut Chain) {
         let (pod, node) = (&self.pods[id.index()], &self.nodes[on.index()]);
         let about = || About::pod(id).on(Some(on));
@@ -196,7 +197,7 @@ impl World {
         }
     }
 
-    /// A pod without a node.
+    /// Appends the reason why a pod has no node.
     fn why_unplaced(&self, id: PodId, pod: &Pod, chain: &mut Chain) {
         if let Some(node) = pod.chosen {
             chain.link(Rule::VolumesPending, About::pod(id).on(Some(node)));
@@ -320,7 +321,7 @@ impl World {
                 }
             }
             (Some(rule), None) if rule != Rule::HeldElsewhere => chain.end(rule, about(), Ends::Never),
-            // Nothing holds it any more; it is tried again.
+            // Nothing holds the volume any more, so the attach will be retried.
             (_, None) | (None, _) => {
                 if !self.why_call(volume, node, chain) {
                     chain.end(Rule::BackOff, about(), self.next_pass());
@@ -329,7 +330,7 @@ impl World {
         }
     }
 
-    /// A volume that is attached to a node that should let go.
+    /// Appends the reason why a volume is still attached to another node.
     pub(crate) fn why_not_detached(&self, entry: &Entry, chain: &mut Chain) {
         let (volume, node) = (entry.volume, entry.node);
         if let Some(wish) = self.controller.wishes(node, volume).first() {
@@ -339,14 +340,14 @@ impl World {
         }
     }
 
-    /// The pods of a node that have a volume mounted.
+    /// Returns the pods on a node that have the volume mounted.
     fn mounting(&self, volume: VolumeId, node: &Node) -> impl Iterator<Item = PodId> {
         let has =
             move |pod: &Pod| pod.mounted.is_some() && pod.volumes.iter().flatten().any(|one| *one == volume);
         node.pods.iter().copied().filter(move |pod| has(&self.pods[pod.index()]))
     }
 
-    /// No pod wants it there, and yet it stays.
+    /// Appends the reason why a volume stays attached to a node where no pod needs it.
     fn why_kept(&self, volume: VolumeId, on: NodeId, chain: &mut Chain) {
         let about = About::volume(volume).on(Some(on));
         let node = &self.nodes[on.index()];
@@ -376,7 +377,7 @@ impl World {
         chain.end(Rule::StillInUse, about, ends);
     }
 
-    /// A pod that has what another waits for.
+    /// Appends the reason why a pod keeps a volume that another pod waits for.
     fn why_wanted(&self, user: PodId, volume: Option<VolumeId>, chain: &mut Chain) {
         let pod = &self.pods[user.index()];
         let about = About::pod(user).on(pod.on()).of(volume);
@@ -396,7 +397,7 @@ impl World {
         }
     }
 
-    /// A call about the volume that is under way; whether there is one.
+    /// Appends the call in flight for the volume. Returns `false` if there is none.
     fn why_call(&self, volume: VolumeId, node: NodeId, chain: &mut Chain) -> bool {
         let many = self.modes_of(volume).many_nodes();
         let is = |call: &Call| call.volume == volume && (!many || call.node == node);
@@ -419,7 +420,7 @@ impl World {
         self.pass.map_or(Ends::Never, |at| Ends::Between(at, at + LOOP + LOOP))
     }
 
-    /// Ends a chain with an operation, at a node, if it is stalled; whether it is.
+    /// Ends the chain with the operation if it is stalled. Returns `false` if it is not.
     pub(crate) fn why_stalled(&self, operation: Operation, node: Option<NodeId>, chain: &mut Chain) -> bool {
         let Some(stall) = self.stalls.iter().find(|stall| stall.operation == operation) else { return false };
         let ends = match stall.repaired {

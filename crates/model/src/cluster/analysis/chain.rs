@@ -5,30 +5,30 @@ use crate::cluster::api::rule::Rule;
 use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
 
-/// One link of the chain: what waits, and for what.
+/// One step in a chain of causes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Link {
-    /// What it waits for.
+    /// The rule that causes the wait.
     pub rule: Rule,
-    /// Of what that speaks.
+    /// The objects involved.
     pub about: About,
-    /// When it ends by itself.
+    /// When the wait resolves without action.
     pub ends: Ends,
 }
 
-/// When a wait ends, if nobody does anything.
+/// When a wait resolves if nobody intervenes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Ends {
-    /// When the next link does.
+    /// When the next blocker in the chain resolves.
     WithNext,
-    /// Not before the one moment and not after the other.
+    /// Between these earliest and latest times.
     Between(Millis, Millis),
-    /// Not by itself.
+    /// It will not resolve without action.
     Never,
 }
 
 impl Ends {
-    /// Whether nothing will end it but somebody.
+    /// Returns `true` if the wait will not resolve without action.
     #[must_use]
     pub const fn never(self) -> bool {
         matches!(self, Ends::Never)
@@ -39,19 +39,19 @@ impl Ends {
     }
 }
 
-/// No chain is longer.
+/// The maximum number of blockers in a chain.
 const LONGEST: usize = 8;
 
-/// A chain that is being made.
+/// A chain of blockers under construction.
 #[derive(Default)]
 pub(crate) struct Chain {
     pub(crate) links: Vec<Link>,
-    /// It came back to a link that it has: two things wait for each other.
+    /// Whether a blocker was added twice, which means that two things wait for each other.
     pub(crate) circle: bool,
 }
 
 impl Chain {
-    /// Adds a link that waits for the next one.
+    /// Appends a blocker that resolves with the next one.
     pub(crate) fn link(&mut self, rule: Rule, about: About) {
         self.end(rule, about, Ends::WithNext);
     }
@@ -64,13 +64,13 @@ impl Chain {
         }
     }
 
-    /// Whether there is nothing more to say.
+    /// Returns `true` if the chain has a cycle or has reached its maximum length.
     pub(crate) fn full(&self) -> bool {
         self.circle || self.links.len() >= LONGEST
     }
 }
 
-/// What the last link waits for, nobody knows to end.
+/// Finishes a chain. If the last blocker has no known resolution, it is marked as never resolving.
 pub(crate) fn closed(mut chain: Chain) -> Vec<Link> {
     if let Some(last) = chain.links.last_mut()
         && last.ends == Ends::WithNext

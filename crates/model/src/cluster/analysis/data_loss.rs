@@ -1,4 +1,4 @@
-//! Data loss, found by comparing the volumes of a cluster at two moments.
+//! Detects data loss by comparing the volumes of a cluster at two points in time.
 
 use crate::cluster::api::id::VolumeId;
 use crate::cluster::api::object::{Claim, Session, Volume};
@@ -11,7 +11,7 @@ use alloc::vec::Vec;
 /// Harm to the data on one PersistentVolume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct DataLoss {
-    /// The PV. It exists in the earlier of the two worlds.
+    /// The PV. It exists in the earlier of the two states.
     pub volume: VolumeId,
     /// What happens to it.
     pub kind: LossKind,
@@ -39,10 +39,12 @@ impl LossKind {
 }
 
 impl World {
-    /// The data lost since `before`, an earlier state of the same simulation, sorted by volume and kind.
+    /// Returns the data lost since `before`, an earlier state of the same simulation, sorted by
+    /// volume and kind.
     ///
-    /// A volume can appear with several kinds. One that was already doomed appears only once it is deleted.
-    /// Concurrent writers require a world in which an unreachable node is still powered on.
+    /// A volume can appear with several kinds. One that was already doomed appears only once it is
+    /// deleted. Concurrent writers require a state in which an unreachable node is still powered
+    /// on.
     #[must_use]
     pub fn data_loss_since(&self, before: &World) -> Vec<DataLoss> {
         let kinds = [LossKind::Deleted, LossKind::Doomed, LossKind::Replaced, LossKind::ConcurrentWriters];
@@ -113,7 +115,7 @@ mod tests {
         let mut world = running();
         for command in commands {
             world.apply(command).expect("the command is valid");
-            world.apply(&Command::Advance(Millis::minutes(20))).expect("time passes");
+            world.apply(&Command::Advance(Millis::minutes(20))).expect("time can always advance");
         }
         world.data_loss_since(&running()).iter().map(|loss| loss.kind).collect()
     }

@@ -10,30 +10,30 @@ use crate::place::NodeId;
 use crate::time::{Millis, Pace};
 use alloc::vec::Vec;
 
-/// What has not come true by then never does.
+/// How far ahead to simulate. What has not happened by then is assumed never to happen.
 pub const HORIZON: Millis = Millis::hours(24);
 
-/// A cluster whose future is asked for: at every pace, with either first where the order is open,
-/// and where nobody knows whether a silent machine runs on, with its processes and without them.
+/// A set of simulations that covers the uncertainty in a cluster: every timing, both orders where
+/// the order is unspecified, and both power states for unreachable nodes whose state is unknown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Forecast {
-    /// All with the same things under the same ids.
+    /// The simulated variants. Objects have the same IDs in all of them.
     pub(crate) worlds: Vec<World>,
 }
 
-/// When something comes true, counted from now.
+/// When a goal will be reached, relative to now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum When {
-    /// Not before the one, and not after the other.
+    /// Between these earliest and latest times.
     Within(Millis, Millis),
-    /// Then, or never: it hangs on what nobody knows.
+    /// Between these times or never, depending on unknown factors.
     Perhaps(Millis, Millis),
-    /// Not by itself.
+    /// Never without action.
     Never,
 }
 
 impl When {
-    /// Combines the times of several worlds, where `None` means never.
+    /// Combines the times of several runs, where `None` means never.
     #[must_use]
     pub fn of(all: &[Option<Millis>]) -> When {
         let known = || all.iter().flatten().copied();
@@ -54,10 +54,10 @@ impl From<&World> for Forecast {
 }
 
 impl Forecast {
-    /// The future of a cluster that was seen.
+    /// Creates a forecast from an observed cluster.
     ///
     /// # Errors
-    /// As [`World::resume`].
+    /// Fails in the same cases as [`World::resume`].
     pub fn new(seen: &Seen) -> Result<Forecast, BadSeen> {
         let mut forecast = Forecast::from(&World::resume(seen.clone())?);
         let unknown = |node: &&seen::Node| node.silent.is_some() && node.powered.is_none();
@@ -73,27 +73,29 @@ impl Forecast {
         Ok(forecast)
     }
 
-    /// The cluster now. The ids in all answers are its own.
+    /// Returns the current state of the cluster. The IDs in all results refer to it.
     #[must_use]
     pub fn world(&self) -> &World {
-        // At the usual pace.
+        // The variant with typical timing.
         &self.worlds[1]
     }
 
-    /// Every variant of the cluster that is simulated. Existing objects have the same IDs in all of them.
+    /// Returns every simulated variant of the cluster. Existing objects have the same IDs in all of
+    /// them.
     #[must_use]
     pub fn worlds(&self) -> &[World] {
         &self.worlds
     }
 
-    /// The same cluster after a command; `None` if that is refused.
+    /// Applies a command to every variant. Returns `None` if it is rejected.
     #[must_use]
     pub fn with(mut self, command: &Command) -> Option<Forecast> {
         self.worlds.iter_mut().try_for_each(|world| world.apply(command).map(drop)).ok()?;
         Some(self)
     }
 
-    /// When a goal is reached, if nobody does anything. `Within` no time: nothing waits.
+    /// Returns when a goal will be reached without any action. `Within` a zero duration means that
+    /// it already is.
     #[must_use]
     pub fn ready(&self, goal: impl Into<Goal>) -> When {
         let goal = goal.into();
@@ -102,8 +104,8 @@ impl Forecast {
         When::of(&self.worlds.iter().map(after).collect::<Vec<_>>())
     }
 
-    /// The cluster, at the usual pace, at the moment when a goal is reached after these; `None`
-    /// if they do not help, or are refused.
+    /// Returns the cluster, with typical timing, at the time when the goal is reached after the
+    /// commands. Returns `None` if they do not help or are rejected.
     #[must_use]
     pub fn world_after(&self, goal: impl Into<Goal>, commands: &[Command]) -> Option<World> {
         let (goal, now) = (goal.into(), self.world());
@@ -113,7 +115,7 @@ impl Forecast {
 }
 
 impl World {
-    /// The same at another pace. What is under way began as it did.
+    /// Returns the same state with different timing. Calls in flight keep their start times.
     fn at_pace(&self, pace: Pace) -> World {
         let mut world = World { pace, ..self.clone() };
         for flight in &mut world.flights {
@@ -125,14 +127,15 @@ impl World {
         world
     }
 
-    /// After these; `None` if one is refused.
+    /// Returns the state after the commands, or `None` if one is rejected.
     fn after(&self, commands: &[Command]) -> Option<World> {
         let mut world = self.clone();
         commands.iter().try_for_each(|command| world.apply(command).map(|_| ())).ok()?;
         Some(world)
     }
 
-    /// How long after a moment something holds, and the world then.
+    /// Runs until a condition holds. Returns the time elapsed from `since`, and the state at that
+    /// time.
     fn until(mut self, since: Millis, holds: &impl Fn(&World) -> bool) -> Option<(Millis, World)> {
         self.run_until(since + HORIZON - self.now, holds).then(|| (self.now - since, self))
     }

@@ -1,4 +1,4 @@
-//! What somebody waits for, whether it has come, and why not.
+//! The goals that a user waits for, whether they are reached, and what blocks them.
 
 use super::chain::{Chain, Ends, Link, closed};
 use crate::cluster::api::event::About;
@@ -9,14 +9,16 @@ use crate::cluster::api::rule::Rule;
 use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
-/// What somebody waits for. One that is made anew under the same name counts as the same.
+/// Something that a user waits for. An object recreated with the same name counts as the same
+/// object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
-    /// That a pod is Ready; of one that is being deleted, that it is gone and its replacement is Ready.
+    /// The pod is Ready. For a Terminating pod: it is gone and its replacement is Ready.
     Pod(PodId),
-    /// That a claim is bound and has its size; of one that is being deleted, that it is gone.
+    /// The PVC is Bound and has its requested size. For a Terminating PVC: it is gone.
     Claim(ClaimId),
-    /// That a volume has left the nodes where no pod wants it; of one that is to go, that it is gone.
+    /// The PV is detached from all nodes where no pod needs it. For a PV that is being deleted: it
+    /// is gone.
     Volume(VolumeId),
 }
 
@@ -27,7 +29,8 @@ impl From<PodId> for Goal {
 }
 
 impl World {
-    /// Whether a goal is reached. `before` is the earlier state of this world to which the goal refers.
+    /// Returns `true` if the goal is reached. `before` is the earlier state to which the goal
+    /// refers.
     #[must_use]
     pub fn reached(&self, goal: Goal, before: &World) -> bool {
         match goal {
@@ -61,7 +64,8 @@ impl World {
         }
     }
 
-    /// Whether a workload has all its pods, Ready and as up to date as its strategy makes them.
+    /// Returns `true` if all pods of the workload are Ready and as up to date as its strategy makes
+    /// them.
     fn complete(&self, workload: &Workload) -> bool {
         let policy = workload.spec.stateful;
         let current = |pod: &&Pod| {
@@ -77,8 +81,8 @@ impl World {
         self.attachments_of(id).find(|one| self.controller.wishes(one.node, id).is_empty())
     }
 
-    /// Why a goal is not reached. The chain goes on from a pod that is gone to its workload, and from a
-    /// claim to the pod for which it waits.
+    /// Returns the chain of blockers for a goal. It continues from a deleted pod to its workload,
+    /// and from a PVC to the consumer that it waits for.
     #[must_use]
     pub fn why_not(&self, goal: Goal) -> Vec<Link> {
         match goal {

@@ -21,7 +21,7 @@ use alloc::vec::Vec;
 /// An action whose impact is predicted.
 #[derive(Clone, Debug, Default)]
 pub struct Disruption {
-    /// Applied first, in order.
+    /// The commands that are applied first, in order.
     pub commands: Vec<Command>,
     /// Pods that are then evicted as by `kubectl drain`.
     pub evictions: Vec<PodId>,
@@ -59,11 +59,11 @@ pub struct PodImpact {
     pub successor: Option<PodId>,
     /// When the successor is Ready, counted from the action.
     pub ready: When,
-    /// Why it is not Ready. Empty if it is, or if the pod has no controller.
+    /// Why the successor is not Ready. Empty if it is, or if the pod has no controller.
     pub why: Vec<Link>,
 }
 
-/// Identifies a pod across runs, in which new pods get different ids.
+/// Identifies a pod across runs, in which new pods get different IDs.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Key {
     Existing(PodId),
@@ -71,8 +71,9 @@ enum Key {
 }
 
 impl Forecast {
-    /// The same cluster with `count` different schedulers, each of which takes pods and feasible nodes in
-    /// an arbitrary but reproducible order. Shows whether a result depends on scoring. At least two are used.
+    /// Returns the same cluster with `count` different schedulers, each of which picks pods and
+    /// feasible nodes in an arbitrary but reproducible order. This shows whether a result depends
+    /// on scoring. At least two are used.
     #[must_use]
     pub fn with_arbitrary_placement(&self, count: u32) -> Forecast {
         let worlds = (0..count.max(2)).zip(self.worlds.iter().cycle());
@@ -83,10 +84,10 @@ impl Forecast {
         }
     }
 
-    /// Simulates a disruption until nothing changes any more.
+    /// Simulates a disruption until the cluster is stable.
     ///
     /// # Errors
-    /// If a command is rejected, or a pod to evict does not exist.
+    /// Fails if a command is rejected, or if a pod to evict does not exist.
     pub fn impact(&self, disruption: &Disruption) -> Result<Impact, Refusal> {
         let mut impact = Impact::default();
         let mut pods: BTreeMap<Key, (PodImpact, Vec<Option<Millis>>)> = BTreeMap::new();
@@ -204,7 +205,8 @@ impl World {
         })
     }
 
-    /// Whether a pod was deleted and needs no replacement. Only a Ready pod makes up for one that `was` Ready.
+    /// Returns `true` if a pod was deleted and needs no replacement. Only a Ready pod makes up for
+    /// one that was Ready.
     fn is_surplus(&self, pod: &Pod, was: &Pod) -> bool {
         let Some(owner) = pod.owner.filter(|_| !pod.active()) else { return !was.active() };
         let counts = |other: &Pod| other.active() && (other.ready || !was.ready);

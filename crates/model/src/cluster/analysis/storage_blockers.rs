@@ -11,7 +11,7 @@ use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
 impl World {
-    /// Why a claim has less than it asks for.
+    /// Appends the reason why a PVC is smaller than requested.
     pub(crate) fn why_not_grown(&self, id: ClaimId, chain: &mut Chain) {
         let claim = &self.claims[id.index()];
         let Some((at, volume, driver)) = self.growing(claim) else { return };
@@ -42,7 +42,7 @@ impl World {
         }
     }
 
-    /// What keeps a claim's source from being copied.
+    /// Appends the reason why a PVC's data source cannot be copied yet.
     pub(crate) fn why_source(&self, claim: &Claim, chain: &mut Chain) {
         let namespace = &claim.spec.namespace;
         match &claim.spec.source {
@@ -60,7 +60,7 @@ impl World {
         }
     }
 
-    /// Why a snapshot is not there, or does not go.
+    /// Returns the chain of blockers for a snapshot that is not ready or not being removed.
     #[must_use]
     pub fn why_snapshot(&self, id: SnapshotId) -> Vec<Link> {
         let mut chain = Chain::default();

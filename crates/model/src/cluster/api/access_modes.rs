@@ -1,50 +1,50 @@
-//! The access modes of a volume or a claim, as a set.
+//! The set of access modes of a PV or PVC.
 
 use crate::volume::AccessMode;
 
-/// A set of access modes. The order in which they were written is left out: Kubernetes looks at
-/// it only for the calls on the node (the first mode), which no rule here depends on.
+/// A set of access modes. Their order is not kept: Kubernetes uses it only for node RPCs, which
+/// take the first mode, and no rule here depends on that.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Modes(u8);
 
 impl Modes {
-    /// The set of these modes.
+    /// Creates a set from the given modes.
     #[must_use]
     pub fn of(modes: &[AccessMode]) -> Modes {
         Modes(modes.iter().fold(0, |set, &mode| set | 1 << mode as u8))
     }
 
-    /// Whether the set has a mode.
+    /// Returns `true` if the set contains the mode.
     #[must_use]
     pub const fn has(self, mode: AccessMode) -> bool {
         self.0 & 1 << mode as u8 != 0
     }
 
-    /// Whether nothing was written.
+    /// Returns `true` if the set has no modes.
     #[must_use]
     pub const fn is_empty(self) -> bool {
         self.0 == 0
     }
 
-    /// Its modes, in the order in which Kubernetes documents them.
+    /// Returns the modes in the order of the Kubernetes documentation.
     pub fn iter(self) -> impl Iterator<Item = AccessMode> {
         AccessMode::ALL.into_iter().filter(move |&mode| self.has(mode))
     }
 
-    /// Whether several nodes may have such a volume attached at once: one mode of many nodes
-    /// anywhere in the list is enough, and so is an empty list. Neither `volumeMode` nor what the
-    /// claim asked for changes that.
+    /// Returns `true` if the volume may be attached to several nodes at once, because the set is
+    /// empty or has any multi-node mode. Neither `volumeMode` nor the PVC's access modes affect
+    /// this.
     ///
-    /// Source: kubernetes `pkg/volume/util/util.go`, `IsMultiAttachAllowed`.
+    /// Source: Kubernetes `pkg/volume/util/util.go`, `IsMultiAttachAllowed`.
     #[must_use]
     pub const fn many_nodes(self) -> bool {
         let one_node = 1 << AccessMode::ReadWriteOnce as u8 | 1 << AccessMode::ReadWriteOncePod as u8;
         self.0 == 0 || self.0 & !one_node != 0
     }
 
-    /// Whether a volume of these modes serves a claim of those.
+    /// Returns `true` if a PV with these modes satisfies a PVC that requests `claim`.
     ///
-    /// Source: kubernetes component-helpers `storage/volume/pv_helpers.go`, `CheckAccessModes`.
+    /// Source: Kubernetes component-helpers `storage/volume/pv_helpers.go`, `CheckAccessModes`.
     #[must_use]
     pub const fn satisfy(self, claim: Modes) -> bool {
         claim.0 & !self.0 == 0

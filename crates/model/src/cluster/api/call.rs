@@ -5,17 +5,17 @@ use super::timings::Timings;
 use crate::place::NodeId;
 use crate::time::Timing;
 
-/// What is done with a volume and a node.
+/// The kind of operation on a volume and a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
-    /// `ControllerPublishVolume`, by way of a VolumeAttachment.
+    /// `ControllerPublishVolume`, requested through a VolumeAttachment.
     Attach,
     /// `ControllerUnpublishVolume`.
     Detach,
 }
 
 impl Kind {
-    /// How long the call takes.
+    /// Returns how long the call takes.
     pub(crate) const fn takes(self, timings: &Timings) -> Timing {
         match self {
             Kind::Attach => timings.attach,
@@ -24,28 +24,28 @@ impl Kind {
     }
 }
 
-/// A call that is under way.
+/// An attach or detach call in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Call {
-    /// Attach or detach.
+    /// Whether this is an attach or a detach.
     pub kind: Kind,
     /// The volume.
     pub volume: VolumeId,
     /// The node.
     pub node: NodeId,
-    /// Only of a detach: whether the Node is read once more first, and the call refused if its
-    /// `status.volumesInUse` still has the volume. A Node that is gone refuses nothing.
+    /// For a detach, whether to read the Node again first and fail if `status.volumesInUse` still
+    /// lists the volume. The check passes if the Node has been deleted.
     pub verify: bool,
-    /// Only of a detach: why one that the node may still use is detached all the same.
+    /// For a detach, why the volume is detached although the node may still use it.
     pub forced: Option<Forced>,
     pub(crate) many_nodes: bool,
 }
 
-/// Why a volume is taken from a node that did not say that it let go.
+/// The reason why a volume is detached from a node that has not confirmed the unmount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Forced {
-    /// Six minutes are over and the node is not Ready.
+    /// The node is NotReady and the six-minute timeout has expired.
     Timeout,
-    /// The node is said to be out of service.
+    /// The node has the out-of-service taint.
     OutOfService,
 }

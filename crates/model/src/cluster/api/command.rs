@@ -1,4 +1,4 @@
-//! What can be asked of the world, and who asks it.
+//! The commands of the cluster model, and the actors that issue them.
 
 use super::call::Call;
 use super::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
@@ -13,194 +13,196 @@ use crate::variants::variants;
 use crate::volume::Reclaim;
 use strum::VariantArray;
 
-/// One move: what people, machines and chance do, the passing of time, and each single move of a
-/// controller.
+/// An input to the cluster model: an action by a user or the environment, the passing of time, or a
+/// single controller action.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Write a claim.
+    /// Creates a PVC.
     CreateClaim(ClaimSpec),
-    /// Delete a claim.
+    /// Deletes a PVC.
     DeleteClaim(ClaimId),
-    /// Ask for another size in a claim.
+    /// Changes the requested size of a PVC.
     ResizeClaim(ClaimId, Quantity),
-    /// Ask for another size in the claim templates of a StatefulSet.
+    /// Changes the requested size in the `volumeClaimTemplates` of a StatefulSet.
     ResizeTemplate(WorkloadId, Quantity),
-    /// Set `allowVolumeExpansion` of a class.
+    /// Sets `allowVolumeExpansion` on a StorageClass.
     AllowExpansion(ClassId, bool),
-    /// Write a VolumeSnapshot.
+    /// Creates a VolumeSnapshot.
     CreateSnapshot(SnapshotSpec),
-    /// Delete one.
+    /// Deletes a VolumeSnapshot.
     DeleteSnapshot(SnapshotId),
-    /// Write a class.
+    /// Creates a StorageClass.
     CreateClass(Class),
-    /// Write a volume that an administrator made.
+    /// Creates a statically provisioned PV.
     CreateVolume(VolumeSpec),
-    /// Delete a volume: it goes when no claim has it.
+    /// Deletes a PV. It is removed once it is no longer bound to a PVC.
     DeleteVolume(VolumeId),
-    /// Take the `claimRef` of a volume away; if true, only the uid in it: then the volume is
-    /// reserved for the next claim of that name.
+    /// Removes the `claimRef` of a PV. If the flag is `true`, removes only its UID, which reserves
+    /// the PV for the next PVC with that name.
     ClearClaimRef(VolumeId, bool),
-    /// Change what becomes of a volume (`persistentVolumeReclaimPolicy`).
+    /// Changes the `persistentVolumeReclaimPolicy` of a PV.
     SetReclaim(VolumeId, Reclaim),
-    /// A pod's process ends by itself: well, if true.
+    /// A pod's process exits on its own, successfully if the flag is `true`.
     FinishPod(PodId, bool),
-    /// Write a pod.
+    /// Creates a pod.
     CreatePod(PodSpec),
-    /// A pod writes a word to one of its claims; with `sync` it waits until the disk has it.
+    /// A pod writes a record to one of its PVCs.
     Write {
-        /// The pod.
+        /// The pod that writes.
         pod: PodId,
-        /// The claim, by name.
+        /// The name of the PVC.
         claim: Name,
-        /// The word.
+        /// The data to write.
         word: Name,
-        /// `fsync`
+        /// Whether to wait until the data is on disk (`fsync`).
         sync: bool,
     },
-    /// Delete a pod: it is asked to end.
+    /// Deletes a pod gracefully.
     DeletePod(PodId),
-    /// Delete a pod's object without asking anybody (`--force --grace-period=0`).
+    /// Deletes a Pod object without waiting for the kubelet (`--force --grace-period=0`).
     ForceDeletePod(PodId),
-    /// Write a Deployment or a StatefulSet.
+    /// Creates a Deployment or a StatefulSet.
     CreateWorkload(WorkloadSpec),
-    /// Change the template of a workload, as a new image does.
+    /// Changes the pod template of a workload, for example to a new image.
     Rollout(WorkloadId),
-    /// Go back to the template before the present one (`kubectl rollout undo`).
+    /// Reverts to the previous pod template (`kubectl rollout undo`).
     Undo(WorkloadId),
-    /// Replace the spec of a workload and keep its pods. The number is the revision of the given pod template.
-    /// For immutable fields this stands for deleting it with `--cascade=orphan` and recreating it.
+    /// Replaces the spec of a workload and keeps its pods. The number is the revision of the given
+    /// pod template. For immutable fields, this stands for deleting the workload with
+    /// `--cascade=orphan` and recreating it.
     ReplaceWorkload(WorkloadId, alloc::boxed::Box<WorkloadSpec>, u32),
-    /// Change how a Deployment renews its pods.
+    /// Changes the update strategy of a Deployment.
     SetStrategy(WorkloadId, WorkloadKind),
-    /// Want another number of pods.
+    /// Changes the number of replicas.
     Scale(WorkloadId, u32),
-    /// Delete a workload, and with it its pods; if true, without them (`--cascade=orphan`).
+    /// Deletes a workload and its pods. If the flag is `true`, keeps the pods (`--cascade=orphan`).
     DeleteWorkload(WorkloadId, bool),
     /// A machine loses power.
     PowerOff(NodeId),
-    /// It has power again.
+    /// A machine is powered on again.
     PowerOn(NodeId),
-    /// A machine no longer reaches the API server. What runs there runs on.
+    /// A machine loses its connection to the API server. Its pods keep running.
     Disconnect(NodeId),
-    /// It does again.
+    /// A machine reconnects to the API server.
     Connect(NodeId),
-    /// Taint a node `node.kubernetes.io/out-of-service`.
+    /// Adds the `node.kubernetes.io/out-of-service` taint to a node.
     TaintOutOfService(NodeId, Effect),
-    /// Take that taint away.
+    /// Removes the out-of-service taint.
     Untaint(NodeId),
-    /// Remove the taints with this key from [`NodeSpec::taints`].
+    /// Removes the taints with this key from [`NodeSpec::taints`].
     RemoveTaint(NodeId, alloc::sync::Arc<str>),
-    /// Delete a ResourceQuota, given by namespace and name, if it exists.
+    /// Deletes the ResourceQuota with the given namespace and name, if it exists.
     DeleteQuota(Name, Name),
-    /// Place no more pods on a node. Those that are there stay.
+    /// Marks a node unschedulable. Its pods keep running.
     Cordon(NodeId),
-    /// Place pods there again.
+    /// Marks a node schedulable again.
     Uncordon(NodeId),
-    /// Delete a Node.
+    /// Deletes a Node object.
     DeleteNode(NodeId),
-    /// A node joins; a machine that takes the name of one that is gone is another machine.
+    /// Registers a node. If it reuses the name of a deleted Node, it is still a different machine.
     Join(NodeSpec),
-    /// The controllers restart or another takes the lead: their timers begin anew.
+    /// The controllers restart or change leader, which resets their timers.
     RestartControllers,
-    /// The API server takes no writes any more, as when etcd has lost its quorum.
+    /// The API server stops accepting writes, as when etcd loses quorum.
     LoseWrites,
-    /// It does again.
+    /// The API server accepts writes again.
     RegainWrites,
-    /// Free the disk by hand and remove its VolumeAttachment, finalizers and all.
+    /// Detaches the backing volume manually, and removes its VolumeAttachment including the
+    /// finalizers.
     RemoveAttachment(VolumeId, NodeId),
-    /// The scheduler misses what would let this pod be placed, now or next.
+    /// The scheduler misses the current or next event that would make this pod schedulable.
     MissEvent(PodId),
-    /// The call about this volume and node that is under way does its work, and its answer is lost.
+    /// The call in flight for this volume and node takes effect, but its response is lost.
     LoseAnswer(VolumeId, NodeId),
-    /// That call fails and does nothing.
+    /// The call in flight for this volume and node fails without any effect.
     FailCall(VolumeId, NodeId),
-    /// An operation fails from now on, for a reason outside the model.
+    /// An operation starts failing for a reason outside the model.
     Stall(Operation),
-    /// That reason is gone: the next try succeeds.
+    /// The cause of a stalled operation is removed, so the next retry succeeds.
     Repair(Operation),
-    /// Let time pass, while the controllers do what they do.
+    /// Advances time and runs the controllers.
     Advance(Millis),
-    /// Let the controllers do what is to do until nothing moves, for so long at most.
+    /// Runs the controllers until the cluster is stable, for at most this long.
     Settle(Millis),
-    /// Let the clock go on to the next moment at which something is due, and nobody move.
+    /// Advances the clock to the next time at which an action is due, without running it.
     Tick,
-    /// A single move of a controller, which must be due.
+    /// Runs a single controller action, which must be due.
     Move(Move),
 }
 
-/// What a controller does by itself.
+/// An action that a controller or kubelet takes on its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Move {
-    /// Make or delete the pods of a workload.
+    /// Creates or deletes the pods of a workload.
     Sync(WorkloadId),
-    /// Bind a claim, or say why it waits.
+    /// Binds a PVC, or reports why it is still Pending.
     SyncClaim(ClaimId),
-    /// Ask the driver for a volume, and take its answer.
+    /// Calls the driver to provision a volume, or handles its response.
     Provision(ClaimId),
-    /// Have a claim's disk made larger.
+    /// Expands the backing volume of a PVC.
     Grow(ClaimId),
-    /// Enlarge the file system on it.
+    /// Expands the filesystem of a PVC on the node.
     Expand(ClaimId),
-    /// Take a snapshot, complete it, or let it go.
+    /// Takes, completes or deletes a snapshot.
     Snap(SnapshotId),
-    /// Delete a released volume, or say why it stays.
+    /// Deletes a Released PV, or reports why it cannot be deleted.
     Reclaim(VolumeId),
-    /// Find a node for a pod.
+    /// Selects a node for a pod.
     Schedule(PodId),
-    /// One turn of the attach/detach controller.
+    /// Runs one iteration of the attach/detach reconciler.
     Pass,
-    /// A call to the driver ends.
+    /// Completes an attach or detach call.
     EndCall(Call),
-    /// The kubelet answers again.
+    /// The kubelet resumes its heartbeats.
     Answer(NodeId),
-    /// The kubelet reports the volumes that it uses.
+    /// The kubelet reports `status.volumesInUse`.
     Report(NodeId),
-    /// A machine writes out what it has in memory.
+    /// A node flushes its page cache.
     WriteBack(NodeId),
     /// The kubelet mounts a pod's volumes.
     Mount(PodId),
-    /// A pod's container runs.
+    /// A pod's container starts running.
     Start(PodId),
-    /// A pod's container ends.
+    /// A pod's container stops.
     Stop(PodId),
-    /// A pod's volumes are unmounted, and its object goes.
+    /// The kubelet unmounts a pod's volumes and removes the Pod object.
     Unmount(PodId),
-    /// A node is declared lost.
+    /// Marks a node as unreachable.
     Lose(NodeId),
-    /// A lost node gets the taint NoExecute.
+    /// Adds the NoExecute taint to an unreachable node.
     Taint(NodeId),
-    /// A pod is evicted.
+    /// Evicts a pod.
     Evict(PodId),
-    /// A pod is collected.
+    /// The pod garbage collector deletes a pod.
     Collect(PodId),
-    /// A controller takes the lead that was lost.
+    /// A controller acquires the leader lease that was lost.
     Lead,
 }
 
-/// Who moves.
+/// The user or component that performs an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
 pub enum Actor {
-    /// Somebody with `kubectl`.
+    /// A user with `kubectl`.
     Person,
-    /// Nobody: machines, cables and chance.
+    /// Hardware, the network and chance.
     Nature,
     /// The clock.
     Clock,
     /// The Deployment and StatefulSet controllers.
     Workloads,
-    /// The persistent volume controller.
+    /// The PersistentVolume controller.
     Volumes,
-    /// The external-provisioner with its driver.
+    /// The external-provisioner and its driver.
     Provisioner,
-    /// The external-resizer with its driver.
+    /// The external-resizer and its driver.
     Resizer,
-    /// The snapshot-controller and the csi-snapshotter with its driver.
+    /// The snapshot-controller, and the csi-snapshotter and its driver.
     Snapshotter,
     /// The scheduler.
     Scheduler,
     /// The attach/detach controller.
     AttachDetach,
-    /// The external-attacher with its driver.
+    /// The external-attacher and its driver.
     Attacher,
     /// A node's kubelet.
     Kubelet,
@@ -213,12 +215,12 @@ pub enum Actor {
 }
 
 impl Actor {
-    /// All of them.
+    /// All actors.
     pub const ALL: [Actor; 15] = variants();
 }
 
 impl Command {
-    /// Who makes this move in a real cluster.
+    /// Returns who performs this command in a real cluster.
     #[must_use]
     pub const fn actor(&self) -> Actor {
         match self {
@@ -244,12 +246,12 @@ impl Command {
 }
 
 impl Move {
-    /// Whether it is made through the API server, by one that has to lead.
+    /// Returns `true` if a leader-elected component performs this action through the API server.
     pub(crate) const fn controls(self) -> bool {
         !matches!(self.actor(), Actor::Kubelet | Actor::Nature)
     }
 
-    /// Whose move it is.
+    /// Returns who performs this action.
     #[must_use]
     pub const fn actor(self) -> Actor {
         match self {

@@ -1,4 +1,4 @@
-//! What happened, and of what it speaks.
+//! The events of the cluster model, and the objects that they refer to.
 
 use super::command::Actor;
 use super::id::{ClaimId, PodId, SnapshotId, VolumeId, WorkloadId};
@@ -8,50 +8,50 @@ use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use strum::VariantArray;
 
-/// One thing that happened, when, and by whom.
+/// Something that happened in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Event {
-    /// When.
+    /// The time of the event.
     pub at: Millis,
-    /// Who did it.
+    /// The component that caused the event.
     pub actor: Actor,
-    /// What.
+    /// The kind of event.
     pub what: What,
-    /// Of what.
+    /// The objects involved.
     pub about: About,
 }
 
-/// Whatever an event, a refusal or a reason speaks of. The names stand in the world, which keeps
-/// what is gone.
+/// The objects that an event, rejection or blocker refers to. Look up their names in the cluster
+/// state, which also keeps deleted objects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct About {
     /// The pod.
     pub pod: Option<PodId>,
-    /// Another pod.
+    /// A second pod, such as the one that holds the volume.
     pub other: Option<PodId>,
     /// The node.
     pub node: Option<NodeId>,
-    /// Another node.
+    /// A second node, such as the one to which the volume is attached.
     pub holder: Option<NodeId>,
-    /// The volume.
+    /// The PV.
     pub volume: Option<VolumeId>,
-    /// The claim.
+    /// The PVC.
     pub claim: Option<ClaimId>,
-    /// The snapshot.
+    /// The VolumeSnapshot.
     pub snapshot: Option<SnapshotId>,
     /// The workload.
     pub workload: Option<WorkloadId>,
-    /// Why, where there is a reason.
+    /// The reason, if there is one.
     pub rule: Option<Rule>,
-    /// What is stalled.
+    /// The stalled operation.
     pub operation: Option<Operation>,
-    /// How many.
+    /// A count whose meaning depends on the event or rule.
     pub count: u32,
-    /// A name that leads nowhere.
+    /// A name that is not the ID of an object, such as one that could not be resolved.
     pub name: Option<Name>,
 }
 
-/// Setters, so that a thing is said in one line.
+/// Constructors and builder methods.
 impl About {
     pub(crate) fn pod(pod: PodId) -> About {
         About { pod: Some(pod), ..About::default() }
@@ -103,216 +103,216 @@ impl About {
     }
 }
 
-/// What happened.
+/// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
 pub enum What {
-    /// Time passed, and nothing else. Not told when something happened meanwhile.
+    /// Time passed without any other event.
     TimePassed,
-    /// It was so already.
+    /// The command had no effect, because the state was already as requested.
     NothingToDo,
-    /// A claim was written.
+    /// A PVC was created.
     ClaimCreated,
-    /// A claim that writes no class was given the default one.
+    /// A PVC without a `storageClassName` was assigned the default StorageClass.
     DefaultClass,
-    /// A class was written.
+    /// A StorageClass was created.
     ClassCreated,
-    /// A volume was written.
+    /// A PV was created.
     VolumeCreated,
-    /// A pod was written.
+    /// A pod was created.
     PodCreated,
-    /// A Deployment or StatefulSet was written.
+    /// A Deployment or StatefulSet was created.
     WorkloadCreated,
-    /// The template of a workload was changed.
+    /// The pod template of a workload was changed.
     TemplateChanged,
-    /// It is again what it was before.
+    /// The pod template was rolled back.
     TemplateRestored,
-    /// A Deployment renews its pods in another way.
+    /// The update strategy of a Deployment was changed.
     StrategyChanged,
-    /// Another number of pods is wanted.
+    /// The number of replicas was changed.
     Scaled,
     /// A workload was deleted.
     WorkloadDeleted,
-    /// The claim waits for a pod. Told once.
+    /// The PVC is waiting for its first consumer. Reported once.
     WaitsForFirstConsumer,
-    /// The claim stays Pending, and why. Told once for each reason.
+    /// The PVC stays Pending. Reported once for each reason.
     ClaimWaits,
-    /// A driver is asked to make a volume.
+    /// The driver was asked to provision a volume.
     Provisioning,
-    /// A volume was made for a claim.
+    /// A volume was provisioned for a PVC.
     Provisioned,
-    /// A driver refused to make a volume. It is asked again.
+    /// The driver failed to provision a volume. The call will be retried.
     ProvisioningFailed,
-    /// The node that was chosen for a claim is taken back: the pod is scheduled anew.
+    /// The selected node of a PVC was cleared, so the pod will be rescheduled.
     NodeUnchosen,
-    /// A claim has its volume.
+    /// A PVC was bound to a PV.
     Bound,
-    /// A class's volumes may grow.
+    /// Volume expansion was enabled on a StorageClass.
     ExpansionAllowed,
-    /// They may no longer.
+    /// Volume expansion was disabled on a StorageClass.
     ExpansionForbidden,
-    /// A claim asks for another size.
+    /// The requested size of a PVC was changed.
     MoreAsked,
-    /// A driver is asked to make a disk larger.
+    /// The driver was asked to expand a volume.
     Growing,
-    /// A disk is larger. The file system on it may not be yet.
+    /// The backing volume was expanded. Its filesystem may not be yet.
     Grown,
-    /// A driver that has nothing to do before the node's part: the new size is written down.
+    /// The driver expands volumes only on the node, so the new size was just recorded.
     GrownOnPaper,
-    /// A driver refused to make a disk larger. It is asked again.
+    /// The driver failed to expand a volume. The call will be retried.
     GrowthFailed,
-    /// The file system is as large as its disk.
+    /// The filesystem was expanded to the size of its volume.
     FileSystemGrown,
-    /// A snapshot was asked for.
+    /// A VolumeSnapshot was created.
     SnapshotCreated,
-    /// A snapshot is not taken, and why. Told once for each reason.
+    /// A snapshot cannot be taken yet. Reported once for each reason.
     SnapshotWaits,
-    /// A driver is asked to take a snapshot.
+    /// The driver was asked to take a snapshot.
     Snapping,
-    /// It is taken: what is written from now on is not in it.
+    /// The snapshot was cut. It does not contain later writes.
     SnapshotTaken,
-    /// Its copy is complete, and volumes can be made from it.
+    /// The snapshot is ready to use as a data source.
     SnapshotReady,
-    /// A snapshot is to go.
+    /// A VolumeSnapshot was marked for deletion.
     SnapshotTerminating,
-    /// A snapshot is gone, and with it what the driver kept.
+    /// A VolumeSnapshot was deleted, along with the snapshot in the storage backend.
     SnapshotErased,
-    /// A snapshot is gone; the driver keeps what it has.
+    /// A VolumeSnapshot was deleted, but the snapshot in the storage backend was retained.
     SnapshotKept,
-    /// A snapshot that was never taken is gone.
+    /// A VolumeSnapshot was deleted before it was taken.
     SnapshotGone,
-    /// The scheduler found no node. Told when the reasons change.
+    /// The scheduler found no suitable node. Reported whenever the reasons change.
     Unschedulable,
-    /// The scheduler chose a node, and the pod's volumes are made there first.
+    /// The scheduler selected a node, and is waiting for the pod's volumes to be provisioned there.
     NodeChosen,
-    /// The scheduler missed what would have let a pod be placed.
+    /// The scheduler missed an event that would have made a pod schedulable.
     EventMissed,
-    /// A pod has its node.
+    /// A pod was bound to a node.
     Scheduled,
-    /// A pod of lower priority has to go.
+    /// A lower-priority pod was preempted.
     Preempted,
     /// The volume is being attached.
     Attaching,
-    /// The volume is at the node.
+    /// The volume was attached to the node.
     Attached,
-    /// It is not, or nobody knows.
+    /// The attach failed, or its result is unknown.
     AttachFailed,
-    /// The volume is being detached, the node having let go.
+    /// The volume is being detached after the node unmounted it.
     Detaching,
-    /// The volume is being taken from a node that did not say that it let go.
+    /// The volume is being force detached from a node that has not confirmed the unmount.
     ForceDetaching,
-    /// The volume is no longer at the node.
+    /// The volume was detached from the node.
     Detached,
-    /// It still is, or nobody knows.
+    /// The detach failed, or its result is unknown.
     DetachFailed,
     /// `FailedAttachVolume`, "Multi-Attach error": the volume is attached to another node.
     MultiAttachNode,
-    /// The same, and a pod uses it there.
+    /// `FailedAttachVolume`, "Multi-Attach error": a pod on another node uses the volume.
     MultiAttachPod,
-    /// A node reported which volumes it uses.
+    /// A node reported `status.volumesInUse`.
     ReportedInUse,
-    /// A volume is prepared on a node, for its first pod there.
+    /// A volume was staged for its first pod on a node.
     Staged,
-    /// A pod's volumes are mounted; its container starts.
+    /// A pod's volumes were mounted, and its container is starting.
     Mounted,
-    /// A pod runs.
+    /// A pod is running.
     Running,
-    /// A pod wrote a word; it is in its machine's memory.
+    /// A pod wrote a record to its node's page cache.
     Written,
-    /// A pod wrote a word, and the disk has it.
+    /// A pod wrote a record through to disk.
     WrittenThrough,
-    /// What a machine had in memory is on the disk.
+    /// A node flushed its cached writes to disk.
     WrittenOut,
-    /// What a machine had only in memory is lost.
+    /// A node's unflushed writes were lost.
     WritesLost,
-    /// A pod's process ended.
+    /// A pod's process was stopped.
     Stopped,
-    /// A pod's process ended by itself; the pod stays.
+    /// A pod's process exited on its own. The Pod object remains.
     Finished,
-    /// A pod's volumes are unmounted.
+    /// A pod's volumes were unmounted.
     Unmounted,
-    /// The last pod that had a volume mounted on a node is done with it.
+    /// A volume was unstaged after its last pod on the node unmounted it.
     Unstaged,
-    /// Two processes write to a volume, although its mode keeps them apart.
+    /// Two processes are writing to a volume, although its access mode forbids it.
     TwoWriters,
-    /// A disk was taken from a process that was writing to it.
+    /// A volume was detached while a process was writing to it.
     CutWhileWriting,
-    /// A StatefulSet takes a pod that another of its name left.
+    /// A StatefulSet adopted a pod orphaned by an earlier StatefulSet with the same name.
     Adopted,
-    /// A pod is to go (`deletionTimestamp`).
+    /// A pod was marked for deletion (`deletionTimestamp`).
     PodTerminating,
-    /// A pod object is gone. Whether its process is, is another question.
+    /// A Pod object was removed. Its process may still be running.
     PodGone,
-    /// A pod's process was never seen to end, and its object is gone.
+    /// A Pod object was removed without confirmation that its process has stopped.
     ProcessLeft,
-    /// A claim is to go, and a pod holds it.
+    /// A PVC was marked for deletion. It remains while a pod uses it.
     ClaimTerminating,
-    /// A claim is gone.
+    /// A PVC was removed.
     ClaimGone,
-    /// A volume's claim is gone.
+    /// A PV became Released, because its PVC was removed.
     Released,
-    /// A claim lost its volume.
+    /// A PVC became Lost, because its PV is gone.
     ClaimLost,
-    /// The `claimRef` of a volume was taken away.
+    /// The `claimRef` of a PV was removed.
     ClaimRefCleared,
-    /// Only the uid in it was.
+    /// The UID in the `claimRef` of a PV was removed.
     ClaimUidCleared,
-    /// A volume is kept from now on when its claim goes, or no longer.
+    /// The reclaim policy of a PV was changed.
     ReclaimChanged,
-    /// A volume is to go.
+    /// A PV was marked for deletion.
     VolumeTerminating,
-    /// A PersistentVolume is gone, and its disk is still there.
+    /// A PV was removed, but its backing volume still exists.
     VolumeForgotten,
-    /// A volume is not deleted, and why. Told once.
+    /// A volume is not being deleted. Reported once, with the reason.
     VolumeStays,
-    /// A volume is gone, contents and all.
+    /// A PV was deleted, along with its backing volume and data.
     VolumeDeleted,
-    /// A machine has no power.
+    /// A machine lost power.
     PoweredOff,
-    /// A machine has power again.
+    /// A machine was powered on.
     PoweredOn,
-    /// A machine does not reach the API server.
+    /// A machine lost its connection to the API server.
     Disconnected,
-    /// It does again.
+    /// A machine reconnected to the API server.
     Connected,
-    /// A node is Ready.
+    /// A node became Ready.
     NodeReady,
-    /// A node's condition Ready is Unknown.
+    /// A node's Ready condition became Unknown.
     NodeLost,
-    /// A node has the taint `unreachable:NoExecute`.
+    /// The `unreachable:NoExecute` taint was added to a node.
     NodeTainted,
-    /// A node no longer has it.
+    /// The `unreachable:NoExecute` taint was removed from a node.
     NodeUntainted,
-    /// Nothing answers in any zone: nobody is evicted any more.
+    /// All nodes in all zones are unreachable, so evictions have stopped.
     EvictionStopped,
-    /// The node was declared out of service.
+    /// The out-of-service taint was added to a node.
     OutOfService,
-    /// It no longer is.
+    /// The out-of-service taint, or another taint set by a user, was removed from a node.
     InService,
-    /// No more pods are placed on a node.
+    /// A node was cordoned.
     Cordoned,
-    /// They are again.
+    /// A node was uncordoned.
     Uncordoned,
-    /// A Node is gone.
+    /// A Node object was deleted.
     NodeDeleted,
-    /// A node joined.
+    /// A node was registered.
     NodeJoined,
-    /// The controllers began anew, without memory.
+    /// The controllers restarted and lost their in-memory state.
     Restarted,
-    /// The API server takes no writes.
+    /// The API server stopped accepting writes.
     Unwritable,
-    /// It does again.
+    /// The API server accepts writes again.
     Writable,
-    /// A VolumeAttachment was removed by hand.
+    /// A VolumeAttachment was removed manually.
     AttachmentRemoved,
-    /// The answer of a call that is under way is lost, or the call will fail.
+    /// A call in flight will fail or lose its response.
     CallFaulted,
-    /// An operation fails from now on.
+    /// An operation started failing.
     Stalled,
-    /// Its next try will succeed.
+    /// The cause of a stalled operation was removed, so its next retry will succeed.
     Repaired,
 }
 
 impl What {
-    /// All of it.
+    /// All event kinds.
     pub const ALL: &[What] = What::VARIANTS;
 }

@@ -1,19 +1,19 @@
-//! Numbers for the things of one world. They are never reused: what is made again under the same
-//! name is another thing.
+//! IDs of the objects in one cluster. They are never reused, so an object recreated with the same
+//! name has a new ID.
 
 use crate::id::ids;
 
 ids! {
-    /// A PersistentVolume.
+    /// The ID of a PersistentVolume.
     VolumeId;
-    /// A PersistentVolumeClaim.
+    /// The ID of a PersistentVolumeClaim.
     ClaimId;
-    /// A pod.
+    /// The ID of a pod.
     PodId;
-    /// A StorageClass.
+    /// The ID of a StorageClass.
     ClassId;
-    /// A VolumeSnapshot.
+    /// The ID of a VolumeSnapshot.
     SnapshotId;
-    /// A Deployment or a StatefulSet.
+    /// The ID of a Deployment or a StatefulSet.
     WorkloadId;
 }

@@ -1,5 +1,5 @@
-//! What there is: nodes, pods, claims, volumes, attachments and workloads. What is gone stays,
-//! so that history can still be told.
+//! The objects in the cluster: nodes, pods, PVCs, PVs, VolumeAttachments and workloads. Deleted
+//! objects are kept, so that past events can still refer to them.
 
 use super::id::{ClaimId, ClassId, PodId, VolumeId, WorkloadId};
 use super::quantity::Quantity;
@@ -11,147 +11,150 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use strum::IntoStaticStr;
 
-/// A Node, and the machine behind it.
+/// A Node object and the machine behind it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
-    /// As it joined.
+    /// The spec with which the node registered.
     pub spec: NodeSpec,
-    /// All its labels, those from name and zone included.
+    /// All labels, including those derived from the name and zone.
     pub labels: Vec<Label>,
-    /// Since when the Node object is gone.
+    /// When the Node object was deleted.
     pub gone: Option<Millis>,
     /// Whether the machine has power.
     pub powered: bool,
-    /// Whether it reaches the API server.
+    /// Whether the machine can reach the API server.
     pub connected: bool,
-    /// Whether the API server takes writes, and so hears of it at all.
+    /// Whether the API server accepts writes, and can therefore record the node's heartbeats.
     pub(crate) served: bool,
-    /// Which machine it is: another that joins under the name is another.
+    /// Distinguishes machines that register under the same node name.
     pub machine: u32,
-    /// Since when nothing is heard of it.
+    /// When the node's heartbeats stopped.
     pub silent: Option<Millis>,
-    /// When the kubelet answers again, after power or network came back.
+    /// When the kubelet resumes its heartbeats after power or the network is restored.
     pub answers: Option<Millis>,
-    /// Since when the kubelet follows what the API server says.
+    /// Since when the kubelet has been in sync with the API server.
     pub heard: Millis,
-    /// Since when its condition Ready is not True.
+    /// Since when the Ready condition has not been True.
     pub not_ready: Option<Millis>,
-    /// Since when it waits for the taint `unreachable:NoExecute`.
+    /// When the node was queued for the `unreachable:NoExecute` taint.
     pub queued: Option<Millis>,
-    /// Since when it has the taint.
+    /// When the `unreachable:NoExecute` taint was added.
     pub no_execute: Option<Millis>,
-    /// `spec.unschedulable`: no pod is placed there.
+    /// `spec.unschedulable`: no new pods are scheduled to the node.
     pub cordoned: bool,
-    /// The taint `out-of-service` with its effect, and since when.
+    /// The effect of the `out-of-service` taint, and when it was added.
     pub out_of_service: Option<(Effect, Millis)>,
-    /// `status.volumesInUse`, in order.
+    /// `status.volumesInUse`, sorted.
     pub in_use: Vec<VolumeId>,
-    /// `status.volumesAttached`, in order.
+    /// `status.volumesAttached`, sorted.
     pub attached: Vec<VolumeId>,
-    /// Since when the kubelet has another list of volumes in use to report.
+    /// Since when the kubelet has had a changed list of volumes in use to report.
     pub unreported: Option<Millis>,
-    /// Since when the attach/detach controller takes a volume for used that is not in the list.
+    /// Since when the attach/detach controller has assumed that a volume is in use although the
+    /// node does not list it.
     pub doubted: Option<Millis>,
-    /// The pods that are assigned to it, and those whose process still runs on its machine.
+    /// The pods that are bound to the node, and those whose process still runs on its machine.
     pub pods: Vec<PodId>,
 }
 
 /// The effect of a taint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Effect {
-    /// Pods that do not tolerate it are deleted.
+    /// Pods that do not tolerate the taint are evicted.
     NoExecute,
-    /// No pod is placed there.
+    /// Pods that do not tolerate the taint are not scheduled to the node.
     NoSchedule,
 }
 
 impl Node {
-    /// Whether its kubelet runs and hears the API server, the Node being there or not.
+    /// Returns `true` if the kubelet is running and connected to the API server, whether or not the
+    /// Node object exists.
     #[must_use]
     pub fn answering(&self) -> bool {
         self.powered && self.connected && self.served && self.answers.is_none()
     }
 
-    /// Whether the Node says that it is well.
+    /// Returns `true` if the Node object exists and is Ready.
     #[must_use]
     pub fn ready(&self) -> bool {
         self.gone.is_none() && self.not_ready.is_none()
     }
 }
 
-/// A pod, and the process behind it.
+/// A Pod object and the process behind it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pod {
-    /// What was asked for.
+    /// The pod's spec.
     pub spec: Arc<PodSpec>,
-    /// Its name.
+    /// The pod's name.
     pub name: Name,
-    /// Whose it is.
+    /// The workload that owns the pod.
     pub owner: Option<Owner>,
-    /// The StatefulSet that was deleted and left it: one of that name takes it.
+    /// The deleted StatefulSet that orphaned the pod. A new StatefulSet with that name adopts it.
     pub(crate) left_by: Option<Name>,
-    /// `spec.nodeName`, and since when.
+    /// `spec.nodeName`, and when it was set.
     pub node: Option<(NodeId, Millis)>,
-    /// The node that the scheduler chose, while the pod's volumes are made.
+    /// The node that the scheduler selected, while the pod's volumes are being provisioned.
     pub chosen: Option<NodeId>,
-    /// How far it came, as the API has it.
+    /// The phase as recorded in the API.
     pub phase: PodPhase,
-    /// The condition Ready.
+    /// The Ready condition.
     pub ready: bool,
     /// `deletionTimestamp`
     pub deleted: Option<Millis>,
-    /// Whether the object is gone.
+    /// Whether the Pod object has been removed from the API.
     pub gone: bool,
-    /// The volumes of its claims, once all are bound.
+    /// The PVs of the pod's PVCs, once all are bound.
     pub volumes: Option<Vec<VolumeId>>,
-    /// Whether the attach/detach controller was told that it wants them.
+    /// Whether the pod is in the attach/detach controller's desired state of the world.
     pub(crate) wished: bool,
-    /// Whether the process runs, whatever the API has.
+    /// Whether the process is running, regardless of the status in the API.
     pub alive: bool,
-    /// Since when its volumes are mounted and its container starts.
+    /// Set while the pod's volumes are mounted: when they were mounted, or when the container
+    /// exited.
     pub mounted: Option<Millis>,
-    /// Since when it runs.
+    /// When the pod started running.
     pub running_since: Option<Millis>,
-    /// Why the scheduler placed it nowhere: how many nodes each reason excludes.
+    /// Why the pod is unschedulable: each reason, with the number of nodes that it excludes.
     pub unschedulable: Vec<(Rule, u32)>,
-    /// How many Multi-Attach events it was told.
+    /// The number of Multi-Attach events reported for the pod.
     pub multi_attach: u32,
-    /// When it was told the last of them.
+    /// When the last Multi-Attach event was reported.
     pub multi_attach_at: Option<Millis>,
-    /// When the scheduler missed what would have let it be placed.
+    /// When the scheduler missed an event that would have made the pod schedulable.
     pub missed: Option<Millis>,
-    /// What the scheduler had seen when it last tried.
+    /// The generation of the cluster state at the last scheduling attempt.
     pub(crate) tried: u64,
 }
 
-/// The workload of a pod.
+/// A pod's reference to the workload that owns it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Owner {
     /// The workload.
     pub workload: WorkloadId,
-    /// Of which version of its template.
+    /// The revision of the pod template.
     pub revision: u32,
-    /// Its number in a StatefulSet.
+    /// The pod's ordinal in a StatefulSet.
     pub ordinal: u32,
 }
 
-/// How far a pod came. A pod that is deleted and whose node is silent stays as it was.
+/// The phase of a pod. A Terminating pod on an unreachable node keeps its last phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PodPhase {
-    /// Not running yet: no container has been reported as running.
+    /// No container has been reported as running yet.
     Pending,
-    /// Its containers were last reported as running.
+    /// The containers were last reported as running.
     Running,
-    /// Its containers were reported as ended; its volumes are being unmounted.
+    /// The containers were reported as stopped, and the volumes are being unmounted.
     Stopped,
-    /// They ended by themselves, and well.
+    /// The containers exited successfully on their own.
     Succeeded,
-    /// They ended by themselves, and not well.
+    /// The containers exited with an error on their own.
     Failed,
 }
 
 impl Volume {
-    /// Whether it has not been deleted.
+    /// Returns `true` if the PV has not been deleted.
     #[must_use]
     pub fn exists(&self) -> bool {
         self.phase != VolumePhase::Deleted
@@ -159,34 +162,36 @@ impl Volume {
 }
 
 impl Pod {
-    /// Whether the attach/detach controller counts it: it has a node and has not ended, where
-    /// ended means finished, or deleted with no container that was last reported as running.
+    /// Returns `true` if the attach/detach controller keeps the pod's volumes attached: the pod is
+    /// scheduled and not terminated. A pod is terminated if it has finished, or if it is deleted
+    /// and no container was last reported as running.
     ///
-    /// Source: kubernetes `pkg/volume/util/util.go`, `IsPodTerminated`.
+    /// Source: Kubernetes `pkg/volume/util/util.go`, `IsPodTerminated`.
     #[must_use]
     pub fn wants_volumes(&self) -> bool {
         let ended = self.ended() || self.deleted.is_some() && self.phase != PodPhase::Running;
         !ended && self.node.is_some()
     }
 
-    /// Whether it came to its end by itself.
+    /// Returns `true` if the pod has Succeeded or Failed.
     #[must_use]
     pub const fn finished(&self) -> bool {
         matches!(self.phase, PodPhase::Succeeded | PodPhase::Failed)
     }
 
-    /// Whether the scheduler no longer counts it.
+    /// Returns `true` if the scheduler no longer counts the pod.
     pub(crate) const fn ended(&self) -> bool {
         self.gone || self.finished()
     }
 
-    /// Whether its workload still counts on it.
+    /// Returns `true` if the pod is neither Terminating nor removed, so that it counts toward its
+    /// workload's replicas.
     #[must_use]
     pub const fn active(&self) -> bool {
         !self.gone && self.deleted.is_none()
     }
 
-    /// Its node.
+    /// Returns the node to which the pod is bound.
     #[must_use]
     pub fn on(&self) -> Option<NodeId> {
         self.node.map(|(node, _)| node)
@@ -196,64 +201,64 @@ impl Pod {
 /// A PersistentVolumeClaim.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Claim {
-    /// What was asked for.
+    /// The PVC's spec.
     pub spec: ClaimSpec,
-    /// Its class, where there is one of that name.
+    /// The StorageClass, if one with the requested name exists.
     pub class: Option<ClassId>,
-    /// `spec.volumeName` as it is now, and the volume of that name.
+    /// The PV that `spec.volumeName` currently refers to.
     pub volume: Option<VolumeId>,
-    /// Whether it is bound.
+    /// Whether the PVC is bound.
     pub bound: bool,
-    /// Whether the volume to which it is bound no longer names it.
+    /// Whether the bound PV no longer refers back to this PVC.
     pub(crate) astray: bool,
-    /// `status.capacity`, of a bound one.
+    /// `status.capacity`, once the PVC is bound.
     pub capacity: Option<Quantity>,
-    /// Since when its disk has grown and the file system on it has not
-    /// (condition FileSystemResizePending).
+    /// Since when the backing volume has been expanded but its filesystem has not (the
+    /// FileSystemResizePending condition).
     pub node_resize: Option<Millis>,
     /// `volume.kubernetes.io/selected-node`
     pub selected: Option<NodeId>,
-    /// When the driver will have answered, or is asked again.
+    /// The driver call that is in flight or waiting to be retried.
     pub work: Option<Work>,
-    /// The driver's last refusal, to make the volume or to let it grow.
+    /// The driver's last provisioning or expansion error.
     pub refused: Option<Rule>,
-    /// When the volume binder comes round to what changed for it.
+    /// When the PV controller next syncs the PVC after a change.
     pub(crate) looks: Option<Millis>,
-    /// It was told that it waits.
+    /// Whether the event that the PVC is waiting has been reported.
     pub(crate) told: bool,
     /// `deletionTimestamp`
     pub deleted: Option<Millis>,
     /// The pod in its `ownerReferences`, with which it is garbage-collected.
     pub(crate) goes_with: Option<PodId>,
-    /// The workload in its `ownerReferences`, likewise.
+    /// The workload in its `ownerReferences`, with which it is garbage-collected.
     pub(crate) owning_workload: Option<WorkloadId>,
-    /// Whether the object is gone.
+    /// Whether the PVC has been removed from the API.
     pub gone: bool,
 }
 
-/// What a driver is doing about a claim or a volume.
+/// The state of a call to a CSI driver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Work {
-    /// It is asked, and answers then.
+    /// The call is in flight and returns at this time.
     Asked(Millis),
-    /// It refused, and is asked again then; so often it has refused.
+    /// The call failed and is retried at this time. The number counts the failures so far.
     Again(Millis, u32),
 }
 
-/// A PersistentVolume and the disk behind it.
+/// A PersistentVolume and its backing volume.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Volume {
-    /// What it is.
+    /// The PV's spec.
     pub spec: VolumeSpec,
     /// The uid in its `claimRef`.
     pub claim: Option<ClaimId>,
     /// `deletionTimestamp`
     pub deleted: Option<Millis>,
-    /// Where it stands.
+    /// The PV's phase.
     pub phase: VolumePhase,
-    /// Why it is not deleted, although it should be.
+    /// Why the PV has not been deleted although it should be.
     pub refused: Option<Rule>,
-    /// Who wrote when. In order of the beginning.
+    /// The periods in which pods could write to the volume, sorted by start time.
     pub writes: Vec<Session>,
     /// Since when the provisioner has been failing to delete it.
     pub delete_failing_since: Option<Millis>,
@@ -261,96 +266,96 @@ pub struct Volume {
     pub delete_retry: Option<Millis>,
 }
 
-/// Where a volume stands.
+/// The phase of a PV.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VolumePhase {
-    /// Free.
+    /// The PV is not bound to a PVC.
     Available,
-    /// A claim's.
+    /// The PV is bound to a PVC.
     Bound,
-    /// Its claim is gone.
+    /// The PVC has been deleted.
     Released,
-    /// Its claim is gone, and deleting it failed.
+    /// The PVC has been deleted, and reclaiming the PV failed.
     Failed,
-    /// Gone, contents and all.
+    /// The PV has been deleted.
     Deleted,
 }
 
-/// A time in which a pod's process could write.
+/// A period during which a pod's process could write to a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Session {
     /// The writer.
     pub pod: PodId,
-    /// Where it ran.
+    /// The node on which the pod ran.
     pub node: NodeId,
-    /// Its first write.
+    /// When the pod started writing.
     pub from: Millis,
-    /// Its end; `None`: it is still writing.
+    /// When the pod stopped writing, or `None` if it is still writing.
     pub to: Option<Millis>,
-    /// The disk was taken from under it while it was writing.
+    /// Whether the volume was detached while the pod was writing.
     pub cut: bool,
 }
 
-/// A VolumeAttachment: that a volume is, or is to be, at a node.
+/// A VolumeAttachment: the intent to attach a volume to a node, and its status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Attachment {
     /// The volume.
     pub volume: VolumeId,
     /// The node.
     pub node: NodeId,
-    /// The machine at which the disk is.
+    /// The generation of the machine to which the backing volume is attached.
     pub machine: u32,
     /// `status.attached`
     pub attached: bool,
-    /// `deletionTimestamp`
+    /// Whether `deletionTimestamp` is set.
     pub deleting: bool,
-    /// Whether the disk is there, whatever anybody knows.
+    /// Whether the volume is really attached in the storage backend, regardless of the status.
     pub landed: bool,
-    /// Why the last call about it failed.
+    /// Why the last attach or detach call failed.
     pub refused: Option<Rule>,
 }
 
 /// A Deployment or a StatefulSet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Workload {
-    /// What was asked for.
+    /// The workload's spec.
     pub spec: WorkloadSpec,
-    /// The template of its pods.
+    /// The current pod template.
     pub template: Arc<PodSpec>,
-    /// The version of its template.
+    /// The revision of the current pod template.
     pub revision: u32,
-    /// The ReplicaSets of a Deployment, in the order of their versions.
+    /// The ReplicaSets of a Deployment, sorted by revision.
     pub sets: Vec<ReplicaSet>,
     /// The templates of other revisions, oldest first. A revision that is not listed uses the current template.
     pub old_templates: Vec<(u32, Arc<PodSpec>)>,
-    /// How many pods it has made, for their names.
+    /// The number of pods created so far, used to generate pod names.
     pub made: u32,
     /// Set while a StatefulSet still waits for a PVC that is already gone.
     pub(crate) missed_deletion: Option<MissedDeletion>,
-    /// Its pods that are not gone, in the order of their numbers.
+    /// The pods that have not been removed, sorted by ID.
     pub pods: Vec<PodId>,
-    /// Whether it was deleted.
+    /// Whether the workload has been deleted.
     pub gone: bool,
 }
 
-/// A ReplicaSet: the pods of one version of a Deployment.
+/// A ReplicaSet, which manages the pods of one revision of a Deployment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ReplicaSet {
-    /// Of which version of the template.
+    /// The revision of the pod template.
     pub revision: u32,
-    /// How many pods it keeps. One that is deleted it makes again.
+    /// The desired number of pods. Deleted pods are replaced.
     pub replicas: u32,
 }
 
 impl Workload {
-    /// The template from which pods of a revision are created.
+    /// Returns the template from which pods of a revision are created.
     #[must_use]
     pub fn template_of(&self, revision: u32) -> &Arc<PodSpec> {
         let old = self.old_templates.iter().find(|(old, _)| *old == revision);
         old.map_or(&self.template, |(_, template)| template)
     }
 
-    /// The revision at which a StatefulSet creates the pod with this ordinal.
+    /// Returns the revision at which a StatefulSet creates the pod with this ordinal.
     pub(crate) fn revision_for(&self, ordinal: u32) -> u32 {
         let old = self.old_templates.first().filter(|_| ordinal < self.spec.stateful.partition);
         old.map_or(self.revision, |(revision, _)| *revision)
@@ -365,7 +370,7 @@ impl Workload {
         self.revision = revision;
     }
 
-    /// Its name.
+    /// Returns the workload's name.
     #[must_use]
     pub fn name(&self) -> &Name {
         &self.spec.template.name
@@ -373,7 +378,7 @@ impl Workload {
 }
 
 impl Pod {
-    /// Whether neither object nor process is left.
+    /// Returns `true` if neither the Pod object nor its process or mounts remain.
     pub(crate) fn over(&self) -> bool {
         self.gone && !self.alive && self.mounted.is_none()
     }
@@ -387,7 +392,7 @@ pub(crate) struct MissedDeletion {
     pub(crate) watched: Watched,
 }
 
-/// What triggers a sync when it changes. Scaling does too.
+/// The state that triggers a sync when it changes. Scaling also triggers one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Watched {
     pub(crate) controller_start: Millis,
@@ -397,13 +402,13 @@ pub(crate) struct Watched {
 }
 
 impl Claim {
-    /// Whether it asks for more than it has (`spec.resources` against `status.capacity`).
+    /// Returns `true` if `spec.resources` requests more than `status.capacity`.
     #[must_use]
     pub fn wants_more(&self) -> bool {
         self.bound && !self.gone && self.capacity.as_ref().is_some_and(|capacity| *capacity < self.spec.size)
     }
 
-    /// How far its growth has come, if it grows.
+    /// Returns the condition of an expansion in progress.
     #[must_use]
     pub fn condition(&self) -> Option<Condition> {
         if !self.wants_more() {
@@ -418,22 +423,22 @@ impl Claim {
     }
 }
 
-/// The condition of a claim that grows, as Kubernetes names it.
+/// A condition of a PVC that is being expanded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
 pub enum Condition {
-    /// The driver is asked.
+    /// The driver is expanding the volume.
     #[strum(serialize = "Resizing")]
     Resizing,
-    /// It refused.
+    /// The driver failed to expand the volume.
     #[strum(serialize = "ControllerResizeError")]
     ControllerResizeError,
-    /// The node's part is left.
+    /// The filesystem still has to be expanded on the node.
     #[strum(serialize = "FileSystemResizePending")]
     FileSystemResizePending,
 }
 
 impl Condition {
-    /// The name of its type.
+    /// Returns the condition's `type`.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -478,7 +483,7 @@ impl Node {
 }
 
 impl Volume {
-    /// A volume that was just made, and is free or reserved.
+    /// Creates a PV in the Available phase. It may be reserved for a PVC.
     #[must_use]
     pub fn new(spec: VolumeSpec) -> Volume {
         let phase = VolumePhase::Available;

@@ -5,40 +5,42 @@ use super::id::{ClaimId, PodId, VolumeId};
 use crate::place::NodeId;
 use crate::time::Timing;
 
-/// Something that a component has to do, and that can fail again and again.
+/// An operation that can fail repeatedly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Operation {
-    /// Finding a node for a pod.
+    /// Scheduling a pod.
     Schedule(PodId),
-    /// Getting a claim a volume, be it made or found.
+    /// Provisioning or binding a volume for a PVC.
     Provision(ClaimId),
-    /// Making its disk or its file system larger.
+    /// Expanding the backing volume or filesystem of a PVC.
     Expand(ClaimId),
     /// Attaching a volume to this node.
     Attach(VolumeId, NodeId),
-    /// Detaching it from any.
+    /// Detaching a volume from any node.
     Detach(VolumeId),
     /// Mounting the volumes of a pod.
     Mount(PodId),
-    /// Starting its containers.
+    /// Starting the containers of a pod.
     Start(PodId),
-    /// Unmounting its volumes.
+    /// Unmounting the volumes of a pod.
     Unmount(PodId),
-    /// Taking a finalizer from a pod.
+    /// Removing a finalizer from a pod.
     FinalizePod(PodId),
-    /// From a claim.
+    /// Removing a finalizer from a PVC.
     FinalizeClaim(ClaimId),
-    /// From a volume.
+    /// Removing a finalizer from a PV.
     FinalizeVolume(VolumeId),
 }
 
 impl Operation {
-    /// From a repair until the next try: anywhere in the longest back-off of whoever tries.
+    /// Returns the time from a repair to the next retry, which can be anywhere within the
+    /// component's maximum backoff.
     pub(crate) const fn back_off(self) -> Timing {
         match self {
             // `podMaxBackoffSeconds` of the scheduler
             Operation::Schedule(_) => Timing::secs(0, 5, 10),
-            // `--retry-interval-max` of the CSI sidecars; the kubelet's for images and containers
+            // `--retry-interval-max` of the CSI sidecars, and the kubelet's maximum backoff for
+            // images and containers
             Operation::Provision(_)
             | Operation::Expand(_)
             | Operation::Attach(..)
@@ -46,7 +48,7 @@ impl Operation {
             | Operation::Start(_) => Timing::secs(0, 150, 300),
             // `pkg/util/goroutinemap/exponentialbackoff`
             Operation::Mount(_) | Operation::Unmount(_) => Timing::secs(0, 61, 122),
-            // Assumed.
+            // An estimate.
             Operation::FinalizePod(_) | Operation::FinalizeClaim(_) | Operation::FinalizeVolume(_) => {
                 Timing::secs(1, 5, 30)
             }

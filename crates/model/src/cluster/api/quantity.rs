@@ -1,9 +1,10 @@
-//! Sizes as Kubernetes writes, rounds and compares them.
+//! Parses, rounds, compares and formats quantities as Kubernetes does.
 //!
-//! Source: kubernetes v1.36 apimachinery `pkg/api/resource/quantity.go`, `suffix.go`.
+//! Source: Kubernetes v1.36 apimachinery `pkg/api/resource/quantity.go` and `suffix.go`.
 //!
-//! Left out: what only comes of 64 bits. An amount is exact however large it is, so [`Quantity::value`]
-//! says that it does not fit where Kubernetes gives another number, and `1000E` keeps its suffix.
+//! Not modeled: the effects of 64-bit overflow. Amounts are exact at any size, so
+//! [`Quantity::value`] returns `None` where Kubernetes returns a different number, and `1000E`
+//! keeps its suffix.
 
 use alloc::string::String;
 use alloc::sync::Arc;
@@ -11,7 +12,7 @@ use alloc::vec::Vec;
 use core::cmp::Ordering;
 use core::fmt;
 
-/// How an amount was written, and is written again.
+/// The notation in which a quantity was written. Formatting preserves it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Format {
     /// `10G`, `500m`, `100`
@@ -22,28 +23,28 @@ pub enum Format {
     DecimalExponent,
 }
 
-/// Why a text is no quantity.
+/// An error from parsing a quantity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum BadQuantity {
-    /// It is not a number with letters after it.
+    /// The input is not a number with an optional suffix.
     Format,
-    /// The letters after the number are no suffix: `1K`, `1e`.
+    /// The suffix is unknown, as in `1K` or `1e`.
     Suffix,
 }
 
-/// An amount, exact down to 10^-9, in the format in which it was written. Equal means the same
-/// amount: `1Gi` is `1024Mi`, and 10G is less than 10Gi.
+/// An amount with a precision of 10^-9, and the format in which it was written. Comparisons use
+/// only the amount: `1Gi` equals `1024Mi`, and `10G` is less than `10Gi`.
 #[derive(Clone, Debug)]
 pub struct Quantity {
     negative: bool,
-    /// Without zeros at either end; none for nothing.
+    /// The decimal digits without leading or trailing zeros. Empty for zero.
     digits: Arc<[u8]>,
     /// The power of ten of the last digit.
     exponent: i64,
     format: Format,
 }
 
-/// The finest part of a quantity; what is finer is rounded away from zero.
+/// The smallest exponent. Finer fractions are rounded away from zero.
 const NANO: i64 = -9;
 
 const DECIMAL: [&str; 10] = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
@@ -51,11 +52,11 @@ const DECIMAL: [&str; 10] = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
 const BINARY: [&str; 7] = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
 
 impl Quantity {
-    /// Reads a quantity.
+    /// Parses a quantity.
     ///
     /// # Errors
-    /// When it is none. An object's field is read without the white space around it, which is
-    /// refused here.
+    /// Fails if `text` is not a valid quantity. Surrounding whitespace is rejected here, although
+    /// it is trimmed when an object's field is decoded.
     pub fn parse(text: &str) -> Result<Quantity, BadQuantity> {
         if text.is_empty() {
             return Err(BadQuantity::Format);
@@ -81,13 +82,13 @@ impl Quantity {
             exponent += power;
         }
         let amount = Quantity::rounded(negative, digits, exponent, NANO, format);
-        // Only what was written with a binary suffix is capped.
+        // Only amounts with a binary suffix are capped.
         let most = Quantity { negative, ..Quantity::bytes(i64::MAX as u64) };
         let over = format == Format::BinarySI && amount.digits_above(&most) == Ordering::Greater;
         Ok(if over { Quantity { format, ..most } } else { amount })
     }
 
-    /// So many bytes.
+    /// Creates a quantity from a number of bytes.
     #[must_use]
     pub fn bytes(bytes: u64) -> Quantity {
         let (mut digits, mut rest) = (Vec::new(), bytes);
@@ -98,7 +99,7 @@ impl Quantity {
         Quantity::rounded(false, digits, 0, NANO, Format::BinarySI)
     }
 
-    /// So many GiB.
+    /// Creates a quantity from a number of GiB.
     #[must_use]
     pub fn gi(gibibytes: u32) -> Quantity {
         Quantity::bytes(u64::from(gibibytes) << 30)
@@ -131,7 +132,7 @@ impl Quantity {
         Quantity { negative: negative && !digits.is_empty(), digits: digits.into(), exponent, format }
     }
 
-    /// -1, 0 or 1.
+    /// Returns the sign: -1, 0 or 1.
     #[must_use]
     pub fn sign(&self) -> i8 {
         match (self.digits.is_empty(), self.negative) {
@@ -141,10 +142,10 @@ impl Quantity {
         }
     }
 
-    /// How it was written.
+    /// Returns the format in which the quantity was written.
     #[must_use]
     pub fn format(&self) -> Format {
-        // Binary suffixes begin at 1024, and a smaller part is written with decimal ones.
+        // Binary suffixes cannot express fractions, so amounts below 1 use decimal suffixes.
         let less = || self.digits_above(&Quantity::bytes(1)) == Ordering::Less;
         if self.format == Format::BinarySI && self.sign() != 0 && less() {
             Format::DecimalSI
@@ -153,7 +154,8 @@ impl Quantity {
         }
     }
 
-    /// The number of bytes, rounded away from zero; `None` where 64 bits do not hold it.
+    /// Returns the number of bytes, rounded away from zero, or `None` if it does not fit in 64
+    /// bits.
     #[must_use]
     pub fn value(&self) -> Option<i64> {
         let whole = self.whole();
@@ -166,7 +168,8 @@ impl Quantity {
         Some(value)
     }
 
-    /// The amount in thousandths, rounded up. Negative amounts give 0, and overflow gives `u64::MAX`.
+    /// Returns the amount in thousandths, rounded up. Negative amounts give 0, and overflow gives
+    /// `u64::MAX`.
     #[must_use]
     pub fn milli_value(&self) -> u64 {
         if self.sign() <= 0 {
@@ -176,7 +179,7 @@ impl Quantity {
         scaled.value().map_or(u64::MAX, i64::unsigned_abs)
     }
 
-    /// The same without parts of a byte.
+    /// Returns the quantity rounded away from zero to whole bytes.
     #[must_use]
     pub fn whole(&self) -> Quantity {
         Quantity::rounded(self.negative, self.digits.to_vec(), self.exponent, 0, self.format)
@@ -221,7 +224,7 @@ impl core::hash::Hash for Quantity {
     }
 }
 
-/// The canonical form: no fractions, and the largest suffix that leaves none.
+/// Formats the canonical form, which uses the largest suffix that needs no fraction.
 impl fmt::Display for Quantity {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut digits = self.digits.to_vec();
@@ -256,7 +259,8 @@ impl fmt::Display for Quantity {
     }
 }
 
-/// The format of a suffix, and its power of ten, or of two.
+/// Returns the format of a suffix and its exponent, which is base 2 for binary suffixes and base 10
+/// otherwise.
 fn unit(suffix: &str) -> Option<(Format, i64)> {
     if let Some(at) = DECIMAL.iter().position(|&one| one == suffix) {
         return Some((Format::DecimalSI, at as i64 * 3 + NANO));
@@ -265,11 +269,11 @@ fn unit(suffix: &str) -> Option<(Format, i64)> {
         return Some((Format::BinarySI, at as i64 * 10));
     }
     let exponent: i64 = suffix.strip_prefix(['e', 'E'])?.parse().ok()?;
-    // Kubernetes keeps 32 bits of it.
+    // Kubernetes truncates the exponent to 32 bits.
     Some((Format::DecimalExponent, i64::from(exponent as i32)))
 }
 
-/// What a text begins with, and the rest.
+/// Splits `text` after its longest prefix of matching bytes.
 fn leading(text: &str, is: impl Fn(u8) -> bool) -> (&str, &str) {
     let count = text.bytes().take_while(|&byte| is(byte)).count();
     text.split_at(count)

@@ -9,9 +9,9 @@ use alloc::vec::Vec;
 /// A ResourceQuota. Compute resources use their long names: `requests.cpu`, not `cpu`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ResourceQuota {
-    /// Its namespace.
+    /// The quota's namespace.
     pub namespace: Name,
-    /// Its name.
+    /// The quota's name.
     pub name: Name,
     /// `scopes` and `scopeSelector`, matched against [`QuotaUsage::scopes`].
     pub scopes: Vec<Requirement>,
@@ -38,7 +38,8 @@ impl ResourceQuota {
             && self.scopes.iter().all(|scope| scope.holds(&pod.quota_usage.scopes))
     }
 
-    /// The total that this quota charges for those of the pods and PVCs that it covers.
+    /// Returns the total that this quota charges for the given pods and PVCs, counting only those
+    /// that it covers.
     pub fn usage<'a>(
         &self,
         pods: impl IntoIterator<Item = &'a PodSpec>,

@@ -13,19 +13,19 @@ impl ResourceList {
     /// The amount that stands for one core, byte or object.
     pub const UNIT: u64 = 1000;
 
-    /// The amount of a resource, or `None` if it is not listed.
+    /// Returns the amount of a resource, or `None` if it is not listed.
     #[must_use]
     pub fn get(&self, name: &str) -> Option<u64> {
         self.iter().find(|(key, _)| *key == name).map(|(_, amount)| amount)
     }
 
-    /// The amount of a resource, or 0 if it is not listed.
+    /// Returns the amount of a resource, or 0 if it is not listed.
     #[must_use]
     pub fn amount(&self, name: &str) -> u64 {
         self.get(name).unwrap_or(0)
     }
 
-    /// Names and amounts, sorted by name.
+    /// Returns the names and amounts, sorted by name.
     pub fn iter(&self) -> impl Iterator<Item = (&str, u64)> {
         self.0.iter().map(|(name, amount)| (&**name, *amount))
     }

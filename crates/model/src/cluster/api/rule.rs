@@ -1,14 +1,14 @@
-//! Why not: the rules behind refusals, and behind everything that waits.
+//! The rules that reject a command or explain why something is waiting.
 
 use super::event::About;
 use crate::rules;
 
-/// A refusal: the rule, with the facts that made it speak.
+/// The reason why a command was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Refusal {
-    /// The rule.
+    /// The rule that rejected the command.
     pub rule: Rule,
-    /// Of what it speaks.
+    /// The objects involved.
     pub about: About,
 }
 
@@ -20,59 +20,60 @@ rules! {
     /// Source paths refer to Kubernetes v1.36.
     pub enum Rule;
 
-    /// Nothing is written without etcd.
-    NoWrites "no-writes" "kubernetes" "staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go: each write is a transaction of etcd";
-    /// No node of that name, or it is gone.
+    /// The API server cannot write without etcd.
+    NoWrites "no-writes" "kubernetes" "staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go: every write is an etcd transaction";
+    /// The Node does not exist.
     UnknownNode "unknown-node" "kubernetes API conventions" "404 NotFound";
-    /// No pod of that name, or it is gone.
+    /// The pod does not exist.
     UnknownPod "unknown-pod" "kubernetes API conventions" "404 NotFound";
-    /// No claim of that name, or it is gone.
+    /// The PVC does not exist.
     UnknownClaim "unknown-claim" "kubernetes API conventions" "404 NotFound";
-    /// No volume of that name, or it is gone.
+    /// The PV does not exist.
     UnknownVolume "unknown-volume" "kubernetes API conventions" "404 NotFound";
-    /// No driver of that name. A real cluster takes what names it, and nothing ever comes of it.
+    /// The CSI driver does not exist. A real cluster accepts objects that refer to it, but never
+    /// acts on them.
     UnknownDriver "unknown-driver" "kubernetes" "CSIDriver";
-    /// No workload of that name.
+    /// The workload does not exist.
     UnknownWorkload "unknown-workload" "kubernetes API conventions" "404 NotFound";
-    /// No snapshot of that name, or it is gone.
+    /// The VolumeSnapshot does not exist.
     UnknownSnapshot "unknown-snapshot" "kubernetes API conventions" "404 NotFound";
-    /// No such attachment or call.
+    /// The VolumeAttachment or call does not exist.
     UnknownAttachment "unknown-attachment" "kubernetes API conventions" "404 NotFound";
-    /// One namespace, one name, one object.
+    /// An object with this name already exists in the namespace.
     NameTaken "name-taken" "kubernetes API conventions" "409 AlreadyExists";
-    /// ReadWriteOncePod stands alone, and a claim has at least one mode.
+    /// A PVC needs at least one access mode, and ReadWriteOncePod cannot be combined with others.
     InvalidModes "invalid-modes" "kubernetes" "pkg/apis/core/validation/validation.go, access modes";
-    /// A claim asks for more than nothing.
+    /// The requested size must be greater than zero.
     InvalidSize "invalid-size" "kubernetes" "pkg/apis/core/validation/validation.go, storage request";
 
-    /// The spec of a claim that is not bound does not change.
+    /// The spec of an unbound PVC is immutable.
     ClaimNotBound "claim-not-bound" "kubernetes" "pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate";
-    /// A claim does not ask for less than it has.
+    /// A PVC cannot request less than its current capacity.
     Shrinks "shrinks" "kubernetes" "pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate";
-    /// The class, as it is now, lets nothing grow.
+    /// The StorageClass does not currently allow volume expansion.
     NoExpansion "no-expansion" "kubernetes" "plugin/pkg/admission/storage/persistentvolume/resize/admission.go, Validate";
-    /// The claim templates of a StatefulSet do not change.
+    /// The `volumeClaimTemplates` of a StatefulSet are immutable.
     TemplateFrozen "template-frozen" "kubernetes" "pkg/apis/apps/validation/validation.go, ValidateStatefulSetUpdate";
-    /// Only a process that runs writes.
+    /// Only a running process can write.
     NotRunning "not-running" "kubernetes" "pkg/kubelet, container lifecycle";
-    /// The pod sees the volume and cannot write to it.
+    /// The volume is mounted read-only.
     ReadOnlyHere "read-only" "kubernetes" "pkg/volume/csi/csi_mounter.go, readOnly of NodePublishVolume";
-    /// The disk was taken from the node, and nothing written reaches it.
+    /// The volume was detached from the node, so writes cannot reach it.
     DiskTaken "disk-taken" "Linux" "fsync(2), EIO";
 
-    /// A pod's claim does not exist.
+    /// A PVC of the pod does not exist.
     ClaimMissing "claim-missing" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
-    /// A pod's claim is being deleted.
+    /// A PVC of the pod is being deleted.
     ClaimTerminating "claim-terminating" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
-    /// A pod's claim should be bound before the pod is placed, and is not.
+    /// A PVC with immediate binding must be bound before the pod is scheduled, and is not.
     UnboundImmediate "unbound-immediate" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
-    /// A claim's volume does not exist.
+    /// The PV of a PVC does not exist.
     VolumeLost "volume-lost" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreFilter";
-    /// The node is not ready, not reachable or out of service.
+    /// The node is NotReady, unreachable or out of service.
     NodeUnavailable "node-unavailable" "kubernetes" "pkg/scheduler/framework/plugins/tainttoleration";
-    /// The node has not the labels that the pod wants.
+    /// The node does not match the pod's node selector or affinity.
     SelectorMismatch "selector-mismatch" "kubernetes" "pkg/scheduler/framework/plugins/nodeaffinity";
-    /// The node runs a pod that this one keeps away from.
+    /// The node would violate pod anti-affinity.
     PodsApart "pods-apart" "kubernetes" "pkg/scheduler/framework/plugins/interpodaffinity";
     /// The node's topology domain has no pod that the required pod affinity selects.
     PodAffinity "pod-affinity" "kubernetes" "pkg/scheduler/framework/plugins/interpodaffinity";
@@ -80,169 +81,172 @@ rules! {
     TopologySpread "topology-spread" "kubernetes" "pkg/scheduler/framework/plugins/podtopologyspread";
     /// A host port of the pod is in use on the node.
     HostPortConflict "host-port-conflict" "kubernetes" "pkg/scheduler/framework/plugins/nodeports";
-    /// The node is full.
+    /// The node has insufficient resources.
     NoRoom "no-room" "kubernetes" "pkg/scheduler/framework/plugins/noderesources";
-    /// ReadWriteOncePod, and another pod has it.
+    /// Another pod is using the ReadWriteOncePod PVC.
     SinglePodOnly "single-pod-only" "kubernetes" "pkg/scheduler/framework/plugins/volumerestrictions";
-    /// The node's disks are as many as it takes.
+    /// The node has reached its maximum volume count.
     TooManyVolumes "too-many-volumes" "kubernetes" "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go";
-    /// The volume can be used on other nodes only.
+    /// The PV's node affinity excludes the node.
     VolumeAffinity "volume-affinity" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PersistentVolume spec.nodeAffinity";
-    /// No volume fits, and none can be made for this node.
+    /// No PV matches, and none can be provisioned for this node.
     NoVolumeToBind "no-volume-to-bind" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding/binder.go";
-    /// The volume's zone label is not the node's.
+    /// The PV's zone label does not match the node's.
     VolumeZone "volume-zone" "kubernetes" "pkg/scheduler/framework/plugins/volumezone";
-    /// The pod could be placed, and the scheduler missed the event that says so.
+    /// The pod is schedulable, but the scheduler missed the event that would have requeued it.
     EventMissed "event-missed" "kubernetes" "pkg/scheduler/backend/queue/scheduling_queue.go, flushUnschedulableEntitiesLeftover";
-    /// The pod's volumes are not made yet.
+    /// The pod's volumes have not been provisioned yet.
     VolumesPending "volumes-pending" "kubernetes" "pkg/scheduler/framework/plugins/volumebinding, PreBind";
 
-    /// The class does not exist.
+    /// The StorageClass does not exist.
     UnknownClass "unknown-class" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go";
-    /// No volume fits and no class could make one.
+    /// No PV matches, and the PVC has no StorageClass to provision one.
     NoClass "no-class" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, syncUnboundClaim";
-    /// Nobody makes volumes of this class.
+    /// The StorageClass has no provisioner.
     NoProvisioner "no-provisioner" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, kubernetes.io/no-provisioner";
-    /// The volume that the claim names is another claim's.
+    /// The requested PV is bound to another PVC.
     VolumeTaken "volume-taken" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, syncUnboundClaim";
-    /// The volume that the claim names is being deleted.
+    /// The requested PV is being deleted.
     VolumeDeleting "volume-deleting" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
-    /// The volume that the claim names is smaller than it asks.
+    /// The requested PV is too small.
     VolumeTooSmall "volume-too-small" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
-    /// The volume that the claim names is of another class.
+    /// The requested PV has a different StorageClass.
     ClassMismatch "class-mismatch" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
-    /// The volume that the claim names has other attributes.
+    /// The requested PV has a different VolumeAttributesClass.
     AttributesMismatch "attributes-mismatch" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
-    /// A file system or a raw block device, and the volume that the claim names is the other.
+    /// The requested PV has a different `volumeMode` (Filesystem or Block).
     VolumeModeMismatch "volume-mode-mismatch" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
-    /// The volume that the claim names has not all its modes.
+    /// The requested PV lacks one of the PVC's access modes.
     AccessModesMismatch "access-modes-mismatch" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, checkVolumeSatisfyClaim";
-    /// The volume has not the labels that the claim selects.
+    /// The PV's labels do not match the PVC's selector.
     LabelsMismatch "labels-mismatch" "kubernetes" "component-helpers storage/volume/pv_helpers.go, FindMatchingVolume";
-    /// A volume is chosen by its labels, not made with them.
+    /// A PVC with a selector cannot be dynamically provisioned.
     SelectorUnsupported "selector-unsupported" "external-provisioner" "pkg/controller/controller.go, Provision";
-    /// No pod was scheduled that uses the claim.
+    /// No pod that uses the PVC has been scheduled yet.
     WaitsForFirstConsumer "waits-for-first-consumer" "kubernetes" "StorageClass volumeBindingMode";
-    /// The driver makes no volume from a snapshot, or none from another claim.
+    /// The driver does not support restoring a snapshot, or cloning a PVC.
     SourceUnsupported "source-unsupported" "external-provisioner" "pkg/controller/controller.go, checkDriverCapabilities";
-    /// What is to be copied does not exist in the claim's namespace.
+    /// The data source does not exist in the PVC's namespace.
     SourceMissing "source-missing" "external-provisioner and external-snapshotter" "getPVCSource, getSnapshotSource, getClaimFromVolumeSnapshot";
-    /// The claim to be copied is not bound, or the snapshot is not readyToUse, or it is to go.
+    /// The source PVC is not bound, the source snapshot is not `readyToUse`, or the source is being
+    /// deleted.
     SourceNotReady "source-not-ready" "external-provisioner and external-snapshotter" "getPVCSource, getSnapshotSource, getVolumeFromVolumeSnapshot";
-    /// What is to be copied belongs to another driver.
+    /// The data source belongs to a different driver.
     OtherDriver "other-driver" "external-provisioner and external-snapshotter" "getPVCSource, getSnapshotSource, SetDefaultSnapshotClass";
-    /// What is to be copied does not fit in.
+    /// The data source is larger than the requested size.
     SourceLarger "source-larger" "external-provisioner" "pkg/controller/controller.go, getPVCSource, getSnapshotSource";
-    /// A file system is not made from a block device, nor the other way round.
+    /// The data source has a different `volumeMode`.
     SourceMode "source-mode" "external-provisioner" "pkg/controller/controller.go, getPVCSource; --prevent-volume-mode-conversion";
-    /// The copy cannot be made where it is wanted.
+    /// The data source cannot be copied to the requested topology.
     SourceElsewhere "source-elsewhere" "CSI" "CreateVolume, RESOURCE_EXHAUSTED: not possible in accessible_topology";
-    /// No class for the snapshot, or more than one default.
+    /// The snapshot has no VolumeSnapshotClass, or there are multiple defaults.
     NoSnapshotClass "no-snapshot-class" "external-snapshotter" "pkg/common-controller/snapshot_controller.go, SetDefaultSnapshotClass";
-    /// The driver takes no snapshots.
+    /// The driver does not support snapshots.
     SnapshotUnsupported "snapshot-unsupported" "CSI" "CreateSnapshot, UNIMPLEMENTED";
-    /// The snapshot is being taken, or copied.
+    /// The snapshot is still being cut or uploaded.
     SnapshotUnderWay "snapshot-under-way" "external-snapshotter" "VolumeSnapshot status.readyToUse";
-    /// The driver makes no such volume for many nodes.
+    /// The driver does not support multi-node access for this kind of volume.
     ManyNodesUnsupported "many-nodes-unsupported" "CSI" "CreateVolume, INVALID_ARGUMENT";
-    /// The driver makes no disk that nobody can fill.
+    /// The driver does not provision a read-only volume without a data source.
     EmptyReadOnly "empty-read-only" "CSI" "CreateVolume, INVALID_ARGUMENT";
-    /// Larger than the driver makes.
+    /// The size exceeds the driver's maximum.
     SizeOutOfRange "size-out-of-range" "CSI" "CreateVolume and ControllerExpandVolume, OUT_OF_RANGE";
-    /// The driver does not know the topology that the class allows.
+    /// The topology that the StorageClass allows is not one that the driver reports.
     TopologyNotAllowed "topology-not-allowed" "external-provisioner" "pkg/controller/topology.go, GenerateAccessibilityRequirements";
 
-    /// The driver lets nothing grow, and Kubernetes waits for a resizer that does not exist.
+    /// The driver does not support expansion, so Kubernetes waits for a resizer that does not
+    /// exist.
     NoResizer "no-resizer" "kubernetes" "pkg/controller/volume/expand/expand_controller.go, waiting for an external controller";
-    /// The driver is making the disk larger.
+    /// The driver is expanding the volume.
     Growing "growing" "external-resizer" "pkg/controller/controller.go, condition Resizing";
-    /// The driver lets grow only what is at no node.
+    /// The driver can only expand volumes that are not attached or mounted.
     OfflineOnly "offline-only" "CSI" "ControllerExpandVolume and NodeExpandVolume, FAILED_PRECONDITION";
-    /// The file system grows with the next mount.
+    /// The filesystem has yet to be expanded on the node, at the latest on the next mount.
     NodeResizePending "node-resize-pending" "kubernetes" "pkg/volume/util/operationexecutor/node_expander.go, condition FileSystemResizePending";
 
-    /// One node at a time, and another is known to have it.
+    /// The controller knows that the single-node volume is attached to another node.
     AttachedElsewhere "attached-elsewhere" "kubernetes" "pkg/controller/volume/attachdetach/reconciler, attachDesiredVolumes";
-    /// One node at a time, and the disk is at another.
+    /// The storage backend has the single-node volume attached to another node.
     HeldElsewhere "held-elsewhere" "CSI" "ControllerPublishVolume, FAILED_PRECONDITION";
-    /// The machine takes no more disks, whatever was promised.
+    /// The machine cannot attach more volumes, regardless of its advertised limit.
     LimitReached "limit-reached" "CSI" "ControllerPublishVolume, RESOURCE_EXHAUSTED";
-    /// ReadOnlyMany and ReadWriteOnce on one volume.
+    /// The PV has both ReadOnlyMany and ReadWriteOnce.
     ModesConflict "modes-conflict" "csi-lib-utils" "accessmodes/access_modes.go";
-    /// The old attachment of this volume and node is still being deleted.
+    /// The previous VolumeAttachment for this volume and node is still being deleted.
     AttachmentDeleting "attachment-deleting" "external-attacher" "pkg/controller/csi_handler.go";
-    /// The volume is being deleted.
+    /// The PV is marked for deletion.
     VolumeMarked "volume-marked" "external-attacher" "pkg/controller/csi_handler.go, marked for deletion";
-    /// The Node is gone, and with it what the driver needs.
+    /// The Node was deleted, along with the CSINode that the driver needs.
     NodeGone "node-gone" "external-attacher" "pkg/controller/csi_handler.go, CSINode";
-    /// A call failed, or its answer was lost.
+    /// A call failed, or its response was lost.
     CallFailed "call-failed" "CSI" "error scheme: DEADLINE_EXCEEDED, INTERNAL";
-    /// A failed call is not repeated at once.
+    /// A failed call is waiting for its backoff to expire.
     BackOff "back-off" "kubernetes" "pkg/util/goroutinemap/exponentialbackoff";
-    /// A call about the volume is under way.
+    /// Another operation on the volume is in progress.
     CallUnderWay "call-under-way" "kubernetes" "pkg/volume/util/nestedpendingoperations";
 
-    /// The node still uses the volume, as far as it is known.
+    /// The node last reported the volume as in use.
     StillInUse "still-in-use" "kubernetes" "pkg/controller/volume/attachdetach/reconciler, Node status.volumesInUse";
-    /// The driver finds no machine from which to detach.
+    /// The driver cannot find the machine to detach the volume from.
     MachineGone "machine-gone" "CSI" "ControllerUnpublishVolume, NOT_FOUND";
-    /// A pod that is still in the API wants the volume there.
+    /// A pod that still exists in the API needs the volume on that node.
     StillWanted "still-wanted" "kubernetes" "pkg/volume/util/util.go, IsPodTerminated";
 
-    /// The node has not reported that it will use the volume.
+    /// The node has not yet reported the volume in `status.volumesInUse`.
     NotReportedInUse "not-reported-in-use" "kubernetes" "pkg/volume/util/operationexecutor, GenerateVerifyControllerAttachedVolumeFunc";
     /// The volume is not attached to the node.
     NotAttached "not-attached" "kubernetes" "pkg/volume/util/operationexecutor, GenerateVerifyControllerAttachedVolumeFunc";
-    /// The attachment is to an older machine of that name.
+    /// The volume is attached to an earlier machine with the same node name.
     OtherMachine "other-machine" "CSI" "NodeStageVolume, NOT_FOUND";
-    /// The volume cannot be used on the node to which the pod was assigned.
+    /// The PV's node affinity excludes the node to which the pod is bound.
     AffinityHere "affinity-here" "kubernetes" "pkg/volume/util/operationexecutor, MountVolume.NodeAffinity";
-    /// ReadWriteOncePod, and another pod of this node has it.
+    /// Another pod on this node has the ReadWriteOncePod volume mounted.
     SinglePodHere "single-pod-here" "kubernetes" "pkg/volume/util/operationexecutor, operation_generator.go";
-    /// The driver keeps to the letter of SINGLE_NODE_WRITER, and another pod of this node has it.
+    /// The driver enforces SINGLE_NODE_WRITER strictly, and another pod on this node has the volume
+    /// mounted.
     SecondTarget "second-target" "CSI" "NodePublishVolume, FAILED_PRECONDITION";
-    /// A claim of the pod is not bound.
+    /// A PVC of the pod is not bound.
     ClaimUnbound "claim-unbound" "kubernetes" "pkg/kubelet/volumemanager/populator";
-    /// The node does not answer.
+    /// The node is unreachable.
     NodeSilent "node-silent" "kubernetes" "pkg/kubelet";
-    /// Volumes are mounted, containers start.
+    /// The kubelet is mounting volumes and starting containers.
     Starting "starting" "kubernetes" "pkg/kubelet";
 
-    /// An attachment of the volume exists.
+    /// The volume still has a VolumeAttachment.
     StillAttached "still-attached" "sig-storage-lib-external-provisioner" "controller/controller.go, shouldDelete";
-    /// The driver does not delete a disk of which there are snapshots.
+    /// The driver does not delete a volume that has snapshots.
     HasSnapshots "has-snapshots" "CSI" "DeleteVolume, FAILED_PRECONDITION";
-    /// A claim is to be made from the snapshot.
+    /// A PVC is being restored from the snapshot.
     SnapshotInUse "snapshot-in-use" "external-snapshotter" "pkg/common-controller, isVolumeBeingCreatedFromSnapshot";
-    /// The claim is being copied.
+    /// The PVC is being cloned or snapshotted.
     ClaimIsSource "claim-is-source" "external-snapshotter and external-provisioner" "finalizers pvc-as-source-protection and cloning-protection";
-    /// Only the node could clean the disk up, and it is gone.
-    NodeMissing "node-missing" "local volume provisioners" "clean-up runs on the disk's node";
-    /// A claim has the volume.
+    /// Only the volume's node can clean it up, and that node is gone.
+    NodeMissing "node-missing" "local volume provisioners" "cleanup runs on the volume's node";
+    /// The PV is bound to a PVC.
     VolumeBound "volume-bound" "kubernetes" "pkg/controller/volume/pvprotection";
-    /// Nobody deletes disks of this driver.
+    /// No provisioner deletes the volumes of this driver.
     NoDeleter "no-deleter" "kubernetes" "pkg/controller/volume/persistentvolume/pv_controller.go, findDeletablePlugin";
-    /// A scheduled pod uses the claim.
+    /// A scheduled pod uses the PVC.
     ClaimInUse "claim-in-use" "kubernetes" "pkg/controller/volume/pvcprotection";
 
-    /// The pod is being deleted, and only its node can say that it ended.
-    UnconfirmedEnd "unconfirmed-end" "kubernetes" "pkg/controller/podgc/gc_controller.go: no rule for a node that is only silent";
-    /// One name, one pod: the old one is still there.
+    /// The pod is Terminating, and only its kubelet can confirm that it has stopped.
+    UnconfirmedEnd "unconfirmed-end" "kubernetes" "pkg/controller/podgc/gc_controller.go: pods on a node that is merely unreachable are not collected";
+    /// The previous pod with the same name still exists.
     OldPodRemains "old-pod-remains" "kubernetes" "pkg/controller/statefulset/stateful_set_control.go, processReplica";
-    /// One name, one claim: the old one is still there, and is to go.
+    /// The previous PVC with the same name still exists and is due to be deleted.
     OldClaimRemains "old-claim-remains" "kubernetes" "pkg/controller/statefulset/stateful_pod_control.go, PodClaimIsStale";
     /// A ResourceQuota rejects the pod or its PVCs.
     QuotaExceeded "quota-exceeded" "kubernetes" "staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota";
     /// The old PVC is gone, but nothing has made the StatefulSet controller sync again.
     ClaimDeletionMissed "claim-deletion-missed" "kubernetes" "pkg/controller/statefulset/stateful_set.go, NewStatefulSetController: no event handler for PVCs";
-    /// The old pod stays until the new one is ready.
+    /// The rolling update keeps the old pod until the new one is Ready.
     RolloutWaits "rollout-waits" "kubernetes" "pkg/controller/deployment/rolling.go";
-    /// A pod stays on a lost node for as long as it tolerates it.
+    /// The pod stays on the unreachable node until its toleration expires.
     Tolerated "tolerated" "kubernetes" "pkg/controller/tainteviction";
-    /// The node was not heard of for less than the grace period.
+    /// The node has missed its heartbeats for less than `node-monitor-grace-period`.
     GracePeriod "grace-period" "kubernetes" "pkg/controller/nodelifecycle, node-monitor-grace-period";
-    /// So many nodes are down that nobody is evicted.
+    /// So many nodes are down that evictions have stopped.
     EvictionStopped "eviction-stopped" "kubernetes" "pkg/controller/nodelifecycle, handleDisruption";
-    /// An operation fails for a reason outside the controllers, and is tried again without end.
+    /// An operation fails for a reason outside the controllers, and is retried indefinitely.
     Stalled "stalled" "kubernetes" "pkg/util/goroutinemap/exponentialbackoff; --retry-interval-max of the CSI sidecars";
 }

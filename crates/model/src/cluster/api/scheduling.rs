@@ -50,7 +50,7 @@ pub struct Scheduling {
 }
 
 impl Scheduling {
-    /// Whether a node satisfies the required node affinity.
+    /// Returns `true` if a node satisfies the required node affinity.
     #[must_use]
     pub fn matches_node(&self, name: &str, labels: &[Label]) -> bool {
         let terms = self.node_affinity.as_deref();
@@ -61,7 +61,7 @@ impl Scheduling {
         met(terms, labels)
     }
 
-    /// The first toleration that matches a taint.
+    /// Returns the first toleration that matches a taint.
     #[must_use]
     pub fn toleration(&self, key: &str, value: &str, effect: Effect) -> Option<&Toleration> {
         self.tolerations.iter().find(|toleration| {
@@ -71,13 +71,13 @@ impl Scheduling {
         })
     }
 
-    /// Whether the pod tolerates a taint.
+    /// Returns `true` if the pod tolerates a taint.
     #[must_use]
     pub fn tolerates(&self, taint: &Taint) -> bool {
         self.toleration(&taint.key, &taint.value, taint.effect).is_some()
     }
 
-    /// Whether any of the pod's own constraints refers to other pods.
+    /// Returns `true` if any of the pod's own constraints refers to other pods.
     #[must_use]
     pub fn depends_on_other_pods(&self) -> bool {
         !(self.pod_affinity.is_empty()
@@ -86,7 +86,7 @@ impl Scheduling {
             && self.host_ports.is_empty())
     }
 
-    /// Whether both pods need the same port of a node.
+    /// Returns `true` if both pods need the same host port.
     #[must_use]
     pub fn has_port_conflict(&self, other: &Scheduling) -> bool {
         let conflict = |a: &HostPort, b: &HostPort| {
@@ -155,7 +155,7 @@ pub struct PodSelector {
 }
 
 impl PodSelector {
-    /// Whether a pod with this namespace and these labels is selected.
+    /// Returns `true` if a pod with this namespace and these labels is selected.
     #[must_use]
     pub fn matches(&self, namespace: &str, labels: &[Label]) -> bool {
         let all_hold = |all: &[Requirement], labels: &[Label]| all.iter().all(|one| one.holds(labels));
@@ -195,19 +195,19 @@ pub struct SpreadConstraint {
 /// The pods on a node that are not simulated. They never move, but they constrain the pods that do.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Background {
-    /// The sum of their requests.
+    /// The sum of the pods' requests.
     pub requests: ResourceList,
-    /// Those that matter to affinity, topology spread or host ports.
+    /// The pods that matter to affinity, topology spread or host ports.
     pub pods: Vec<BackgroundPod>,
 }
 
 /// A pod that is not simulated.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct BackgroundPod {
-    /// Its namespace.
+    /// The pod's namespace.
     pub namespace: Name,
-    /// Whether it has a `deletionTimestamp`.
+    /// Whether the pod has a `deletionTimestamp`.
     pub terminating: bool,
-    /// Its labels and constraints.
+    /// The pod's labels and constraints.
     pub scheduling: Arc<Scheduling>,
 }

@@ -51,88 +51,88 @@ use crate::volume::{AccessMode, Reclaim};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// A cluster at a moment.
+/// The observed state of a cluster at one instant.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Seen {
-    /// The moment.
+    /// The time of the snapshot.
     pub now: Millis,
-    /// Its drivers: each that a class or a volume names.
+    /// The CSI drivers. Must include every driver that a StorageClass or PV refers to.
     pub drivers: Vec<Driver>,
-    /// Its StorageClasses.
+    /// The StorageClasses.
     pub classes: Vec<Class>,
-    /// Its VolumeSnapshotClasses.
+    /// The VolumeSnapshotClasses.
     pub snapshot_classes: Vec<SnapshotClass>,
-    /// Its nodes: each that a pod or an attachment names.
+    /// The nodes. Must include every node that a pod or VolumeAttachment refers to.
     pub nodes: Vec<Node>,
-    /// Its PersistentVolumes: each that a bound claim or an attachment names.
+    /// The PVs. Must include every PV that a Bound PVC or a VolumeAttachment refers to.
     pub volumes: Vec<Volume>,
-    /// Its PersistentVolumeClaims: each that a bound volume names.
+    /// The PVCs. Must include every PVC that a Bound PV refers to.
     pub claims: Vec<Claim>,
     /// Its Deployments and StatefulSets. A pod of a DaemonSet or a Job is given without one; that
     /// of a DaemonSet has [`Tolerates::Forever`](crate::cluster::Tolerates::Forever).
     pub workloads: Vec<Workload>,
-    /// Its pods.
+    /// The pods.
     pub pods: Vec<Pod>,
-    /// Its ResourceQuotas.
+    /// The ResourceQuotas.
     pub quotas: Vec<ResourceQuota>,
-    /// Its VolumeAttachments.
+    /// The VolumeAttachments.
     pub attachments: Vec<Attachment>,
     /// Its VolumeSnapshots. A [`Taken`](crate::cluster::Taken) names its volume by the place in `volumes`.
     pub snapshots: Vec<Snapshot>,
-    /// Which values of its timings the world takes from now on.
+    /// Whether the simulation uses early, typical or late timing.
     pub pace: Pace,
-    /// Its timings.
+    /// The durations of operations.
     pub timings: Timings,
     /// `--disable-force-detach-on-timeout`
     pub never_force: bool,
-    /// Since when the kube-controller-manager that leads does: timers that it keeps in memory
-    /// are no older.
+    /// When the current kube-controller-manager became the leader. Its in-memory timers cannot be
+    /// older.
     pub leads_since: Millis,
-    /// Since when the API server takes no writes.
+    /// When the API server stopped accepting writes.
     pub unwritable: Option<Millis>,
 }
 
 impl Seen {
-    /// An empty cluster at a moment.
+    /// Creates an empty snapshot with the given time.
     #[must_use]
     pub fn at(now: Millis) -> Seen {
         Seen { now, ..Seen::default() }
     }
 }
 
-/// A node.
+/// An observed node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Node {
-    /// Its name, zone, labels, room and limits.
+    /// The node's name, zone, labels, capacity and volume limits.
     pub spec: NodeSpec,
     /// `spec.unschedulable`
     pub cordoned: bool,
-    /// Whether the condition Ready is True.
+    /// Whether the Ready condition is True.
     pub ready: bool,
-    /// `lastTransitionTime` of that condition.
+    /// The `lastTransitionTime` of the Ready condition.
     pub since: Millis,
-    /// The kubelet's last word, if it has fallen silent: `lastHeartbeatTime`, or the Lease's
-    /// `renewTime`. A node can be silent and still Ready, for about 50 s, and not Ready although
-    /// its kubelet answers.
+    /// The last heartbeat, if heartbeats have stopped: `lastHeartbeatTime` or the Lease's
+    /// `renewTime`. A node stays Ready for about 50 s without heartbeats, and can also be NotReady
+    /// while its kubelet is reachable.
     pub silent: Option<Millis>,
-    /// Whether the machine has power; `None`: nobody knows. On one that has and is silent the
-    /// processes of its pods run on, and may write.
+    /// Whether the machine has power, or `None` if unknown. On an unreachable machine with power,
+    /// pods keep running and may write.
     pub powered: Option<bool>,
-    /// When its kubelet will answer again, if it is known to be coming back.
+    /// When the kubelet will resume its heartbeats, if the node is known to be coming back.
     pub answers: Option<Millis>,
-    /// `timeAdded` of the taint `node.kubernetes.io/unreachable:NoExecute` (or `not-ready`).
+    /// The `timeAdded` of the `node.kubernetes.io/unreachable:NoExecute` (or `not-ready`) taint.
     pub no_execute: Option<Millis>,
-    /// The taint `node.kubernetes.io/out-of-service`, and since when.
+    /// The effect of the `node.kubernetes.io/out-of-service` taint, and when it was added.
     pub out_of_service: Option<(Effect, Millis)>,
-    /// Since when the Node object is gone, of a node that pods or attachments still name.
+    /// When the Node object was deleted, for a node that pods or VolumeAttachments still refer to.
     pub gone: Option<Millis>,
-    /// `status.volumesInUse`; `None`: not seen. Then it is what its pods use, and of a silent
-    /// node also what is attached to it.
+    /// `status.volumesInUse`, or `None` if it was not observed. It then defaults to the volumes of
+    /// the node's pods, plus the attached volumes if the node is unreachable.
     pub in_use: Option<Vec<Name>>,
 }
 
 impl Node {
-    /// A node that is well, without a zone.
+    /// Creates a Ready node without a zone.
     #[must_use]
     pub fn ready(name: Name) -> Node {
         let spec = NodeSpec::new(name);
@@ -151,25 +151,26 @@ impl Node {
         }
     }
 
-    /// A node whose condition Ready has been Unknown since a moment. Its machine may still run.
+    /// Creates a node whose Ready condition has been Unknown since the given time. Its machine may
+    /// still be running.
     #[must_use]
     pub fn lost(name: Name, since: Millis) -> Node {
         let silent = Some(since - Timings::default().lost.usual);
         Node { ready: false, since, silent, no_execute: Some(since), ..Node::ready(name) }
     }
 
-    /// A node of which the Node object has been gone since a moment.
+    /// Creates a node whose Node object was deleted at the given time.
     #[must_use]
     pub fn gone(name: Name, since: Millis) -> Node {
         Node { gone: Some(since), silent: Some(since), ..Node::ready(name) }
     }
 }
 
-/// A PersistentVolume.
+/// An observed PersistentVolume.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Volume {
-    /// What it is. `claim_ref` is the claim to which it is bound, was bound (Released) or is
-    /// reserved (Available).
+    /// The PV's spec. `claim_ref` is the PVC that it is bound to, was bound to (Released), or is
+    /// reserved for (Available).
     pub spec: VolumeSpec,
     /// `status.phase`
     pub phase: VolumePhase,
@@ -178,7 +179,7 @@ pub struct Volume {
 }
 
 impl Volume {
-    /// A volume of 1Gi for one node that can be used everywhere, bound to a claim.
+    /// Creates a 1Gi ReadWriteOnce PV without node affinity, bound to a PVC.
     #[must_use]
     pub fn bound(name: Name, driver: Name, namespace: Name, claim: Name) -> Volume {
         let spec = VolumeSpec {
@@ -200,35 +201,35 @@ impl Volume {
     }
 }
 
-/// Where a claim stands (`status.phase`).
+/// The `status.phase` of a PVC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClaimPhase {
-    /// It has no volume.
+    /// The PVC is not bound yet.
     Pending,
-    /// It has one.
+    /// The PVC is bound to a PV.
     Bound,
-    /// It had one, which is gone or another's.
+    /// The PVC's PV is gone or bound to another PVC.
     Lost,
 }
 
 /// A PersistentVolumeClaim.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Claim {
-    /// What was asked for; `volume` is `spec.volumeName` as it is now.
+    /// The PVC's spec. `volume` is the current `spec.volumeName`.
     pub spec: ClaimSpec,
     /// `status.phase`
     pub phase: ClaimPhase,
-    /// `status.capacity`; `None`: what was asked for.
+    /// `status.capacity`. `None` means the requested size.
     pub capacity: Option<Quantity>,
     /// `deletionTimestamp`
     pub deleted: Option<Millis>,
-    /// The annotation `volume.kubernetes.io/selected-node`.
+    /// The `volume.kubernetes.io/selected-node` annotation.
     pub selected: Option<Name>,
-    /// What the driver does about it: makes its volume, or makes it larger.
+    /// The provisioning or expansion call that is in flight or waiting to be retried.
     pub work: Option<Work>,
-    /// The driver's last refusal.
+    /// The driver's last error.
     pub refused: Option<Rule>,
-    /// Since when the condition FileSystemResizePending is True.
+    /// Since when the FileSystemResizePending condition has been True.
     pub node_resize: Option<Millis>,
     /// `ownerReferences`. An owner that is not in the cluster is ignored.
     pub owner: Option<ClaimOwner>,
@@ -244,7 +245,7 @@ pub enum ClaimOwner {
 }
 
 impl Claim {
-    /// A claim to 1Gi for one node, without a class, that is still to be bound.
+    /// Creates a Pending 1Gi ReadWriteOnce PVC without a StorageClass.
     #[must_use]
     pub fn pending(namespace: Name, name: Name) -> Claim {
         let spec = ClaimSpec {
@@ -274,7 +275,7 @@ impl Claim {
         }
     }
 
-    /// The same with its volume.
+    /// Creates a PVC like [`Claim::pending`], but bound to a PV.
     #[must_use]
     pub fn bound(namespace: Name, name: Name, volume: Name) -> Claim {
         let mut claim = Claim::pending(namespace, name);
@@ -286,69 +287,69 @@ impl Claim {
 /// A Deployment or a StatefulSet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
-    /// What was asked for.
+    /// The workload's spec.
     pub spec: WorkloadSpec,
-    /// The version of its template, as [`Owner::revision`] counts.
+    /// The revision of the pod template, as in [`Owner::revision`].
     pub revision: u32,
-    /// The ReplicaSets of a Deployment that have pods or should, in the order of their versions;
-    /// `None`: not seen. Then each keeps as many pods as it has.
+    /// The ReplicaSets of a Deployment that have or should have pods, sorted by revision. If
+    /// `None`, they were not observed, and each one's desired count is its current pod count.
     pub sets: Option<Vec<ReplicaSet>>,
     /// The templates of other revisions, oldest first. A revision that is not listed uses the current template.
     pub old_templates: Vec<(u32, Arc<PodSpec>)>,
-    /// How many pods it has made; their names go on from there.
+    /// The number of pods created so far. New pod names continue from it.
     pub made: u32,
 }
 
-/// The workload of a pod, which is in the pod's namespace.
+/// A reference to the workload that owns a pod, in the pod's namespace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Owner {
-    /// The Deployment or StatefulSet.
+    /// The name of the Deployment or StatefulSet.
     pub workload: Name,
-    /// Of which version of its template. Pods of another ReplicaSet have another.
+    /// The revision of the pod template. Each ReplicaSet has its own.
     pub revision: u32,
-    /// Its number in a StatefulSet; of a Deployment's pods a later one is higher.
+    /// The pod's ordinal in a StatefulSet. In a Deployment, newer pods have higher numbers.
     pub ordinal: u32,
 }
 
-/// A pod.
+/// An observed pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pod {
-    /// Its namespace, name, claims and what it asks of nodes.
+    /// The pod's namespace, name, PVCs and scheduling constraints.
     pub spec: PodSpec,
-    /// Whose it is.
+    /// The workload that owns the pod.
     pub owner: Option<Owner>,
-    /// The StatefulSet that was deleted without it (`--cascade=orphan`).
+    /// The StatefulSet that was deleted with `--cascade=orphan` and left this pod behind.
     pub left_by: Option<Name>,
-    /// `spec.nodeName`, and when the pod was assigned (condition PodScheduled).
+    /// `spec.nodeName`, and when the pod was scheduled (the PodScheduled condition).
     pub node: Option<(Name, Millis)>,
-    /// How far it came. A container that is `ContainerCreating` is Pending;
-    /// [`PodPhase::Stopped`] is Running in the API, with `deletionTimestamp` and no container that
-    /// runs.
+    /// The pod's phase. A pod in `ContainerCreating` is Pending. [`PodPhase::Stopped`] is Running
+    /// in the API, with a `deletionTimestamp` and no running container.
     pub phase: PodPhase,
-    /// The condition Ready.
+    /// The Ready condition.
     pub ready: bool,
-    /// When its container started.
+    /// When the container started.
     pub started: Option<Millis>,
-    /// When it was asked to end: `deletionTimestamp` less `deletionGracePeriodSeconds`.
+    /// When deletion was requested: `deletionTimestamp` minus `deletionGracePeriodSeconds`.
     pub deleted: Option<Millis>,
-    /// How many Multi-Attach events it was told. An hour later none is seen, and it may still wait.
+    /// The number of Multi-Attach events reported for the pod. Events expire after an hour, even if
+    /// the pod is still waiting.
     pub multi_attach: u32,
-    /// When it was told the last of them.
+    /// When the last Multi-Attach event was reported.
     pub multi_attach_at: Option<Millis>,
-    /// Since when it could be placed and is not: the scheduler missed the event
-    /// ([`Rule::EventMissed`]).
+    /// Since when the pod has been schedulable but not scheduled, because the scheduler missed the
+    /// event ([`Rule::EventMissed`]).
     pub missed: Option<Millis>,
-    /// Since when its volumes are mounted, if that is known; else it follows from the phase.
+    /// When the pod's volumes were mounted, if known. Otherwise it is inferred from the phase.
     pub mounted: Option<Millis>,
-    /// The pod object is gone (`--force`) and its process may run on.
+    /// Whether the Pod object was force deleted. Its process may still be running.
     pub gone: bool,
-    /// Whether its process runs, if that is known; else it does on a machine with power while the
-    /// phase is Running.
+    /// Whether the process is running, if known. Otherwise it is assumed to run if the phase is
+    /// Running and the machine has power.
     pub alive: Option<bool>,
 }
 
 impl Pod {
-    /// A pod without a node.
+    /// Creates an unscheduled pod.
     #[must_use]
     pub fn pending(spec: PodSpec) -> Pod {
         Pod {
@@ -369,20 +370,20 @@ impl Pod {
         }
     }
 
-    /// A pod that was assigned to a node at a moment and has not started.
+    /// Creates a pod that was scheduled to a node at the given time and has not started.
     #[must_use]
     pub fn placed(spec: PodSpec, node: Name, since: Millis) -> Pod {
         Pod { node: Some((node, since)), ..Pod::pending(spec) }
     }
 
-    /// A pod that runs since a moment and is Ready.
+    /// Creates a Ready pod that has been running since the given time.
     #[must_use]
     pub fn running(spec: PodSpec, node: Name, since: Millis) -> Pod {
         Pod { phase: PodPhase::Running, ready: true, started: Some(since), ..Pod::placed(spec, node, since) }
     }
 }
 
-/// A VolumeAttachment.
+/// An observed VolumeAttachment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Attachment {
     /// `spec.source.persistentVolumeName`
@@ -391,34 +392,36 @@ pub struct Attachment {
     pub node: Name,
     /// `status.attached`
     pub attached: bool,
-    /// `deletionTimestamp` is there.
+    /// Whether `deletionTimestamp` is set.
     pub deleting: bool,
-    /// Since when the driver is asked to attach or detach, and has not answered.
+    /// When the pending attach or detach call started.
     pub asked: Option<Millis>,
     /// `status.attachError` or `detachError`.
     pub error: Option<CallError>,
-    /// Since when no pod wants the volume there and the controller waits for the node to let go of
-    /// it: the six minutes of the forced detach. `None` where it is unwanted: from now on.
+    /// Since when no pod has needed the volume on the node and the controller has waited for the
+    /// unmount. This starts the six-minute force detach timer. If it is `None` and no pod needs the
+    /// volume, the timer starts now.
     pub unwanted: Option<Millis>,
-    /// It is to a machine that had the node's name before.
+    /// Whether the volume is attached to an earlier machine with the same node name.
     pub other_machine: bool,
-    /// Whether the disk is there, if that is known; else as `attached` says.
+    /// Whether the volume is really attached in the storage backend, if known. Defaults to
+    /// `attached`.
     pub landed: Option<bool>,
 }
 
-/// Why the driver did not attach or detach.
+/// An attach or detach error from the driver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CallError {
     /// The reason.
     pub rule: Rule,
-    /// When it said so.
+    /// When the error was reported.
     pub at: Millis,
-    /// How many times in a row, 1 or more. It decides when the driver is asked again.
+    /// The number of consecutive failures, at least 1. It determines the backoff.
     pub times: u32,
 }
 
 impl Attachment {
-    /// A volume that is at a node.
+    /// Creates an attachment that has completed.
     #[must_use]
     pub fn attached(volume: Name, node: Name) -> Attachment {
         Attachment {
@@ -434,39 +437,39 @@ impl Attachment {
         }
     }
 
-    /// A volume that has been on its way to a node since a moment (`creationTimestamp`).
+    /// Creates an attachment that has been attaching since the given time (`creationTimestamp`).
     #[must_use]
     pub fn attaching(volume: Name, node: Name, since: Millis) -> Attachment {
         Attachment { attached: false, asked: Some(since), ..Attachment::attached(volume, node) }
     }
 
-    /// A volume that has been on its way from a node since a moment (`deletionTimestamp`).
+    /// Creates an attachment that has been detaching since the given time (`deletionTimestamp`).
     #[must_use]
     pub fn detaching(volume: Name, node: Name, since: Millis) -> Attachment {
         Attachment { deleting: true, asked: Some(since), ..Attachment::attached(volume, node) }
     }
 }
 
-/// Why what was seen cannot be so.
+/// An inconsistency in a cluster snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadSeen {
-    /// The kind of the thing that is wrong, as `kubectl` has it: `pod`, `node`, `pvc` …
+    /// The kind of the invalid object, as `kubectl` abbreviates it: `pod`, `node`, `pvc` and so on.
     pub kind: &'static str,
-    /// Its name.
+    /// The pod's name.
     pub name: Name,
-    /// What is wrong with it.
+    /// What is wrong with the object.
     pub wrong: Wrong,
 }
 
-/// What is wrong with a thing that was seen.
+/// The problem with an object in a cluster snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wrong {
-    /// It stands there twice.
+    /// The object appears twice.
     Twice,
-    /// It names something of this kind that was not given.
+    /// The object refers to a missing object with this kind and name.
     Unknown(&'static str, Name),
-    /// It is bound, or runs, and does not say to what or where.
+    /// The object is bound or running, but does not name its counterpart or node.
     Nowhere,
-    /// Its mode is for one node, and it is attached to this one as well.
+    /// The single-node volume is also attached to this node.
     TwoNodes(Name),
 }

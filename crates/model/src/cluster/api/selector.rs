@@ -1,7 +1,7 @@
-//! What labels are asked for: by a claim of a volume, and by a volume of a node.
+//! Label selectors, used by a PVC to select PVs and by a PV to select nodes.
 //!
-//! Source: kubernetes v1.36 apimachinery `pkg/labels`, component-helpers
-//! `scheduling/corev1/nodeaffinity`, `storage/volume/helpers.go` `CheckNodeAffinity`.
+//! Source: Kubernetes v1.36 apimachinery `pkg/labels`; component-helpers
+//! `scheduling/corev1/nodeaffinity` and `storage/volume/helpers.go` (`CheckNodeAffinity`).
 
 use super::spec::Label;
 use crate::variants::variants;
@@ -9,39 +9,39 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantArray};
 
-/// One condition on labels.
+/// A label selector requirement.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Requirement {
-    /// Of which label.
+    /// The label key.
     pub key: Arc<str>,
-    /// What is asked of it.
+    /// The relationship between the label and the values.
     pub operator: Operator,
-    /// With which values.
+    /// The values to compare with.
     pub values: Vec<Arc<str>>,
 }
 
-/// What is asked of a label.
+/// The operator of a label selector requirement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr, VariantArray)]
 pub enum Operator {
-    /// It has one of the values.
+    /// The label has one of the values.
     In,
-    /// It has none of them, or is not there.
+    /// The label is absent or has none of the values.
     NotIn,
-    /// It is there.
+    /// The label is present.
     Exists,
-    /// It is not there.
+    /// The label is absent.
     DoesNotExist,
-    /// It is a whole number above the value. Of nodes only.
+    /// The label is an integer greater than the value. Only valid for nodes.
     Gt,
-    /// It is a whole number below the value. Of nodes only.
+    /// The label is an integer less than the value. Only valid for nodes.
     Lt,
 }
 
 impl Operator {
-    /// All of them.
+    /// All operators.
     pub const ALL: [Operator; 6] = variants();
 
-    /// As Kubernetes spells it.
+    /// Returns the name used in the Kubernetes API.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -49,13 +49,13 @@ impl Operator {
 }
 
 impl Requirement {
-    /// That the label is there with this value.
+    /// Creates a requirement that matches exactly this label.
     #[must_use]
     pub fn is(label: Label) -> Requirement {
         Requirement { key: label.key, operator: Operator::In, values: Vec::from([label.value]) }
     }
 
-    /// Whether labels meet it.
+    /// Returns `true` if the labels satisfy the requirement.
     #[must_use]
     pub fn holds(&self, labels: &[Label]) -> bool {
         let found = Label::find(labels, &self.key);
@@ -75,19 +75,19 @@ impl Requirement {
     }
 }
 
-/// One term of `nodeAffinity.required`: all of its conditions hold. A volume can be used where
-/// one of its terms holds.
+/// One term of `nodeAffinity.required`. All of its requirements must match. A PV is accessible from
+/// nodes that match any of its terms.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Term {
     /// `matchExpressions`
     pub expressions: Vec<Requirement>,
-    /// Whether it has `matchFields` as well. Those of a volume are never looked at: the check
-    /// knows a node's labels and not its name.
+    /// Whether the term also has `matchFields`. They are ignored for a PV, because the check sees
+    /// only the node's labels and not its name.
     pub fields: bool,
 }
 
 impl Term {
-    /// Whether a node with these labels meets it. An empty term is met by none.
+    /// Returns `true` if a node with these labels matches the term. An empty term matches no node.
     #[must_use]
     pub fn holds(&self, node: &[Label]) -> bool {
         let empty = self.expressions.is_empty() && !self.fields;
@@ -95,12 +95,13 @@ impl Term {
     }
 }
 
-/// Whether one of the terms is met by these labels. Where there are no terms, all are.
+/// Returns `true` if the labels match any of the terms. `None` matches all labels.
 pub(crate) fn met(terms: Option<&[Term]>, labels: &[Label]) -> bool {
     terms.is_none_or(|terms| terms.iter().any(|term| term.holds(labels)))
 }
 
-/// Labels of one key as the terms that ask for one of them; none ask for nothing.
+/// Returns the terms that match any of the given labels, which must share one key. Returns `None`
+/// for an empty list.
 #[must_use]
 pub fn one_of(labels: Vec<Label>) -> Option<Vec<Term>> {
     let mut labels = labels.into_iter();

@@ -13,67 +13,67 @@ use alloc::vec::Vec;
 /// A VolumeSnapshotClass.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SnapshotClass {
-    /// Its name.
+    /// The name of the class.
     pub name: Name,
-    /// Its driver.
+    /// The CSI driver.
     pub driver: Name,
     /// `deletionPolicy`
     pub deletion: Reclaim,
-    /// Whether snapshots that name none take it, if their volume is its driver's.
+    /// Whether this is the default class for snapshots of the driver's volumes.
     pub default: bool,
 }
 
-/// A VolumeSnapshot as it is written.
+/// The spec of a VolumeSnapshot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SnapshotSpec {
-    /// Its namespace, and that of its claim.
+    /// The namespace of the snapshot and its source PVC.
     pub namespace: Name,
-    /// Its name.
+    /// The name of the snapshot.
     pub name: Name,
-    /// The claim of which it is to be taken.
+    /// The source PVC.
     pub claim: Name,
-    /// Its class; `None`: the driver's default.
+    /// The VolumeSnapshotClass, or `None` for the driver's default.
     pub class: Option<Name>,
 }
 
-/// A VolumeSnapshot with its content.
+/// A VolumeSnapshot and its content.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot {
-    /// What was asked for.
+    /// The snapshot's spec.
     pub spec: SnapshotSpec,
-    /// What the driver keeps, once it has.
+    /// The content in the storage backend, once the snapshot has been cut.
     pub taken: Option<Taken>,
     /// `status.readyToUse`
     pub ready: bool,
-    /// When the driver will have answered, or the copy is complete.
+    /// The driver call or upload in progress.
     pub work: Option<Work>,
-    /// Why it is not taken.
+    /// Why the snapshot cannot be taken.
     pub refused: Option<Rule>,
     /// `deletionTimestamp`
     pub deleted: Option<Millis>,
-    /// Whether the object is gone.
+    /// Whether the VolumeSnapshot has been removed from the API.
     pub gone: bool,
-    /// Whether the driver has deleted what it kept.
+    /// Whether the driver has deleted the content.
     pub erased: bool,
 }
 
-/// A volume as it was at a moment.
+/// A point-in-time copy of a volume.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Taken {
-    /// The moment.
+    /// When the snapshot was cut.
     pub at: Millis,
-    /// The volume.
+    /// The source volume.
     pub volume: VolumeId,
-    /// `restoreSize`: what a volume made from it has to hold.
+    /// `restoreSize`: the minimum size of a volume restored from the snapshot.
     pub size: Quantity,
-    /// Whose it is.
+    /// The CSI driver that holds the snapshot.
     pub driver: Name,
     /// `volumeMode: Block`
     pub block: bool,
-    /// Where the volume was.
+    /// The node affinity of the source volume.
     pub places: Option<Vec<Term>>,
-    /// What becomes of it with the VolumeSnapshot.
+    /// What happens to the content when the VolumeSnapshot is deleted.
     pub deletion: Reclaim,
-    /// What was on the disk. What a machine had only in memory is not in it.
+    /// The data that was on disk. Unflushed writes are not included.
     pub words: Vec<Name>,
 }

@@ -1,4 +1,4 @@
-//! What people write: drivers, classes, nodes, volumes, claims, pods and workloads.
+//! The specs of API objects: CSI drivers, StorageClasses, nodes, PVs, PVCs, pods and workloads.
 
 use super::access_modes::Modes;
 use super::quantity::Quantity;
@@ -13,104 +13,109 @@ use crate::volume::{AccessMode, Binding, Reclaim};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// The key and the value of a label, as Kubernetes spells them.
+/// A Kubernetes label.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Label {
-    /// Such as `kubernetes.io/hostname`.
+    /// The key, such as `kubernetes.io/hostname`.
     pub key: Arc<str>,
-    /// Its value.
+    /// The value.
     pub value: Arc<str>,
 }
 
-/// The zone of a node or a volume.
+/// The label key for the zone of a node or volume.
 pub const ZONE: &str = "topology.kubernetes.io/zone";
 
-/// The host of a node. A node has it from its name, unless it was given another.
+/// The label key for the hostname of a node. Its value defaults to the node's name.
 pub const HOSTNAME: &str = "kubernetes.io/hostname";
 
 impl Label {
-    /// A label.
+    /// Creates a label.
     #[must_use]
     pub fn new(key: &str, value: &str) -> Label {
         Label { key: key.into(), value: value.into() }
     }
 
-    /// The value of a key.
+    /// Returns the value of the label with the given key.
     #[must_use]
     pub fn find<'l>(labels: &'l [Label], key: &str) -> Option<&'l str> {
         labels.iter().find(|label| *label.key == *key).map(|label| &*label.value)
     }
 }
 
-/// A CSI driver: what a disk of its kind can do.
+/// A CSI driver and its capabilities.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Driver {
-    /// Its name.
+    /// The driver's name.
     pub name: Name,
-    /// CSIDriver `attachRequired`. Where nothing is attached, nobody counts nodes.
+    /// The CSIDriver's `attachRequired`. Without attachments, nothing limits a volume to one node.
     pub attach: bool,
-    /// The node label that says where its disks can be used; `None`: everywhere.
+    /// The node label that determines where the driver's volumes are accessible. `None` means
+    /// everywhere.
     pub topology: Option<Arc<str>>,
-    /// Which volumes of many nodes it makes.
+    /// Which multi-node volumes the driver can provision.
     pub many_nodes: ManyNodes,
-    /// Whether somebody makes and deletes its disks. Without (`kubernetes.io/no-provisioner`)
+    /// Whether a provisioner creates and deletes volumes. If not (`kubernetes.io/no-provisioner`),
     /// an administrator does.
     pub provisions: bool,
-    /// What it answers to a detach from a machine that no longer exists: success, or an error.
+    /// Whether detaching from a machine that no longer exists succeeds instead of returning an
+    /// error.
     pub forgives_gone_machine: bool,
-    /// When its volumes grow.
+    /// When volumes can be expanded.
     pub expand: Expand,
-    /// EXPAND_VOLUME of the controller: there is something to do before the node's part.
+    /// The controller's EXPAND_VOLUME capability: the backing volume is expanded before the node's
+    /// step.
     pub controller_expand: bool,
-    /// EXPAND_VOLUME of the node: the file system grows there, after the disk.
+    /// The node's EXPAND_VOLUME capability: the filesystem is expanded on the node, after the
+    /// backing volume.
     pub node_expand: bool,
-    /// The largest volume that it makes.
+    /// The maximum size of a volume.
     pub largest: Option<Quantity>,
-    /// CREATE_DELETE_SNAPSHOT: it takes snapshots, and makes volumes from them.
+    /// CREATE_DELETE_SNAPSHOT: the driver can take and restore snapshots.
     pub snapshots: bool,
-    /// A snapshot can be restored in another place than that of its volume.
+    /// Whether a snapshot can be restored outside the topology of its source volume.
     pub snapshots_travel: bool,
-    /// A disk is not deleted while there are snapshots of it.
+    /// Whether a volume cannot be deleted while it has snapshots.
     pub snapshots_hold: bool,
-    /// CLONE_VOLUME: it makes volumes from volumes.
+    /// CLONE_VOLUME: the driver can clone volumes.
     pub clones: bool,
-    /// STAGE_UNSTAGE_VOLUME: a volume is prepared on a node before pods see it.
+    /// STAGE_UNSTAGE_VOLUME: volumes are staged on a node before they are published to pods.
     pub stage: bool,
-    /// SINGLE_NODE_MULTI_WRITER: it knows the modes that tell one pod from one node.
+    /// SINGLE_NODE_MULTI_WRITER: the driver distinguishes single-pod from single-node access.
     pub multi_writer: bool,
-    /// It keeps to the letter: SINGLE_NODE_WRITER is one pod of the node.
+    /// Whether the driver follows the specification strictly, and limits SINGLE_NODE_WRITER to one
+    /// pod per node.
     pub one_target: bool,
-    /// The external-attacher's `--controller-publish-readonly`: what is ReadOnlyMany only can be
-    /// read and not written.
+    /// The external-attacher's `--controller-publish-readonly`: volumes that are only ReadOnlyMany
+    /// are attached read-only.
     pub publish_read_only: bool,
 }
 
-/// When a driver makes volumes larger (VolumeExpansion ONLINE or OFFLINE).
+/// When a driver can expand volumes (VolumeExpansion ONLINE or OFFLINE).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Expand {
-    /// Never: it has no external-resizer.
+    /// Never, because the driver has no external-resizer.
     Never,
-    /// While they are at no node.
+    /// Only while the volume is neither attached nor mounted.
     Offline,
     /// At any time.
     #[default]
     Online,
 }
 
-/// Which volumes of many nodes a driver makes.
+/// Which multi-node volumes a driver can provision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum ManyNodes {
     /// None.
     #[default]
     Never,
-    /// Only raw block devices.
+    /// Only raw block volumes.
     Block,
-    /// Any: a shared file system.
+    /// Any, as with a shared filesystem.
     Always,
 }
 
 impl Driver {
-    /// A disk of one node, made where its zone's label says.
+    /// Creates a driver for zonal, single-node disks.
     #[must_use]
     pub fn disk(name: Name) -> Driver {
         Driver {
@@ -135,7 +140,7 @@ impl Driver {
         }
     }
 
-    /// What it makes no volume for, whatever else is so.
+    /// Returns why the driver can never provision a volume for this PVC, if there is a reason.
     #[must_use]
     pub fn refuses(&self, wanted: &ClaimSpec) -> Option<Rule> {
         let any = match self.many_nodes {
@@ -154,7 +159,8 @@ impl Driver {
         }
     }
 
-    /// A shared file system: nothing to attach, no zone, any number of nodes.
+    /// Creates a driver for a shared filesystem, which needs no attach, has no zone and supports
+    /// any number of nodes.
     #[must_use]
     pub fn file(name: Name) -> Driver {
         Driver {
@@ -167,7 +173,7 @@ impl Driver {
         }
     }
 
-    /// A disk inside one node.
+    /// Creates a driver for node-local disks.
     #[must_use]
     pub fn local(name: Name) -> Driver {
         Driver {
@@ -185,45 +191,45 @@ impl Driver {
 /// A StorageClass.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Class {
-    /// Its name.
+    /// The name of the StorageClass.
     pub name: Name,
-    /// Its provisioner.
+    /// The provisioner.
     pub driver: Name,
-    /// When volumes are made.
+    /// `volumeBindingMode`: when volumes are provisioned and bound.
     pub binding: Binding,
-    /// What becomes of them.
+    /// The `reclaimPolicy` of provisioned PVs.
     pub reclaim: Reclaim,
     /// `allowVolumeExpansion`
     pub expand: bool,
     /// `storageclass.kubernetes.io/is-default-class`
     pub default: bool,
-    /// `allowedTopologies`: one key, and the values that are allowed. Empty: all.
+    /// `allowedTopologies`, as the allowed values of one key. An empty list allows all.
     pub allowed: Vec<Label>,
 }
 
-/// A node as it joins.
+/// The properties with which a node registers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct NodeSpec {
-    /// Its name.
+    /// The node's name.
     pub name: Name,
-    /// Its zone, as a label too.
+    /// The node's zone, which is also set as a label.
     pub zone: Option<Zone>,
-    /// Other labels.
+    /// Additional labels.
     pub labels: Vec<Label>,
-    /// How much it can run, in the unit of [`PodSpec::room`].
+    /// The node's abstract capacity, in the unit of [`PodSpec::capacity_request`].
     pub room: u32,
-    /// What drivers say of it (CSINode).
+    /// The volume limit of each driver (CSINode).
     pub limits: Vec<Limit>,
     /// `status.allocatable`; `None` if requests are not checked.
     pub allocatable: Option<ResourceList>,
-    /// Its taints, except those that follow from being cordoned, NotReady or out of service.
+    /// The node's taints, except those that follow from being cordoned, NotReady or out of service.
     pub taints: Vec<Taint>,
-    /// Its pods that are not simulated.
+    /// The node's pods that are not simulated.
     pub background: Arc<Background>,
 }
 
 impl NodeSpec {
-    /// An empty node with no zone, taints or limits.
+    /// Creates an empty node with no zone, taints or limits.
     #[must_use]
     pub fn new(name: Name) -> NodeSpec {
         NodeSpec {
@@ -239,89 +245,90 @@ impl NodeSpec {
     }
 }
 
-/// How many volumes of a driver a node takes.
+/// The maximum number of a driver's volumes on a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Limit {
     /// The driver.
     pub driver: Name,
-    /// `allocatable.count` of the CSINode; `None`: it names no limit.
+    /// The CSINode's `allocatable.count`, or `None` if it advertises no limit.
     pub told: Option<u32>,
-    /// What the machine really takes; `None`: as many as are asked.
+    /// The number that the machine can really attach, or `None` if it is unlimited.
     pub real: Option<u32>,
 }
 
-/// A PersistentVolume that an administrator made.
+/// The spec of a PersistentVolume.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct VolumeSpec {
-    /// Its name.
+    /// The PV's name.
     pub name: Name,
-    /// Its driver.
+    /// The CSI driver.
     pub driver: Name,
-    /// What the driver calls it. Two volumes of one handle are one disk.
+    /// The volume handle. Two PVs with the same handle share one backing volume.
     pub handle: Arc<str>,
-    /// Its class, if it has one.
+    /// The StorageClass, if any.
     pub class: Option<Name>,
     /// `capacity.storage`
     pub size: Quantity,
-    /// Its modes.
+    /// `accessModes`
     pub modes: Modes,
     /// `volumeMode: Block`
     pub block: bool,
     /// `volumeAttributesClassName`
     pub attributes: Option<Name>,
-    /// `claimRef` without a uid: the volume is reserved for the claim of that name.
+    /// A `claimRef` without a UID, which reserves the PV for the PVC with that name.
     pub claim_ref: Option<ClaimName>,
-    /// `nodeAffinity.required`: one of these holds; `None`: every node will do.
+    /// `nodeAffinity.required`. A node must match one of the terms. `None` matches every node.
     pub affinity: Option<Vec<Term>>,
-    /// Its labels.
+    /// The PV's labels.
     pub labels: Vec<Label>,
-    /// What becomes of it.
+    /// `persistentVolumeReclaimPolicy`
     pub reclaim: Reclaim,
     /// `spec.csi.readOnly`: no pod may write.
     pub read_only: bool,
 }
 
-/// A claim by name, without its uid.
+/// A reference to a PVC by name, without a UID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClaimName {
-    /// Its namespace.
+    /// The PVC's namespace.
     pub namespace: Name,
-    /// Its name.
+    /// The PVC's name.
     pub name: Name,
 }
 
-/// A PersistentVolumeClaim.
+/// The spec of a PersistentVolumeClaim.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClaimSpec {
-    /// Its namespace.
+    /// The PVC's namespace.
     pub namespace: Name,
-    /// Its name.
+    /// The PVC's name.
     pub name: Name,
-    /// Its class; `None`: volumes without one, once no default class is there to be written.
+    /// The StorageClass. With `None`, the PVC matches PVs without a StorageClass, unless a default
+    /// is assigned.
     pub class: Option<Name>,
-    /// `storageClassName: ""`: no class, and none by default.
+    /// `storageClassName: ""`: the PVC has no StorageClass, and the default is not assigned.
     pub classless: bool,
-    /// `resources.requests.storage`: so much at least.
+    /// `resources.requests.storage`: the minimum size.
     pub size: Quantity,
-    /// What it wants.
+    /// `accessModes`
     pub modes: Modes,
     /// `volumeMode: Block`
     pub block: bool,
-    /// `dataSource`: what it is made from.
+    /// `dataSource`: the snapshot or PVC to copy.
     pub source: Option<Source>,
     /// `volumeAttributesClassName`
     pub attributes: Option<Name>,
-    /// `selector`: the labels that its volume must have.
+    /// `selector`: the labels that the PV must have.
     pub selector: Vec<Requirement>,
-    /// `spec.volumeName`: the one volume that it wants.
+    /// `spec.volumeName`: the specific PV to bind to.
     pub volume: Option<Name>,
 }
 
 impl ClaimSpec {
-    /// Whether the API server takes it.
+    /// Validates the PVC as the API server does.
     ///
     /// # Errors
-    /// The rule by which it does not.
+    /// Returns the rule that the PVC violates.
     pub fn valid(&self) -> Result<(), Rule> {
         let single = self.modes.has(AccessMode::ReadWriteOncePod);
         if self.modes.is_empty() || (single && self.modes != AccessMode::ReadWriteOncePod.into()) {
@@ -331,43 +338,44 @@ impl ClaimSpec {
     }
 }
 
-/// A pod.
+/// The spec of a pod, or a pod template.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PodSpec {
-    /// Its namespace.
+    /// The pod's namespace.
     pub namespace: Name,
-    /// Its name. Of a template: the beginning of its pods' names.
+    /// The pod's name. In a template, the prefix of the pod names.
     pub name: Name,
-    /// The claims that it mounts, by name.
+    /// The names of the PVCs that the pod mounts.
     pub claims: Vec<Name>,
-    /// Those of them that it mounts `readOnly`.
+    /// The PVCs that are mounted `readOnly`.
     pub read_only: Vec<Name>,
-    /// `spec.nodeName`, written by a person: the scheduler is not asked.
+    /// A `spec.nodeName` set by the user, which bypasses the scheduler.
     pub node_name: Option<Name>,
     /// `nodeSelector`
     pub selector: Vec<Label>,
-    /// Required anti-affinity to the pods of the same workload: one a node.
+    /// Required anti-affinity to the other pods of the same workload, which allows one pod per
+    /// node.
     pub apart: bool,
-    /// What it asks of a node.
+    /// How much of a node's abstract capacity the pod needs.
     pub room: u32,
-    /// Higher may push out lower.
+    /// The pod's priority. It may preempt pods with a lower one.
     pub priority: i32,
-    /// How long it tolerates a node that is not ready or not reachable (NoExecute).
+    /// How long the pod tolerates the NoExecute taints of a NotReady or unreachable node.
     pub tolerates: Tolerates,
     /// `terminationGracePeriodSeconds`. Raises the worst-case time to stop if it exceeds the cluster's timing.
     pub termination_grace: Millis,
-    /// Its labels, requests and other scheduling constraints.
+    /// The pod's labels, requests and other scheduling constraints.
     pub scheduling: Arc<Scheduling>,
-    /// What ResourceQuotas charge for it.
+    /// What ResourceQuotas charge for the pod.
     pub quota_usage: Arc<QuotaUsage>,
 }
 
 /// How long a pod stays on a node with a NoExecute taint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Tolerates {
-    /// So long; 300 s is what the API server writes into a pod that says nothing.
+    /// For this long. The API server defaults `tolerationSeconds` to 300.
     For(Millis),
-    /// For ever, as the pods of a DaemonSet. This one tolerates `out-of-service` as well.
+    /// Indefinitely, like DaemonSet pods. This also tolerates the `out-of-service` taint.
     Forever,
 }
 
@@ -378,7 +386,8 @@ impl Default for Tolerates {
 }
 
 impl PodSpec {
-    /// A pod of the namespace `default` that mounts these claims and can run anywhere.
+    /// Creates a pod in the `default` namespace that mounts these PVCs and has no scheduling
+    /// constraints.
     #[must_use]
     pub fn new(name: Name, claims: Vec<Name>) -> PodSpec {
         PodSpec {
@@ -399,20 +408,20 @@ impl PodSpec {
     }
 }
 
-/// A Deployment or a StatefulSet.
+/// The spec of a Deployment or a StatefulSet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct WorkloadSpec {
-    /// Which.
+    /// The kind of workload and its update strategy.
     pub kind: WorkloadKind,
-    /// How many pods.
+    /// The desired number of pods.
     pub replicas: u32,
-    /// Its pods. Its own name and namespace are those of the template.
+    /// The pod template. It also provides the workload's name and namespace.
     pub template: PodSpec,
-    /// `volumeClaimTemplates`, of a StatefulSet: each pod has claims of its own.
+    /// The `volumeClaimTemplates` of a StatefulSet, from which each pod gets its own PVCs.
     pub claims: Vec<ClaimSpec>,
-    /// What becomes of them when their pod is surplus.
+    /// What happens to a pod's PVCs when the StatefulSet is scaled down.
     pub when_scaled: Reclaim,
-    /// What becomes of them when the StatefulSet is deleted.
+    /// What happens to the PVCs when the StatefulSet is deleted.
     pub when_deleted: Reclaim,
     /// How a StatefulSet orders and updates its pods.
     pub stateful: StatefulSetPolicy,
@@ -429,27 +438,27 @@ pub struct StatefulSetPolicy {
     pub partition: u32,
 }
 
-/// Who keeps the number of pods, and how it renews them.
+/// The kind of a workload, and how it replaces its pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum WorkloadKind {
-    /// A Deployment that adds and takes away step by step.
+    /// A Deployment that replaces its pods gradually.
     RollingUpdate {
-        /// How many more than asked for there may be.
+        /// `maxSurge`: how many pods may exist above the desired number.
         surge: u32,
-        /// How many fewer may be ready.
+        /// `maxUnavailable`: how many of the desired pods may be not Ready.
         unavailable: u32,
     },
-    /// A Deployment that ends all old pods before it makes new ones.
+    /// A Deployment that terminates all old pods before it creates new ones.
     Recreate,
-    /// A StatefulSet: one pod for each number, one after the other.
+    /// A StatefulSet, which has one pod per ordinal and by default handles them in order.
     StatefulSet,
 }
 
-/// `dataSource` of a claim, in its own namespace.
+/// The `dataSource` of a PVC, in the same namespace.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Source {
     /// A VolumeSnapshot.
     Snapshot(Name),
-    /// A PersistentVolumeClaim.
+    /// The spec of a PersistentVolumeClaim.
     Claim(Name),
 }

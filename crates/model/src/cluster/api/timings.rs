@@ -1,71 +1,76 @@
-//! How long things take: Kubernetes v1.36 defaults, and what is assumed of drivers and machines.
+//! The durations of operations: Kubernetes v1.36 defaults, and estimates for drivers and machines.
 
 use crate::time::{Millis, Timing};
 
-/// How long the API server keeps an event (`--event-ttl`). What was told only once is not seen
-/// later, and may still be so.
+/// How long the API server keeps an event (`--event-ttl`). An event that is reported only once
+/// disappears after this time, even if its cause persists.
 pub const EVENT_TTL: Millis = Millis::hours(1);
 
-/// The ranges of one world. Those of Kubernetes have their source beside them; the others are
-/// assumptions, and a world may be given others.
+/// The range of durations for each operation. Those from Kubernetes cite their source. The others
+/// are estimates, and can be overridden.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Timings {
-    /// From the moment a node falls silent until its condition Ready is Unknown: the grace period
-    /// of 50 s, less the age of the last lease (up to 10 s), seen on a grid of 5 s.
-    /// `pkg/controller/nodelifecycle`; v1.31 and before 40 s instead of 50.
+    /// From the last contact with a node until its Ready condition is Unknown. This is the 50 s
+    /// grace period, minus the age of the last lease (up to 10 s), checked every 5 s. The grace
+    /// period was 40 s up to v1.31. Source: `pkg/controller/nodelifecycle`.
     pub lost: Timing,
-    /// From the first node that answers after all were silent until one is tainted again: it is seen on
-    /// the grid of 5 s, and the new rate limiter begins empty (10 s). Seen on v1.33 and v1.34.
-    /// `pkg/controller/nodelifecycle/scheduler`, SwapLimiter
+    /// From the first node's return after all were unreachable until a node is tainted again. The
+    /// return is noticed within 5 s, and the new rate limiter starts empty (10 s). Observed on
+    /// v1.33 and v1.34. Source: `pkg/controller/nodelifecycle/scheduler`, `SwapLimiter`.
     pub taint_again: Timing,
-    /// Until the pod garbage collector comes round (20 s). `pkg/controller/podgc`
+    /// Until the next run of the pod garbage collector (every 20 s). Source:
+    /// `pkg/controller/podgc`.
     pub collect: Timing,
-    /// From the end of a Node until its pods are collected: 40 s of quarantine between two rounds.
+    /// From the deletion of a Node until its pods are garbage collected: a 40 s quarantine between
+    /// two runs.
     pub orphaned: Timing,
-    /// Until the kubelet reports a change of `volumesInUse` (10 s). `nodeStatusUpdateFrequency`
+    /// Until the kubelet reports a change of `volumesInUse` (`nodeStatusUpdateFrequency`, 10 s).
     pub report: Timing,
-    /// Until the kubelet reports although nothing changed (5 min). `nodeStatusReportFrequency`
+    /// Until the kubelet reports an unchanged status (`nodeStatusReportFrequency`, 5 minutes).
     pub status: Timing,
-    /// From writes to controllers that lead again: at once for a standby that saw the old lease
-    /// before, on its next try (2 s); 15 s more for one that sees it first now.
+    /// From the end of an API outage until the controllers have a leader again. A standby that had
+    /// already observed the old lease takes over on its next attempt (2 s). One that observes it
+    /// for the first time waits another 15 s.
     pub lead: Timing,
-    /// A call to the driver that makes a disk, until the volume is bound. At most 10 s, the
-    /// provisioner's timeout; for the rest assumed, as all that follows.
+    /// From `CreateVolume` until the PV is bound. The maximum is the provisioner's 10 s timeout.
+    /// The other values here are estimates, as are the following timings without a source.
     pub provision: Timing,
-    /// `ControllerPublishVolume`; at most 15 s, the attacher's timeout.
+    /// `ControllerPublishVolume`. The maximum is the attacher's 15 s timeout.
     pub attach: Timing,
-    /// `ControllerUnpublishVolume`; as above.
+    /// `ControllerUnpublishVolume`. The maximum is the attacher's 15 s timeout.
     pub detach: Timing,
-    /// Stage, publish and the start of the container.
+    /// Staging, publishing and starting the container.
     pub start: Timing,
-    /// The end of the container after it was asked. At most the grace period of 30 s.
+    /// Stopping a container. The maximum is the 30 s grace period.
     pub stop: Timing,
-    /// Unpublish and unstage.
+    /// Unpublishing and unstaging.
     pub unmount: Timing,
-    /// From power to a kubelet that answers.
+    /// From power-on until the kubelet sends heartbeats.
     pub boot: Timing,
-    /// Until a machine writes out what a process wrote and did not sync: Linux's
-    /// `dirty_expire_centisecs` and one more round of the flusher.
+    /// Until unsynced writes are flushed: Linux's `dirty_expire_centisecs`, plus one run of the
+    /// flusher.
     pub write_back: Timing,
     /// `CreateSnapshot`.
     pub snapshot: Timing,
-    /// From a snapshot until what it holds is copied (`readyToUse`).
+    /// From cutting a snapshot until it is `readyToUse`.
     pub snapshot_ready: Timing,
     /// `ControllerExpandVolume`.
     pub expand: Timing,
-    /// Until a kubelet notices that a mounted volume has grown, and `NodeExpandVolume` is done.
+    /// Until the kubelet notices that a mounted volume was expanded and `NodeExpandVolume`
+    /// completes.
     pub node_expand: Timing,
-    /// The delay before a driver is asked to make a disk again.
+    /// The initial delay before a failed driver call is retried.
     pub retry: Timing,
-    /// Until the volume binder looks again at a claim that waits, after something else changed: it
-    /// goes through all claims every 15 s. `PVClaimBinderSyncPeriod`
+    /// Until the PV controller resyncs a Pending PVC after another object has changed. It syncs all
+    /// PVCs every 15 s (`PVClaimBinderSyncPeriod`).
     pub binder: Timing,
-    /// What a claim that names its volume may wait beyond that: the binder's two workers both write the
-    /// volume's phase, and a claim whose worker loses is left for the next round. Seen on v1.33 and v1.34.
-    /// `pkg/controller/volume/persistentvolume/pv_controller.go`, bind and syncVolume
+    /// The additional delay for a PVC with a `volumeName`. The PV controller's two workers both
+    /// write the PV's phase, and if the PVC's worker loses the conflict, it waits for the next
+    /// resync. Observed on v1.33 and v1.34. Source:
+    /// `pkg/controller/volume/persistentvolume/pv_controller.go`, `bind` and `syncVolume`.
     pub bind_conflict: Timing,
-    /// Until the scheduler looks again at a pod whose event it missed: after 5 minutes, on a round
-    /// of 30 s. `pkg/scheduler/backend/queue`, flushUnschedulableEntitiesLeftover
+    /// Until the scheduler retries a pod whose event it missed: after 5 minutes, checked every 30
+    /// s. Source: `pkg/scheduler/backend/queue`, `flushUnschedulableEntitiesLeftover`.
     pub flush: Timing,
 }
 

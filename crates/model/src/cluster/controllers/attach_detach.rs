@@ -1,13 +1,13 @@
-//! The attach/detach controller in the world: who wants what, its turns, and the calls to
-//! drivers that come of them, with their VolumeAttachments.
+//! Connects the attach/detach controller to the cluster: its desired state, its reconciliations,
+//! and the resulting VolumeAttachments and CSI calls.
 //!
-//! Source: kubernetes v1.36 `pkg/controller/volume/attachdetach`, `pkg/volume/csi/csi_attacher.go`,
-//! and the external-attacher's `pkg/controller/csi_handler.go`.
+//! Source: Kubernetes v1.36 `pkg/controller/volume/attachdetach` and
+//! `pkg/volume/csi/csi_attacher.go`, and external-attacher `pkg/controller/csi_handler.go`.
 //!
-//! Left out: the 100 to 200 ms in which a new attachment counts as in use before the Node's own
-//! list comes back; failed retries of the external-attacher beside those of the controller; drivers
-//! that keep a machine from writing when its disk is taken (fencing): here a process whose disk
-//! was taken may still write.
+//! Not modeled: the 100 to 200 ms during which a new attachment counts as in use until the Node's
+//! own list is read back; failed retries of the external-attacher in addition to those of the
+//! controller; drivers that fence a node on detach. A process may therefore still write after its
+//! volume is detached.
 
 use super::sidecar_backoff::MAX_INTERVAL;
 use super::work_queue::Plans;
@@ -24,7 +24,7 @@ use crate::place::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// Reading the Node once more before a detach.
+/// The time needed to read the Node again before a detach.
 const READ: Millis = Millis(10);
 
 impl World {
@@ -35,7 +35,8 @@ impl World {
         plans.add(self.when_pass(), Move::Pass);
     }
 
-    /// On the loop's grid, and one loop after the last turn.
+    /// Returns the time of the next reconciliation: aligned to the loop period, and at least one
+    /// period after the last.
     pub(crate) fn when_pass(&self) -> Option<Millis> {
         let reason = on_the_loop(self.pass?);
         Some(self.passed.map_or(reason, |passed| reason.max(passed + LOOP)))
@@ -45,12 +46,13 @@ impl World {
         self.flights.iter().find(|flight| flight.call == *call).map(|flight| flight.ends)
     }
 
-    /// The controller has a reason to look.
+    /// Requests a reconciliation as soon as possible.
     pub(crate) fn poke(&mut self) {
         self.pass = Some(self.pass.map_or(self.now, |at| at.min(self.now)));
     }
 
-    /// Tells the controller whether a pod wants its volumes, if that changed.
+    /// Updates the controller's desired state if the pod has started or stopped needing its
+    /// volumes.
     pub(crate) fn wish(&mut self, id: PodId) {
         let pod = &self.pods[id.index()];
         let wants = pod.wants_volumes() && pod.volumes.is_some();
@@ -72,7 +74,7 @@ impl World {
         self.poke();
     }
 
-    /// A volume that is attached from the start.
+    /// Adds a volume that is attached in the initial state.
     pub(crate) fn given_attached(&mut self, volume: VolumeId, node: NodeId) {
         if let Err(at) = self.attachment(volume, node) {
             let there = Attachment {
@@ -103,7 +105,8 @@ impl World {
             if found.gone.is_none() {
                 found.attached = volumes;
                 found.doubted = None;
-                // The write comes back as an event of the Node, with its own list.
+                // The status write triggers a Node update event, which carries the node's own
+                // `volumesInUse`.
                 self.controller.saw_in_use(node, &found.in_use);
             }
         }
@@ -166,7 +169,8 @@ impl World {
         self.flights.push(Flight { call, began: self.now, ends: self.now + length, fault: None });
     }
 
-    /// What the Node itself says when it is read once more before a detach.
+    /// Returns `true` if the Node still lists the volume as in use when it is read again before a
+    /// detach.
     fn used_after_all(&self, call: &Call) -> bool {
         let node = &self.nodes[call.node.index()];
         call.verify && node.gone.is_none() && node.in_use.contains(&call.volume)
@@ -229,7 +233,7 @@ impl World {
         true
     }
 
-    /// What a call does that was not refused, whether or not its answer is heard.
+    /// Applies the effect of a call that the driver accepted, whether or not its response arrives.
     fn carry_call(&mut self, call: &Call, heard: bool, log: &mut Log) {
         let Ok(at) = self.attachment(call.volume, call.node) else { return };
         match call.kind {

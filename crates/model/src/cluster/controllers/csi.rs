@@ -1,12 +1,12 @@
-//! The cluster as a CSI driver sees it: the calls, who makes them and in which order, how the
-//! modes of Kubernetes are said there, and with which code a call is refused.
+//! The cluster from the point of view of a CSI driver: the RPCs, their callers and order, the
+//! mapping of access modes, and the error codes.
 //!
 //! Source: CSI specification 1.11, "Volume Lifecycle" (figures 5 to 8) and "RPC"; csi-lib-utils
 //! `accessmodes/access_modes.go`.
 //!
-//! Left out: what the callers of Kubernetes do not let happen (missing fields, the same name with
-//! other parameters: INVALID_ARGUMENT, ALREADY_EXISTS); a second call about a volume while one is
-//! under way (ABORTED); listing, capacity and probes.
+//! Not modeled: errors that Kubernetes callers never trigger, such as missing fields
+//! (INVALID_ARGUMENT) or a name reused with other parameters (ALREADY_EXISTS); concurrent calls for
+//! one volume (ABORTED); listing, capacity and probes.
 
 pub(crate) mod access_mode;
 
@@ -21,109 +21,109 @@ use strum::{IntoStaticStr, VariantArray};
 
 pub use access_mode::Mode;
 
-/// A call to a driver.
+/// A CSI RPC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantArray)]
 pub enum Rpc {
-    /// Make a disk.
+    /// Provisions a volume.
     CreateVolume,
-    /// Delete it, contents and all.
+    /// Deletes a volume and its data.
     DeleteVolume,
-    /// Bring it to a node.
+    /// Attaches a volume to a node.
     ControllerPublishVolume,
-    /// Take it from a node.
+    /// Detaches a volume from a node.
     ControllerUnpublishVolume,
-    /// Prepare it on the node, once for all pods.
+    /// Mounts a volume at the node's staging path, once for all pods.
     NodeStageVolume,
-    /// Undo that.
+    /// Unmounts a volume from the staging path.
     NodeUnstageVolume,
-    /// Show it to a pod.
+    /// Mounts a volume at a pod's target path.
     NodePublishVolume,
-    /// Undo that.
+    /// Unmounts a volume from a pod's target path.
     NodeUnpublishVolume,
-    /// Make the disk larger.
+    /// Expands the backing volume.
     ControllerExpandVolume,
-    /// Make the file system on it larger.
+    /// Expands the filesystem on the volume.
     NodeExpandVolume,
-    /// Keep what is in it now.
+    /// Takes a snapshot of a volume.
     CreateSnapshot,
-    /// Keep that no longer.
+    /// Deletes a snapshot.
     DeleteSnapshot,
 }
 
-/// How a call ended, as gRPC has it.
+/// The gRPC status code of a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Code {
-    /// It did its work, now or before.
+    /// The call succeeded, or its work was already done.
     #[strum(serialize = "OK")]
     Ok = 0,
-    /// What is asked for does not exist with this driver.
+    /// The driver does not support the requested parameters.
     #[strum(serialize = "INVALID_ARGUMENT")]
     InvalidArgument = 3,
-    /// No answer in time: nobody knows whether it did its work.
+    /// The call timed out, and its effect is unknown.
     #[strum(serialize = "DEADLINE_EXCEEDED")]
     DeadlineExceeded = 4,
-    /// The volume, the node or the source does not exist.
+    /// The volume, node or data source does not exist.
     #[strum(serialize = "NOT_FOUND")]
     NotFound = 5,
-    /// There is no room, or not there.
+    /// A limit was reached, or there is no capacity in the requested topology.
     #[strum(serialize = "RESOURCE_EXHAUSTED")]
     ResourceExhausted = 8,
-    /// The volume is in a state in which this is not done.
+    /// The volume is in a state that does not allow the call.
     #[strum(serialize = "FAILED_PRECONDITION")]
     FailedPrecondition = 9,
-    /// Not of that size.
+    /// The requested size is not supported.
     #[strum(serialize = "OUT_OF_RANGE")]
     OutOfRange = 11,
-    /// The driver has no such call.
+    /// The driver does not implement the RPC.
     #[strum(serialize = "UNIMPLEMENTED")]
     Unimplemented = 12,
 }
 
-/// Where a volume stands at a node. The names are those of the specification's figures.
+/// The lifecycle state of a volume on a node, as named in the figures of the CSI specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum State {
-    /// It exists.
+    /// The volume exists.
     #[strum(serialize = "CREATED")]
     Created,
-    /// It is at the node.
+    /// The volume is attached to the node.
     #[strum(serialize = "NODE_READY")]
     NodeReady,
-    /// It is prepared there.
+    /// The volume is staged on the node.
     #[strum(serialize = "VOL_READY")]
     VolReady,
-    /// A pod sees it.
+    /// The volume is mounted into a pod.
     #[strum(serialize = "PUBLISHED")]
     Published,
 }
 
-/// A call that was made, and its end.
+/// A completed CSI call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Call {
-    /// Which.
+    /// The RPC that was called.
     pub rpc: Rpc,
-    /// The volume; `None`: none was made.
+    /// The volume, or `None` if no volume was created.
     pub volume: Option<VolumeId>,
-    /// The node, of calls that name one.
+    /// The node, for RPCs that refer to one.
     pub node: Option<NodeId>,
-    /// The pod whose path it is, of publishing.
+    /// The pod that owns the target path, for `NodePublishVolume` and `NodeUnpublishVolume`.
     pub pod: Option<PodId>,
-    /// How it ended.
+    /// The resulting status code.
     pub code: Code,
 }
 
 impl Rpc {
-    /// All of them.
+    /// All RPCs.
     pub const ALL: [Rpc; 12] = variants();
 
-    /// Its name.
+    /// Returns the name used in the CSI specification.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 
-    /// The arrow of the state diagram: where the volume has to stand at the node, and where it
-    /// stands then. Publishing to a further pod, and taking it from one of several, leave it
-    /// PUBLISHED. A driver that does not attach, or has nothing to prepare, has not these arrows.
+    /// Returns the states before and after this RPC in the lifecycle diagram. Publishing to another
+    /// pod, or unpublishing from one of several, leaves the volume PUBLISHED. Drivers that do not
+    /// attach or stage skip those transitions.
     #[must_use]
     pub const fn arrow(self) -> Option<(State, State)> {
         match self {
@@ -142,7 +142,7 @@ impl Rpc {
         }
     }
 
-    /// What a driver refuses it for, and with which code.
+    /// Returns the reasons why a driver rejects this RPC, with their status codes.
     #[must_use]
     pub const fn refusals(self) -> &'static [(Rule, Code)] {
         match self {
@@ -174,7 +174,8 @@ impl Rpc {
 }
 
 impl Rule {
-    /// The code of a driver's answer; `None` where Kubernetes holds the call back by itself.
+    /// Returns the status code that the driver responds with, or `None` if Kubernetes itself does
+    /// not make the call.
     #[must_use]
     pub fn code(self) -> Option<Code> {
         let mut all = Rpc::ALL.iter().flat_map(|rpc| rpc.refusals());
@@ -183,7 +184,7 @@ impl Rule {
 }
 
 impl Code {
-    /// Its name.
+    /// Returns the gRPC name of the code.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -191,7 +192,7 @@ impl Code {
 }
 
 impl State {
-    /// Its name.
+    /// Returns the name used in the CSI specification.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -199,8 +200,9 @@ impl State {
 }
 
 impl World {
-    /// Where a volume stands at a node, whatever Kubernetes knows; `None`: nowhere in the diagram.
-    /// That is so when it was taken from a node that still shows it to a pod.
+    /// Returns the real lifecycle state of a volume on a node, regardless of what Kubernetes
+    /// believes. Returns `None` if the volume was detached while still mounted, a state that the
+    /// diagram does not have.
     #[must_use]
     pub fn csi_state(&self, volume: VolumeId, node: NodeId) -> Option<State> {
         let attaches = self.attachable(volume);
@@ -212,7 +214,7 @@ impl World {
         }
     }
 
-    /// Whether a pod of a node sees a volume, other than this one.
+    /// Returns `true` if any pod on the node other than `except` has the volume mounted.
     pub(crate) fn published(&self, volume: VolumeId, node: NodeId, but: Option<PodId>) -> bool {
         self.nodes[node.index()].pods.iter().filter(|&&pod| Some(pod) != but).any(|pod| {
             let pod = &self.pods[pod.index()];
@@ -220,13 +222,13 @@ impl World {
         })
     }
 
-    /// Whether a volume is prepared on a node before pods see it.
+    /// Returns `true` if the volume is staged on a node before it is published to pods.
     pub(crate) fn stages(&self, volume: VolumeId) -> bool {
         self.driver_of(volume).is_some_and(|driver| driver.stage)
     }
 
-    /// What a driver was asked in this event, in order. What Kubernetes holds back by itself is
-    /// no call.
+    /// Returns the CSI calls behind an event, in order. Operations that Kubernetes itself blocks
+    /// make no call.
     #[must_use]
     pub fn calls(&self, event: &Event) -> Vec<Call> {
         let About { volume, node, pod, rule, .. } = event.about;
@@ -249,7 +251,7 @@ impl World {
 }
 
 impl What {
-    /// The call of which it is the end.
+    /// Returns the RPC whose completion this event reports.
     #[must_use]
     pub const fn rpc(self) -> Option<Rpc> {
         Some(match self {

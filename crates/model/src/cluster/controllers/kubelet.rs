@@ -1,10 +1,11 @@
-//! The kubelets: report what is used, mount, start, stop, unmount.
+//! The kubelet, which reports volumes in use, mounts and unmounts them, and starts and stops
+//! containers.
 //!
-//! Source: kubernetes v1.36 `pkg/kubelet/volumemanager` and `pkg/volume/util/operationexecutor`.
+//! Source: Kubernetes v1.36 `pkg/kubelet/volumemanager` and `pkg/volume/util/operationexecutor`.
 //!
-//! Left out: the 123 s after which a try is told of and made again, which changes no time here;
-//! a volume that stays prepared for a pod that is still to
-//! come. A pod's volumes are mounted when all of them can be.
+//! Not modeled: the 123 s timeout after which a mount attempt is reported and retried, which
+//! affects no timing here; keeping a volume staged for an upcoming pod. A pod's volumes are mounted
+//! together, once all of them can be.
 
 pub(crate) mod page_cache;
 pub(crate) mod writers;
@@ -58,7 +59,7 @@ impl World {
         change.into_iter().chain(rest).min().filter(|_| node.answering() && node.gone.is_none())
     }
 
-    /// The node of a pod whose kubelet follows what the API server says.
+    /// Returns the pod's node if its kubelet is running and connected to the API server.
     fn kubelet(&self, pod: &Pod) -> Option<&Node> {
         pod.on().map(|node| &self.nodes[node.index()]).filter(|node| node.answering())
     }
@@ -70,8 +71,8 @@ impl World {
         (waits && self.mount_blocked(pod).is_none()).then_some(self.now)
     }
 
-    /// Since when the kubelet of a pod knows that it is to end. What it heard before it lost the
-    /// API server it goes on with, and tells later.
+    /// Returns when the kubelet learned that the pod is terminating. A kubelet that loses its API
+    /// connection continues a termination that it already knows about, and reports it later.
     fn told_to_end(&self, pod: &Pod) -> Option<Millis> {
         let (node, deleted) = (&self.nodes[pod.on()?.index()], pod.deleted?);
         let heard = node.answering() || node.powered && node.silent.is_some_and(|since| deleted <= since);
@@ -92,7 +93,8 @@ impl World {
         Some(asked + self.takes(|timings| Timing { latest, ..timings.stop }))
     }
 
-    /// A pod that never ran has nothing to end, and one whose node was off has nothing mounted.
+    /// Returns when the pod's volumes are unmounted. A pod that never ran, or whose node was
+    /// powered off, has nothing to unmount.
     pub(crate) fn when_unmount(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
         if pod.finished() && pod.deleted.is_none() {
@@ -105,7 +107,7 @@ impl World {
         }
     }
 
-    /// Why the volumes of a pod that has its node cannot be mounted now.
+    /// Returns why the volumes of a scheduled pod cannot be mounted now.
     pub(crate) fn mount_blocked(&self, pod: &Pod) -> Option<(Rule, Option<VolumeId>)> {
         let node = &self.nodes[pod.on()?.index()];
         if node.gone.is_some() {
@@ -159,8 +161,8 @@ impl World {
         self.tell(log, Actor::Kubelet, What::Mounted, about);
     }
 
-    /// The volumes of a pod that no other pod of its node has mounted are prepared there before
-    /// they are published, or put away after.
+    /// Records a stage or unstage event for each of the pod's volumes that no other pod on the node
+    /// has mounted.
     fn tell_staging(&self, id: PodId, what: What, log: &mut Log) {
         let pod = &self.pods[id.index()];
         let Some(node) = pod.on() else { return };
@@ -196,8 +198,8 @@ impl World {
         self.wish(id);
     }
 
-    /// A pod's process ends by itself. One of a workload is started again, and of a node that is
-    /// not heard nobody tells.
+    /// Handles a process that exits on its own. This has no effect on a workload's pod, which is
+    /// restarted, or on an unreachable node, which cannot report it.
     pub(crate) fn finish_pod(&mut self, id: PodId, well: bool, log: &mut Log) {
         let pod = &self.pods[id.index()];
         let about = About::pod(id).on(pod.on());
@@ -231,7 +233,7 @@ impl World {
         node.into_iter().for_each(|node| self.touch(node));
     }
 
-    /// The last unmount of a volume on a node writes out what is in memory.
+    /// Flushes cached writes for the volumes that no other pod on the node has mounted.
     fn write_out_last(&mut self, id: PodId, log: &mut Log) {
         let pod = &self.pods[id.index()];
         let Some(node) = pod.on() else { return };
@@ -242,7 +244,7 @@ impl World {
         }
     }
 
-    /// The volumes that the kubelet of a node uses: what its pods want or have mounted.
+    /// Returns the volumes that the node's pods need or have mounted.
     pub(crate) fn volumes_in_use(&self, node: NodeId) -> Vec<VolumeId> {
         let mut volumes = Vec::new();
         for id in &self.nodes[node.index()].pods {
@@ -257,7 +259,7 @@ impl World {
         volumes
     }
 
-    /// The pods of a node changed, and perhaps what it has to report.
+    /// Checks whether the node has to report a new `status.volumesInUse` after its pods changed.
     pub(crate) fn touch(&mut self, id: NodeId) {
         let differs = self.volumes_in_use(id) != self.nodes[id.index()].in_use;
         let now = self.now;

@@ -1,18 +1,18 @@
-//! An API server that takes no writes, as without a quorum of etcd: nobody is heard, no controller
-//! moves, and what runs runs on.
+//! An API server that accepts no writes, as when etcd has no quorum. Heartbeats are not recorded
+//! and controllers do nothing, but running pods keep running.
 //!
-//! Kubelets go on with what they last heard; a machine that starts meanwhile runs nothing. When
-//! writes come back soon the controllers still lead; else a standby takes the lead, or one that
-//! starts anew, and what the old ones counted in memory is counted from then on.
+//! Kubelets continue with their last known state. A machine that boots during the outage runs no
+//! pods. After a short outage, the controllers are still the leaders. After a longer one, a standby
+//! or a restarted instance takes over, and in-memory timers start again.
 //!
 //! Source: client-go `tools/leaderelection/leaderelection.go` and component-base
-//! `config/v1alpha1/defaults.go` (a lease of 15 s, to be renewed within 10, tried every 2);
-//! kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, "Assuming now as
-//! a timestamp".
+//! `config/v1alpha1/defaults.go` (a 15 s lease, a 10 s renew deadline and a 2 s retry period);
+//! Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`, "Assuming now as a
+//! timestamp".
 //!
-//! Left out: reads, which etcd needs a quorum for as well (see `quorum::CACHED_READS`); the
-//! back-off of static pods that crash meanwhile, up to 5 min; calls to drivers end when their
-//! answer can be written down.
+//! Not modeled: reads, which also need an etcd quorum (see `quorum::CACHED_READS`); the backoff of
+//! up to 5 minutes for static pods that crash during the outage. Driver calls complete only when
+//! their result can be written.
 
 use super::work_queue::Plans;
 use crate::cluster::api::command::{Actor, Move};
@@ -20,17 +20,17 @@ use crate::cluster::api::event::{About, What};
 use crate::cluster::state::world::{Log, World};
 use crate::time::Millis;
 
-/// How long a controller that leads goes on without renewing its lease.
+/// How long a leader continues without renewing its lease.
 const RENEW: Millis = Millis::secs(10);
 
 impl World {
-    /// Since when the API server takes no writes; `None`: it does.
+    /// Returns when the API server stopped accepting writes, or `None` if it accepts them.
     #[must_use]
     pub fn unwritable(&self) -> Option<Millis> {
         self.unwritable
     }
 
-    /// Whether no controller leads that can write, so that only kubelets move.
+    /// Returns `true` if there is no leader that can write, so that only kubelets act.
     pub(crate) fn idle(&self) -> bool {
         self.unwritable.is_some() || self.lead.is_some()
     }
@@ -78,7 +78,7 @@ impl World {
         self.tell(log, Actor::Nature, What::Writable, About::default());
     }
 
-    /// Everything that controllers only remember begins anew.
+    /// Resets all in-memory state of the controllers.
     pub(crate) fn begin_anew(&mut self, log: &mut Log) {
         let now = self.now;
         self.counted = now;

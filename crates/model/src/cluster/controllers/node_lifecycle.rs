@@ -1,6 +1,7 @@
-//! The node lifecycle controller: lost nodes, their taints, and zones that are down.
+//! The node lifecycle controller, which detects unreachable nodes, taints them, and handles zone
+//! outages.
 //!
-//! Source: kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`.
+//! Source: Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`.
 
 use super::work_queue::Plans;
 use crate::cluster::api::command::{Actor, Move};
@@ -12,7 +13,7 @@ use crate::place::{NodeId, Zone};
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// The turn of the queue of nodes that wait for their taint.
+/// How often the queue of nodes waiting for the NoExecute taint is processed.
 const QUEUE: Millis = Millis(100);
 
 impl World {
@@ -29,8 +30,8 @@ impl World {
         Some(unheard + self.takes(|timings| timings.lost))
     }
 
-    /// Since when the controller that leads has not heard of a node: one that began later counts
-    /// from then.
+    /// Returns since when the current leader has missed the node's heartbeats. A new leader counts
+    /// from its own start.
     pub(crate) fn unheard(&self, node: &Node) -> Option<Millis> {
         node.silent.map(|since| since.max(self.lead.unwrap_or(self.counted)))
     }
@@ -40,7 +41,7 @@ impl World {
         let queued = node.queued?;
         let outlook = self.zones.all().iter().find(|outlook| outlook.zone == node.spec.zone)?;
         outlook.rate?;
-        // First come, first served.
+        // Nodes are tainted in FIFO order.
         let before = |(other, found): (NodeId, &Node)| {
             let queued = found.queued.is_some_and(|at| (at, other) < (queued, id));
             queued && found.spec.zone == node.spec.zone
@@ -73,7 +74,8 @@ impl World {
         self.tell(log, Actor::NodeLifecycle, What::NodeTainted, About::node(id));
     }
 
-    /// The kubelet of a node answers again: Ready, and no taint.
+    /// Handles a kubelet that resumes its heartbeats: the node becomes Ready and loses the
+    /// unreachable taint.
     pub(crate) fn answer(&mut self, id: NodeId, log: &mut Log) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
@@ -97,7 +99,7 @@ impl World {
         self.changed();
     }
 
-    /// What the kubelet of a node tells of its pods when it is heard again.
+    /// Updates the status of the node's pods after its kubelet reconnects.
     pub(crate) fn reread(&mut self, id: NodeId) {
         let now = self.now;
         for id in self.nodes[id.index()].pods.clone() {
@@ -115,8 +117,8 @@ impl World {
         }
     }
 
-    /// How many nodes of each zone are well; when all zones are down, taints are taken back and
-    /// nobody is evicted.
+    /// Counts the Ready nodes in each zone. If all zones are down, removes the taints and stops
+    /// evicting.
     pub(crate) fn look_at_zones(&mut self, log: &mut Log) {
         let mut seen: Vec<(Option<Zone>, u32, u32)> = Vec::new();
         for node in self.nodes.iter().filter(|node| node.gone.is_none()) {

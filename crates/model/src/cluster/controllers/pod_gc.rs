@@ -1,8 +1,8 @@
-//! The pod garbage collector: pods of a Node that is gone, and pods that are deleted on a node
-//! that is out of service and not Ready.
+//! The pod garbage collector. It deletes the pods of a deleted Node, and Terminating pods on a node
+//! that is NotReady and out of service.
 //!
-//! Source: kubernetes v1.36 `pkg/controller/podgc/gc_controller.go`. There is no rule for a pod
-//! that is deleted on a node that is only silent: that one waits.
+//! Source: Kubernetes v1.36 `pkg/controller/podgc/gc_controller.go`. It does not delete a
+//! Terminating pod on a node that is merely unreachable, so that pod stays.
 
 use super::work_queue::Plans;
 use crate::cluster::api::command::{Actor, Move};

@@ -1,9 +1,10 @@
 //! ResourceQuota admission for the pods and PVCs that workload controllers create.
 //!
-//! Source: Kubernetes v1.36, `pkg/quota/v1/evaluator/core` and the `resourcequota` admission plugin.
+//! Source: Kubernetes v1.36, `pkg/quota/v1/evaluator/core` and the `resourcequota` admission
+//! plugin.
 //!
-//! Not modelled: the controller's backoff after a rejection, and that a pod stuck in Terminating stops
-//! counting at the first resync after its grace period.
+//! Not modeled: the controller's backoff after a rejection, and that a pod stuck in Terminating
+//! stops counting at the first resync after its grace period.
 
 use crate::cluster::api::quota::ResourceQuota;
 use crate::cluster::api::spec::{ClaimSpec, PodSpec};
@@ -11,7 +12,7 @@ use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
 impl World {
-    /// The first quota that rejects a new pod or the PVCs that are created for it.
+    /// Returns the first quota that rejects a new pod or the PVCs that are created for it.
     #[must_use]
     pub fn rejecting_quota(&self, pod: &PodSpec, new_claims: &[ClaimSpec]) -> Option<&ResourceQuota> {
         // The DefaultStorageClass admission plugin runs first.

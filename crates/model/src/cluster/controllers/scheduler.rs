@@ -37,12 +37,12 @@ use topology::Topology;
 use volume_restrictions::SinglePods;
 use volume_zone::{Named, VolumeZones};
 
-/// What a pod asks of every node.
+/// A pod's requirements, computed once for all nodes.
 struct Asked<'w> {
     pod: &'w Pod,
-    /// The volumes of its claims that are bound.
+    /// The PVs of the pod's bound PVCs.
     bound: Vec<VolumeId>,
-    /// Its other claims, the smallest first, each with the volumes that it could take somewhere.
+    /// The unbound PVCs, smallest first, each with the PVs that it could bind to on some node.
     unbound: Vec<(&'w Quantity, ClaimId, Vec<VolumeId>)>,
     single: SinglePods<'w>,
     zones: VolumeZones<'w>,
@@ -50,7 +50,8 @@ struct Asked<'w> {
     topology: OnceCell<Topology<'w>>,
 }
 
-/// For each claim that is still unbound, the free volume that it would take; `None`: one is made.
+/// For each unbound PVC, the available PV that it would bind to, or `None` if one would be
+/// provisioned.
 type Choice = Vec<(ClaimId, Option<VolumeId>)>;
 
 impl World {
@@ -65,7 +66,8 @@ impl World {
         queue.into_iter().for_each(|((.., id), when)| plans.add(Some(when), Move::Schedule(id)));
     }
 
-    /// A reproducible pseudo-random number for one choice about a pod; `None` without a placement seed.
+    /// Returns a reproducible pseudo-random number for one decision about a pod, or `None` without
+    /// a placement seed.
     pub(crate) fn draw(&self, pod: PodId, choice: u32) -> Option<u32> {
         let input = [choice, pod.0, self.placement_seed?].map(u32::to_le_bytes);
         // FNV mixes nearby inputs poorly in one round.
@@ -118,8 +120,8 @@ impl World {
         }
     }
 
-    /// Whether the volumes of a pod that has its node chosen are there; `Some(false)` if the node
-    /// was taken back.
+    /// Returns whether a pod with a selected node can now be bound to it. `None` means that
+    /// provisioning is still in progress, and `Some(false)` that the selection is no longer valid.
     fn after_choice(&self, pod: &Pod) -> Option<bool> {
         let mut all = true;
         for claim in self.claims_of(pod).flatten() {
@@ -138,7 +140,7 @@ impl World {
         }
     }
 
-    /// The best feasible node, or how many nodes each reason excludes.
+    /// Returns the best feasible node, or the number of nodes that each reason excludes.
     pub(crate) fn find_node(&self, id: PodId) -> Result<(NodeId, Choice), Vec<(Rule, u32)>> {
         let here = || self.nodes().filter(|(_, node)| node.gone.is_none());
         let asked = self.asked(id).map_err(|rule| Vec::from([(rule, here().count() as u32)]))?;
@@ -161,7 +163,7 @@ impl World {
         best.map(|(_, node, choice)| (node, choice)).ok_or(reasons)
     }
 
-    /// What holds for every node (PreFilter).
+    /// Runs the checks that do not depend on a node (PreFilter).
     fn asked(&self, id: PodId) -> Result<Asked<'_>, Rule> {
         let pod = &self.pods[id.index()];
         let single = self.single_pods(pod)?;
@@ -187,7 +189,7 @@ impl World {
         Ok(Asked { pod, bound, unbound, single, zones: self.volume_zones(pod)?, topology: OnceCell::new() })
     }
 
-    /// Whether a node takes the pod (Filter); `without` are pods that are taken away.
+    /// Checks whether the pod fits on a node (Filter), ignoring the pods in `excluded`.
     fn fit<'w>(&'w self, asked: &Asked<'w>, id: NodeId, without: &[PodId]) -> Result<Choice, Rule> {
         let (pod, node) = (asked.pod, &self.nodes[id.index()]);
         self.fit_node(&pod.spec, node, without)?;
@@ -210,8 +212,8 @@ impl World {
         Ok(choice)
     }
 
-    /// The volumes that an unbound claim could take somewhere: of its class only, and none once a
-    /// node is chosen for it.
+    /// Returns the PVs that an unbound PVC could bind to on some node. They must have its
+    /// StorageClass, and there are none once a node has been selected for it.
     fn open_to(&self, id: ClaimId) -> Vec<VolumeId> {
         let (seeker, claim) = (self.seeker(id), &self.claims[id.index()]);
         let open = |volume: &Volume| seeker.may_take(volume) && volume.spec.class == claim.spec.class;
@@ -220,7 +222,7 @@ impl World {
         volumes.map(|(id, _)| id).collect()
     }
 
-    /// VolumeBinding for a node.
+    /// Runs the VolumeBinding filter for a node.
     fn find_volumes(&self, asked: &Asked, node: NodeId) -> Result<Choice, Rule> {
         let labels = &self.nodes[node.index()].labels;
         if !asked.bound.iter().all(|volume| self.volumes[volume.index()].spec.reaches(labels)) {
@@ -246,7 +248,7 @@ impl World {
         Ok(choice)
     }
 
-    /// Reserve and PreBind: what is still to be made is marked with the node.
+    /// Runs Reserve and PreBind. PVCs that need provisioning are annotated with the selected node.
     fn take_node(&mut self, id: PodId, node: NodeId, choice: Choice, log: &mut Log) {
         self.pods[id.index()].unschedulable.clear();
         let mut to_make = 0;
@@ -269,7 +271,7 @@ impl World {
         self.changed();
     }
 
-    /// A pod has its node from now on.
+    /// Binds a pod to a node.
     pub(crate) fn assign(&mut self, id: PodId, node: NodeId, log: &mut Log) {
         let pod = &mut self.pods[id.index()];
         pod.node = Some((node, self.now));
@@ -284,8 +286,8 @@ impl World {
         self.changed();
     }
 
-    /// Looks for a node on which pods of lower priority stand in the way, and asks them to go.
-    /// Of those that could stay, the ones with the highest priority do.
+    /// Finds a node on which lower-priority pods are in the way, and terminates them. Among the
+    /// pods that could be spared, those with the highest priority are.
     fn preempt(&mut self, id: PodId, log: &mut Log) {
         let Some((node, victims)) = self.victims(id) else { return };
         for victim in victims {
@@ -305,7 +307,7 @@ impl World {
                 let other = &self.pods[pod.index()];
                 !other.ended() && other.spec.priority < asked.pod.spec.priority
             };
-            // Those of the highest priority first.
+            // Sort by descending priority.
             let mut victims: Vec<PodId> = Vec::new();
             for &pod in found.pods.iter().filter(lower) {
                 let priority = |pod: PodId| self.pods[pod.index()].spec.priority;
@@ -329,20 +331,22 @@ impl World {
     }
 }
 
-/// Whether one of these labels, all of one key, is a node's. None asks for nothing.
+/// Returns `true` if the node has one of the allowed labels, which all share one key. An empty list
+/// allows every node.
 fn allows(allowed: &[Label], node: &[Label]) -> bool {
     let one = |label: &Label| Label::find(node, &label.key) == Some(&*label.value);
     allowed.is_empty() || allowed.iter().any(one)
 }
 
 impl VolumeSpec {
-    /// Whether a node with these labels can use it. Only labels count, never the node's name.
+    /// Returns `true` if a node with these labels can use the volume. Only labels are checked,
+    /// never the node's name.
     #[must_use]
     pub fn reaches(&self, node: &[Label]) -> bool {
         met(self.affinity.as_deref(), node)
     }
 
-    /// Every condition in its node affinity.
+    /// Returns all requirements in the volume's node affinity.
     pub fn requirements(&self) -> impl Iterator<Item = &Requirement> {
         self.affinity.iter().flatten().flat_map(|term| &term.expressions)
     }

@@ -16,7 +16,7 @@ pub(crate) const MAX_INTERVAL: Millis = Millis::minutes(5);
 const MAX_DOUBLINGS: u32 = 20;
 
 impl World {
-    /// The interval that follows this many consecutive failures.
+    /// Returns the retry interval after this many consecutive failures.
     pub(crate) fn retry_interval(&self, failures: u32) -> Millis {
         let factor = 1 << failures.saturating_sub(1).min(MAX_DOUBLINGS);
         Millis(self.takes(|timings| timings.retry).0.saturating_mul(factor)).min(MAX_INTERVAL)
@@ -27,7 +27,8 @@ impl World {
         Work::Again(self.now + self.retry_interval(failures + 1), failures + 1)
     }
 
-    /// When a sidecar that retries at this interval notices that the cause of its failures has just gone.
+    /// Returns when a sidecar with this retry interval next retries, if the cause of its failures
+    /// is removed now.
     pub(crate) fn next_retry(&self, interval: Millis) -> Millis {
         let latest = interval.min(MAX_INTERVAL);
         self.now + Timing { earliest: Millis::ZERO, usual: Millis(latest.0 / 2), latest }.at(self.pace)

@@ -1,7 +1,9 @@
-//! The taint eviction controller: pods leave a node when they no longer tolerate it.
+//! The taint eviction controller, which evicts pods that no longer tolerate a node's NoExecute
+//! taints.
 //!
-//! Source: kubernetes v1.36 `pkg/controller/tainteviction/taint_eviction.go`. It sets a deletion
-//! timestamp and removes nothing. Its timers are memory: a restart begins them anew.
+//! Source: Kubernetes v1.36 `pkg/controller/tainteviction/taint_eviction.go`. The controller only
+//! sets a deletion timestamp and never removes a pod. Its timers are held in memory, so a restart
+//! resets them.
 
 use super::work_queue::Plans;
 use crate::cluster::api::command::Move;

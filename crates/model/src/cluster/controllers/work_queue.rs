@@ -5,15 +5,15 @@ use crate::cluster::state::world::World;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// What controllers are about to do, each with its moment.
+/// The upcoming actions of a controller.
 pub(crate) struct Plans<'w> {
     pub(crate) world: &'w World,
-    /// Those that are due, in the fixed order of controllers and things.
+    /// The actions that are due now, in a fixed order of controllers and objects.
     pub(crate) due: Vec<Move>,
-    /// The first moment at which another will be.
+    /// The earliest time at which another action becomes due.
     pub(crate) wake: Option<Millis>,
 
-    /// No controller leads: only kubelets move.
+    /// Whether the controllers have no leader, so that only kubelets act.
     pub(crate) idle: bool,
 }
 

@@ -1,10 +1,11 @@
-//! The Deployment and StatefulSet controllers: as many pods as asked for, of the present version.
+//! The Deployment and StatefulSet controllers, which maintain the desired number of pods at the
+//! current revision.
 //!
-//! Source: kubernetes v1.36 `pkg/controller/deployment`, `pkg/controller/replicaset` and
+//! Source: Kubernetes v1.36 `pkg/controller/deployment`, `pkg/controller/replicaset` and
 //! `pkg/controller/statefulset`.
 //!
-//! Left out: progress deadlines, which change nothing but a condition;
-//! proportional scaling of a Deployment in the middle of a rollout.
+//! Not modeled: progress deadlines, which only set a condition; proportional scaling of a
+//! Deployment during a rollout.
 
 pub(crate) mod pvc_retention;
 
@@ -25,18 +26,18 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::cmp::Reverse;
 
-/// What a workload does next.
+/// The next step of a workload's controller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Step {
-    /// Make a pod with this number, of this version.
+    /// Creates a pod with this ordinal and revision.
     Make(u32, u32),
-    /// Have a ReplicaSet keep another number of pods.
+    /// Changes the desired count of a ReplicaSet.
     Size(ReplicaSet),
-    /// Take an orphan that has this number.
+    /// Adopts the orphaned pod with this ordinal.
     Adopt(PodId, u32),
-    /// Make the claims of a pod, of which one is missing.
+    /// Creates the missing PVCs of a pod.
     Claims(PodId),
-    /// Ask a pod to end.
+    /// Deletes a pod gracefully.
     End(PodId),
 }
 
@@ -90,12 +91,12 @@ impl World {
         workload.pods.iter().map(|&id| (id, &self.pods[id.index()]))
     }
 
-    /// Whether a pod is of the present version of its workload.
+    /// Returns `true` if the pod has its workload's current revision.
     fn current(workload: &Workload, pod: &Pod) -> bool {
         pod.owner.is_some_and(|owner| owner.revision == workload.revision)
     }
 
-    /// The pods of a version that are there and not to go.
+    /// Returns the active pods of a revision.
     fn of_set<'w>(
         &'w self,
         workload: &'w Workload,
@@ -105,8 +106,8 @@ impl World {
         self.owned(workload).filter(move |(_, pod)| pod.active() && is(pod))
     }
 
-    /// A ReplicaSet makes and ends pods until it has as many as it should. Those go first that are
-    /// of least use.
+    /// Returns the next pod that a ReplicaSet creates or deletes to reach its desired count. The
+    /// least useful pods are deleted first.
     fn keep(&self, workload: &Workload) -> Option<Step> {
         workload.sets.iter().find_map(|set| {
             let count = self.of_set(workload, set.revision).count() as u32;
@@ -121,8 +122,8 @@ impl World {
         })
     }
 
-    /// One step of a rolling update: first the new ReplicaSet grows, then the old ones shrink by
-    /// what is of no use, then by what is more than needed.
+    /// Returns the next step of a rolling update. The new ReplicaSet scales up first. The old ones
+    /// then scale down, starting with their unavailable pods.
     fn roll(&self, workload: &Workload, surge: u32, unavailable: u32) -> Option<ReplicaSet> {
         let (replicas, revision) = (workload.spec.replicas, workload.revision);
         let available = |set: &ReplicaSet| {
@@ -153,7 +154,8 @@ impl World {
         Some(fewer(set, set.replicas.min(ready - least)))
     }
 
-    /// The new ReplicaSet grows only when no pod of an old one is left, deleted ones included.
+    /// Returns the next step of the Recreate strategy. The new ReplicaSet scales up only after all
+    /// old pods are gone, including Terminating ones.
     fn recreate(&self, workload: &Workload) -> Option<ReplicaSet> {
         let (replicas, revision) = (workload.spec.replicas, workload.revision);
         let old = |set: &&ReplicaSet| set.revision != revision && set.replicas > 0;
@@ -174,26 +176,26 @@ impl World {
         }
     }
 
-    /// The versions of which a workload has pods or a ReplicaSet.
+    /// Returns the revisions for which the workload has pods or a ReplicaSet.
     pub(crate) fn revisions<'w>(&'w self, workload: &'w Workload) -> impl Iterator<Item = u32> + 'w {
         let pods = self.owned(workload).filter_map(|(_, pod)| Some(pod.owner?.revision));
         workload.sets.iter().map(|set| set.revision).chain(pods)
     }
 
-    /// The newest version that a workload has had, as far as anything is left of it.
+    /// Returns the highest revision that the workload still has any record of.
     pub(crate) fn newest(&self, id: WorkloadId) -> u32 {
         let workload = &self.workloads[id.index()];
         self.revisions(workload).max().unwrap_or_default().max(workload.revision)
     }
 
-    /// The quota that keeps a ReplicaSet of this workload below its replica count.
+    /// Returns the quota that keeps a ReplicaSet of this workload below its replica count.
     pub(crate) fn replica_set_quota(&self, workload: &Workload) -> Option<&Name> {
         let short = |set: &&ReplicaSet| (self.of_set(workload, set.revision).count() as u32) < set.replicas;
         let mut templates = workload.sets.iter().filter(short).map(|set| workload.template_of(set.revision));
         templates.find_map(|template| Some(&self.rejecting_quota(template, &[])?.name))
     }
 
-    /// The StatefulSet pod with this ordinal.
+    /// Returns the StatefulSet pod with this ordinal.
     pub(crate) fn replica(&self, workload: &Workload, ordinal: u32) -> Option<(PodId, &Pod)> {
         let ordinal_of = |id: &PodId| self.pods[id.index()].owner.map(|owner| owner.ordinal);
         let id = workload.pods[workload.pods.binary_search_by_key(&Some(ordinal), ordinal_of).ok()?];
@@ -238,7 +240,7 @@ impl World {
         None
     }
 
-    /// Whether a pod's number is beyond those that its StatefulSet is to have.
+    /// Returns `true` if the pod's ordinal is beyond its StatefulSet's replica count.
     fn surplus(&self, pod: PodId) -> bool {
         let owner = self.pods[pod.index()].owner;
         owner.is_some_and(|owner| {
@@ -247,7 +249,8 @@ impl World {
         })
     }
 
-    /// What keeps a StatefulSet from creating a pod: an old pod or PVC of the same name, or a quota.
+    /// Returns what keeps a StatefulSet from creating a pod: an old pod or PVC with the same name,
+    /// or a quota.
     pub(crate) fn kept_back(&self, workload: &Workload, ordinal: u32) -> Option<(Rule, About)> {
         let name = Name::numbered(&(String::from(workload.name().as_str()) + "-"), ordinal as usize);
         let about = About::default();
@@ -297,7 +300,7 @@ impl World {
         self.make_claims(id, pod, log);
     }
 
-    /// A pod is one of its workload's from now on, in the order of their numbers.
+    /// Adds a pod to its workload's list, which is sorted by ordinal.
     pub(crate) fn count_in(&mut self, id: WorkloadId, pod: PodId, ordinal: u32) {
         let before = |other: &PodId| {
             let owner = self.pods[other.index()].owner;
@@ -313,7 +316,8 @@ impl World {
         })
     }
 
-    /// The PVCs from the `volumeClaimTemplates` that do not exist yet for the pod of this name.
+    /// Returns the PVCs from the `volumeClaimTemplates` that do not exist yet for the pod with this
+    /// name.
     fn missing_claims(&self, workload: &Workload, pod: &Name) -> Vec<ClaimSpec> {
         let namespace = &workload.spec.template.namespace;
         let claims = workload.spec.claims.iter().map(|template| ClaimSpec {
@@ -371,7 +375,7 @@ impl World {
         id
     }
 
-    /// A pod is asked to end. One without a node is gone at once.
+    /// Marks a pod for deletion. An unscheduled pod is removed immediately.
     pub(crate) fn terminate(&mut self, id: PodId, actor: Actor, log: &mut Log) {
         let now = self.now;
         let pod = &mut self.pods[id.index()];
@@ -387,7 +391,7 @@ impl World {
         self.changed();
     }
 
-    /// A pod's object goes; its process may be left.
+    /// Removes a Pod object. Its process may keep running.
     pub(crate) fn remove_pod(&mut self, id: PodId, actor: Actor, log: &mut Log) {
         let pod = &mut self.pods[id.index()];
         let node = pod.on().or(pod.chosen.take());
@@ -416,7 +420,7 @@ impl World {
     }
 }
 
-/// `data-web-0`
+/// Returns the name of a pod's PVC from a template, such as `data-web-0`.
 pub(crate) fn own_claim(template: &ClaimSpec, pod: &Name) -> Name {
     Name::made(&(String::from(template.name.as_str()) + "-" + pod.as_str()))
 }

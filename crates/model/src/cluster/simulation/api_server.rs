@@ -86,12 +86,12 @@ impl World {
                 self.repair(*operation, log);
                 Ok(())
             }
-            // Time and controllers are not asked here.
+            // Time and controller steps are handled elsewhere.
             Command::Advance(_) | Command::Settle(_) | Command::Tick | Command::Move(_) => Ok(()),
         }
     }
 
-    /// A Node that is there.
+    /// Checks that the Node object exists.
     fn there(&self, id: NodeId) -> Result<(), Refusal> {
         match self.node(id) {
             Some(node) if node.gone.is_none() => Ok(()),
@@ -99,7 +99,7 @@ impl World {
         }
     }
 
-    /// A machine that was there, its Node being gone or not.
+    /// Checks that the machine is known, even if its Node object has been deleted.
     fn machine(&self, id: NodeId) -> Result<(), Refusal> {
         self.node(id).map_or_else(|| refuse(Rule::UnknownNode, About::node(id)), |_| Ok(()))
     }
@@ -242,7 +242,8 @@ impl World {
         Ok(())
     }
 
-    /// A Deployment renews its pods in another way; a StatefulSet has only one.
+    /// Changes the update strategy of a Deployment. A StatefulSet has only one strategy in this
+    /// model.
     fn set_strategy(&mut self, id: WorkloadId, kind: WorkloadKind, log: &mut Log) -> Answer {
         self.known_workload(id)?;
         let spec = &mut self.workloads[id.index()].spec;
@@ -261,7 +262,8 @@ impl World {
         Ok(())
     }
 
-    /// What a StatefulSet has for its pods' claims never changes; only the claims themselves grow.
+    /// Rejects any change to a StatefulSet's `volumeClaimTemplates`. Only the PVCs themselves can
+    /// be expanded.
     fn resize_template(&self, id: WorkloadId, size: &Quantity, log: &mut Log) -> Answer {
         self.known_workload(id)?;
         if self.workloads[id.index()].spec.claims.iter().any(|template| template.size != *size) {
@@ -293,7 +295,7 @@ impl World {
         Ok(())
     }
 
-    /// What runs on a machine ends, and nobody is told.
+    /// Stops all processes on a machine without notifying the control plane.
     fn die(&mut self, id: NodeId) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
@@ -404,7 +406,7 @@ impl World {
         Ok(())
     }
 
-    /// A node joins. Pods that are still assigned to the name start on the new machine.
+    /// Registers a node. Pods that are still bound to its name start on the new machine.
     fn join(&mut self, spec: &NodeSpec, log: &mut Log) -> Answer {
         let old = self.node_named(&spec.name);
         let id = old.unwrap_or(NodeId(self.nodes.len() as u32));
@@ -437,7 +439,7 @@ impl World {
         let Ok(at) = self.attachment(volume, node) else { return refuse(Rule::UnknownAttachment, about) };
         self.attachments.remove(at);
         self.cut(volume, node, log);
-        // What the controller is doing about it finds nothing left to do.
+        // Any operation that the controller has in flight for the attachment becomes a no-op.
         self.controller.lost_sight(volume, node);
         self.tell(log, Actor::Person, What::AttachmentRemoved, about);
         self.poke();

@@ -1,4 +1,4 @@
-//! Time and turns: what is due, when the next thing is, and how a command is carried out.
+//! The event loop, which finds the actions that are due, advances time and executes commands.
 
 use crate::Model;
 use crate::cluster::api::command::{Actor, Command, Move};
@@ -9,10 +9,10 @@ use crate::cluster::state::world::{Log, World};
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// One controller's plans.
+/// Adds the upcoming actions of one controller to an agenda.
 type Planner = fn(&World, &mut Plans);
 
-/// The controllers, in the order in which [`World::due`] lists their moves.
+/// The controllers, in the order in which [`World::due_actions`] lists their actions.
 const CONTROLLERS: [Planner; 10] = [
     World::plan_lead,
     World::plan_lifecycle,
@@ -26,11 +26,13 @@ const CONTROLLERS: [Planner; 10] = [
     World::plan_kubelets,
 ];
 
-/// Turns at one moment; more would mean that controllers chase each other.
+/// The maximum number of rounds at one instant. More would mean that the controllers are in a
+/// livelock.
 const TURNS: usize = 1000;
 
 impl World {
-    /// The same world without what no later answer depends on, to tell worlds apart by.
+    /// Returns the state without the details that cannot affect the future, so that equivalent
+    /// states compare equal.
     #[must_use]
     pub fn essence(&self) -> World {
         let mut world = self.clone();
@@ -47,19 +49,20 @@ impl World {
         plans
     }
 
-    /// Every move that a controller is ready to make now, in a fixed order.
+    /// Returns all controller actions that are due now, in a fixed order.
     #[must_use]
     pub fn due(&self) -> Vec<Move> {
         CONTROLLERS.iter().flat_map(|&planner| self.plans(planner).due).collect()
     }
 
-    /// When the next move will be due, if nothing happens before; `None`: never.
+    /// Returns when the next action becomes due unless something changes earlier, or `None` if none
+    /// will.
     #[must_use]
     pub fn next_wake(&self) -> Option<Millis> {
         CONTROLLERS.iter().filter_map(|&planner| self.plans(planner).wake).min()
     }
 
-    /// Lets controllers move and time pass until `end`, or until nothing moves any more.
+    /// Runs the controllers and advances time until `end`, or until the cluster is stable.
     pub(crate) fn run(&mut self, end: Millis, log: &mut Log) {
         loop {
             let mut wake = None;
@@ -70,7 +73,7 @@ impl World {
                     let plans = self.plans(planner);
                     wake = wake.into_iter().chain(plans.wake).min();
                     for made in plans.due {
-                        // What was due may no longer be, after what came before it.
+                        // An earlier action in this round may have made this one obsolete.
                         quiet &= !self.make(made, log);
                     }
                 }
@@ -85,7 +88,7 @@ impl World {
         }
     }
 
-    /// When a move is or will be due; `None`: not as things stand.
+    /// Returns when an action is due, or `None` if it is not due in the current state.
     fn when(&self, made: Move) -> Option<Millis> {
         match made {
             Move::Sync(id) => self.when_sync(id),
@@ -113,7 +116,7 @@ impl World {
         }
     }
 
-    /// Makes a move if it is due, which it may no longer be; whether it was.
+    /// Runs an action if it is still due. Returns whether it ran.
     fn make(&mut self, made: Move, log: &mut Log) -> bool {
         let when = || self.delayed(made, self.when(made)?);
         if (self.idle() && made.controls()) || when().is_none_or(|at| at > self.now) {
@@ -185,7 +188,7 @@ impl Model for World {
     type Event = Event;
     type Refusal = Refusal;
 
-    /// Time makes many moves of one command, so they are made on a copy.
+    /// Runs the command on a copy, because advancing time can trigger many actions.
     fn decide(&self, command: &Command) -> Result<Vec<Event>, Refusal> {
         self.clone().apply(command)
     }

@@ -17,7 +17,7 @@ const RETRY_INTERVAL: Millis = Millis::secs(5);
 /// A PodDisruptionBudget.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DisruptionBudget {
-    /// Its name.
+    /// The name of the PodDisruptionBudget.
     pub name: Name,
     /// The pods that it covers.
     pub pods: PodSelector,
@@ -75,7 +75,7 @@ impl World {
         }
     }
 
-    /// What keeps a drain waiting for a pod; `None` once the pod is gone.
+    /// Returns what keeps a drain waiting for a pod, or `None` once the pod is gone.
     pub(crate) fn drain_blocker(&self, id: PodId, budgets: &[DisruptionBudget]) -> Option<DrainBlocker> {
         let rejection = || self.check_eviction(id, budgets).err().unwrap_or(DrainBlocker::StuckTerminating);
         (!self.pods[id.index()].gone).then(rejection)

@@ -14,7 +14,7 @@ use crate::place::{Name, NodeId};
 use alloc::vec::Vec;
 
 impl World {
-    /// The world as somebody sees it now, from which [`World::resume`] goes on.
+    /// Returns the observable state of the cluster, from which [`World::resume`] can continue.
     #[must_use]
     pub fn seen(&self) -> Seen {
         let mut places = Vec::new();
@@ -176,7 +176,8 @@ fn see_workload(workload: &object::Workload) -> Workload {
     }
 }
 
-/// Its volume by its place among those that are there; that of one that is gone is nowhere.
+/// Renumbers the snapshot's volume by its index among the existing volumes. A deleted volume gets
+/// an invalid index.
 fn see_snapshot(snapshot: &Snapshot, places: &[VolumeId]) -> Snapshot {
     let taken = snapshot.taken.clone().map(|taken| {
         let at = places.binary_search(&taken.volume).unwrap_or(u32::MAX as usize);

@@ -1,7 +1,7 @@
-//! A world that begins in the middle of its life, from what was seen of a cluster.
+//! Restores a simulated cluster from a snapshot of an observed one.
 //!
-//! What the controllers would have told or concluded at once they are taken to have: a resumed
-//! world that rests stays at rest.
+//! Controllers are assumed to have already reported and concluded whatever they would immediately,
+//! so a stable cluster stays stable after it is restored.
 
 use crate::cluster::api::call::Kind;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
@@ -24,12 +24,12 @@ fn bad<T>(kind: &'static str, name: &Name, wrong: Wrong) -> Answer<T> {
     Err(BadSeen { kind, name: name.clone(), wrong })
 }
 
-/// What something of a kind names, or that it is not there.
+/// Returns the referenced object, or an error that names both it and the referrer.
 fn known<T>(found: Option<T>, by: (&'static str, &Name), kind: &'static str, name: &Name) -> Answer<T> {
     found.map_or_else(|| bad(by.0, by.1, Wrong::Unknown(kind, name.clone())), Ok)
 }
 
-/// No two things of a kind have one name.
+/// Checks that no two objects of a kind have the same name.
 fn once<'n, K: Ord>(kind: &'static str, names: impl Iterator<Item = (K, &'n Name)>) -> Answer {
     let mut seen = Vec::new();
     for (space, name) in names {
@@ -41,10 +41,10 @@ fn once<'n, K: Ord>(kind: &'static str, names: impl Iterator<Item = (K, &'n Name
 }
 
 impl World {
-    /// A cluster as it was seen, from which its controllers go on.
+    /// Creates a cluster from a snapshot, ready for its controllers to continue.
     ///
     /// # Errors
-    /// When a thing stands there twice, names what is not given, or is where it cannot be.
+    /// Fails if an object is duplicated, refers to a missing object, or is in an impossible state.
     pub fn resume(seen: Seen) -> Result<World, BadSeen> {
         seen.names()?;
         let mut world = World {
@@ -84,10 +84,11 @@ impl World {
     fn resume_node(&mut self, seen: &Node) {
         let id = NodeId(self.nodes.len() as u32);
         let there = seen.gone.is_none();
-        // Whoever acts on a machine of which nobody knows has to reckon with its processes.
+        // If the power state is unknown, assume that the machine's processes are still running.
         let powered = seen.powered.unwrap_or(true);
         let not_ready = Some(seen.since).filter(|_| there && !seen.ready);
-        // Without writes nobody is heard, whether or not the machine reaches the API server.
+        // While the API is not writable, no node's heartbeat is recorded, whether or not it can
+        // reach the API server.
         let alone = seen.silent.is_some_and(|since| self.unwritable.is_none_or(|all| since < all));
         self.nodes.push(object::Node {
             gone: seen.gone,
@@ -154,7 +155,7 @@ impl World {
         }
     }
 
-    /// A volume that is no longer there, for what still names it.
+    /// Adds a placeholder for a deleted PV that is still referenced.
     fn gone_volume(&mut self, name: &Name) -> VolumeId {
         let id = VolumeId(self.volumes.len() as u32);
         let spec = VolumeSpec {
@@ -165,7 +166,7 @@ impl World {
         id
     }
 
-    /// A claim that is no longer there, for the volume that still names it.
+    /// Adds a placeholder for a deleted PVC that a PV still refers to.
     fn gone_claim(&mut self, name: &ClaimName) -> ClaimId {
         let id = ClaimId(self.claims.len() as u32);
         let spec = Claim::pending(name.namespace.clone(), name.name.clone()).spec;
@@ -304,13 +305,13 @@ impl World {
         Ok(())
     }
 
-    /// What nodes use and have, and who writes.
+    /// Restores each node's volumes in use and attached, and the open write sessions.
     fn resume_use(&mut self, seen: &[Node]) {
         for (at, node) in seen.iter().enumerate() {
             let id = NodeId(at as u32);
             let mut in_use = Vec::new();
             match &node.in_use {
-                // A node may still name a volume that is gone.
+                // A node may still list a deleted volume.
                 Some(names) => {
                     let there = names.iter().filter_map(|name| self.volume_named(name));
                     there.for_each(|volume| _ = add(&mut in_use, volume));
@@ -326,7 +327,7 @@ impl World {
             let found = &mut self.nodes[at];
             (found.in_use, found.attached) = (in_use, attached);
             self.touch(id);
-            // The kubelet has known of a volume since the pod came that wants it.
+            // The kubelet has known about a volume since the pod that needs it was scheduled.
             let found = &self.nodes[at];
             let fresh = |pod: &&object::Pod| {
                 let mut volumes = pod.volumes.iter().flatten();
@@ -351,7 +352,8 @@ impl World {
         }
     }
 
-    /// A ReplicaSet that was not seen keeps as many pods as it has.
+    /// Infers ReplicaSets that were not observed, with their current pod count as the desired
+    /// count.
     fn resume_sets(&mut self, seen: &[Workload]) {
         let unseen = |seen: &Workload| seen.sets.is_none() && seen.spec.kind != WorkloadKind::StatefulSet;
         for (at, _) in seen.iter().enumerate().filter(|(_, seen)| unseen(seen)) {
@@ -367,7 +369,7 @@ impl World {
         }
     }
 
-    /// What controllers have concluded and told from it.
+    /// Restores what the controllers have already concluded and reported.
     fn resume_rest(&mut self) {
         self.look_at_zones(&mut Log::new());
         for at in 0..self.nodes.len() {
@@ -398,7 +400,7 @@ impl World {
         self.poke();
     }
 
-    /// What a pod was told that waits.
+    /// Restores what has already been reported about a waiting pod.
     fn resume_wait(&mut self, id: PodId) {
         let pod = &self.pods[id.index()];
         if let Some(node) = pod.on() {
@@ -413,7 +415,7 @@ impl World {
         drop(unbound);
         let there = |node: NodeId| self.nodes[node.index()].gone.is_none();
         match self.find_node(id) {
-            // Its volumes are being made there, as far as the scheduler knows.
+            // As far as the scheduler knows, the pod's volumes are being provisioned on that node.
             Ok((node, _)) if selected == Some(node) => self.choose(id, node),
             Err(_) if selected.is_some_and(|node| !there(node)) => {
                 selected.into_iter().for_each(|node| self.choose(id, node));

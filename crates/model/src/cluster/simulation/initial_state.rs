@@ -11,38 +11,39 @@ use crate::place::Name;
 use crate::time::Pace;
 use alloc::vec::Vec;
 
-/// What a cluster begins with.
+/// The initial state of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Given {
-    /// Its drivers.
+    /// The CSI drivers.
     pub drivers: Vec<Driver>,
-    /// Its classes.
+    /// The StorageClasses.
     pub classes: Vec<Class>,
-    /// Its nodes.
+    /// The nodes.
     pub nodes: Vec<NodeSpec>,
-    /// Volumes that an administrator made.
+    /// The statically provisioned PVs.
     pub volumes: Vec<VolumeSpec>,
-    /// Claims. One that names a volume is bound to it from the start; unlike a claim that is
-    /// written later, it is not asked whether it fits.
+    /// The PVCs. One that names a PV is bound to it from the start, without the matching checks
+    /// that apply to PVCs created later.
     pub claims: Vec<ClaimSpec>,
-    /// Its VolumeSnapshotClasses.
+    /// The VolumeSnapshotClasses.
     pub snapshot_classes: Vec<SnapshotClass>,
-    /// Volumes that are attached to a node although no pod wants them there.
+    /// The volumes that are attached to a node although no pod needs them there, as PV and node
+    /// names.
     pub attached: Vec<(Name, Name)>,
-    /// Which values of its timings the world takes.
+    /// Whether the simulation uses early, typical or late timing.
     pub pace: Pace,
-    /// Its timings.
+    /// The durations of operations.
     pub timings: Timings,
     /// `--disable-force-detach-on-timeout`
     pub never_force: bool,
 }
 
-/// What is wrong with what is given.
+/// An error in the initial state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BadGiven {
-    /// A name that stands twice among the things of one kind.
+    /// Two objects of the same kind have this name.
     Twice(Name),
-    /// A name of a driver, volume or node that leads nowhere.
+    /// No driver, PV or node has this name.
     Unknown(Name),
 }
 
@@ -57,11 +58,11 @@ fn twice<'n>(names: impl Iterator<Item = &'n Name>) -> Result<(), BadGiven> {
 }
 
 impl World {
-    /// A cluster in which nothing has happened yet.
+    /// Creates a cluster in its initial state.
     ///
     /// # Errors
-    /// When a name stands twice among the drivers, classes, nodes, volumes or claims, or leads
-    /// nowhere. A claim may name a volume that does not exist: it is lost.
+    /// Fails if a name is duplicated among the drivers, StorageClasses, nodes, PVs or PVCs, or
+    /// refers to an object that does not exist. A PVC may name a missing PV, which counts as lost.
     pub fn new(given: Given) -> Result<World, BadGiven> {
         twice(given.drivers.iter().map(|driver| &driver.name))?;
         twice(given.classes.iter().map(|class| &class.name))?;

@@ -1,4 +1,4 @@
-//! What holds in every reachable world.
+//! Invariants that hold in every reachable state.
 
 use crate::cluster::api::object::VolumePhase;
 use crate::cluster::sorted_set::add;
@@ -6,10 +6,11 @@ use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
 impl World {
-    /// The first invariant that does not hold.
+    /// Returns the first violated invariant.
     ///
-    /// Not among them, because they do not hold: one writer at any time; what is attached is
-    /// wanted; a pod that is deleted has stopped. `tests/explore_cluster.rs` finds how.
+    /// These are deliberately not checked, because they do not hold: a volume has one writer at a
+    /// time; every attachment is desired; a deleted pod has stopped. `tests/explore_cluster.rs`
+    /// finds counterexamples.
     pub(crate) fn fault(&self) -> Option<&'static str> {
         let mut wishes = Vec::new();
         for (id, pod) in self.pods() {
@@ -20,23 +21,23 @@ impl World {
                 }
             }
             if pod.over() && self.live.contains(&id) {
-                return Some("a pod of which nothing is left is still walked");
+                return Some("a fully removed pod is still in the list of live pods");
             }
             if pod.alive && pod.node.is_none() {
-                return Some("a pod runs on no node");
+                return Some("a running pod has no node");
             }
         }
         if !self.controller.all_wishes().eq(wishes) {
-            return Some("what the attach/detach controller wants is not what the pods want");
+            return Some("the attach/detach controller's desired state does not match the pods");
         }
         for (id, volume) in self.volumes() {
             let confirmed = self.controller.entries(id).filter(|entry| entry.confirmed).count();
             if confirmed > 1 && !volume.spec.modes.many_nodes() {
-                return Some("a volume of one node is confirmed on two");
+                return Some("a single-node volume has confirmed attachments on two nodes");
             }
             let landed = self.attachments_of(id).filter(|one| one.landed).count();
             if landed > 1 && !volume.spec.modes.many_nodes() {
-                return Some("a disk of one node is at two");
+                return Some("a single-node volume is attached to two nodes in the storage backend");
             }
             if volume.phase == VolumePhase::Deleted && landed > 0 {
                 return Some("a deleted volume is attached");
@@ -45,7 +46,7 @@ impl World {
         for claim in &self.claims {
             let volume = claim.volume.and_then(|id| self.volume(id));
             if claim.bound && !claim.gone && volume.is_none() {
-                return Some("a claim is bound to nothing");
+                return Some("a Bound PVC has no PV");
             }
         }
         None

@@ -1,4 +1,5 @@
-//! Every move of people and nature worth a button now, allowed or not.
+//! The user and environment commands worth offering in the current state. Some of them may be
+//! rejected.
 
 use crate::cluster::api::command::Command;
 use crate::cluster::api::object::{Effect, VolumePhase};
@@ -8,8 +9,9 @@ use crate::time::Millis;
 use alloc::vec::Vec;
 
 impl Explorable for World {
-    /// For each node its power, network, taint and end; for each pod its two ends; for
-    /// each volume whose claim is gone, giving it free; then time.
+    /// Returns the power, network, taint and deletion commands for each node, both kinds of
+    /// deletion for each pod, clearing the `claimRef` of each released PV, and finally advancing
+    /// time.
     fn offers(&self) -> Vec<Command> {
         let mut moves = Vec::new();
         for (id, node) in self.nodes() {

@@ -57,7 +57,8 @@ impl World {
         }
         let id = VolumeId(self.volumes.len() as u32);
         self.volumes.push(Volume::new(spec.clone()));
-        // A claim knows its volume by name only: one that is Lost takes the new one (`syncBoundClaim`).
+        // A PVC refers to its PV only by name, so a Lost PVC picks up the new PV
+        // (`syncBoundClaim`).
         let lost =
             self.claims.iter_mut().filter(|claim| claim.astray).filter_map(|claim| claim.volume.as_mut());
         lost.filter(|old| self.volumes[old.index()].spec.name == spec.name).for_each(|old| *old = id);
@@ -75,8 +76,8 @@ impl World {
         Ok(())
     }
 
-    /// Takes the whole `claimRef` away, or only its uid: then the volume is reserved for the next
-    /// claim of that name.
+    /// Removes the whole `claimRef`, or only its UID. The latter reserves the PV for the next PVC
+    /// with that name.
     pub(crate) fn clear_claim_ref(&mut self, id: VolumeId, uid_only: bool, log: &mut Log) -> Answer {
         self.known_volume(id)?;
         let volume = &self.volumes[id.index()];

@@ -1,16 +1,17 @@
-//! The attach/detach controller: what should be attached where, what is, and what to do about it.
+//! The attach/detach controller, which reconciles the desired and actual state of volume
+//! attachments.
 //!
-//! It knows pods only as [`Wish`]es (desired state), and attachments only by the answers to its
-//! own calls (actual state). What a node says of itself (ready, out of service, which volumes it
-//! uses) it is told. A [`pass`](AttachDetach::pass) compares the two, detaches first and then
-//! attaches, and gives back the calls that it starts; whoever carries a call out tells the
-//! [`ended`](AttachDetach::ended) one.
+//! The desired state consists of [`ScheduledPod`]s. The actual state comes only from the results of
+//! the controller's own calls. The caller supplies each node's readiness, out-of-service taint and
+//! volumes in use. [`pass`](AttachDetach::pass) compares the two states, starts detaches and then
+//! attaches, and returns the calls that it started. The caller performs each call and reports the
+//! result with [`complete_operation`](AttachDetachController::complete_operation).
 //!
-//! Source: kubernetes v1.36 `pkg/controller/volume/attachdetach`, above all
+//! Source: Kubernetes v1.36 `pkg/controller/volume/attachdetach`, mainly
 //! `reconciler/reconciler.go`, and `pkg/volume/util/nestedpendingoperations`.
 //!
-//! Left out: inline volumes; the periodic look at VolumeAttachments (60 s), which finds nothing
-//! as long as nobody deletes one by hand; the populator's re-list of pods.
+//! Not modeled: inline volumes; the 60 s sync of VolumeAttachments, which finds nothing unless one
+//! is deleted manually; the populator's periodic relist of pods.
 
 pub(crate) mod operations;
 pub(crate) mod reconciler;
@@ -25,73 +26,74 @@ use operations::Operations;
 pub use crate::cluster::api::call::{Call, Forced, Kind};
 pub use reconciler::{Blocker, MultiAttach, Pass};
 
-/// The controller's loop.
+/// The period of the reconciler loop.
 pub const LOOP: Millis = Millis(100);
 
-/// How long it waits for a node that is not Ready to unmount
-/// (`maxWaitForUnmountDuration`, counted from the first pass that finds the volume unwanted).
+/// How long to wait for a NotReady node to unmount a volume (`maxWaitForUnmountDuration`). The
+/// timer starts at the first reconciliation that finds the attachment no longer desired.
 pub const MAX_WAIT_FOR_UNMOUNT: Millis = Millis::minutes(6);
 
-/// The controller. All it has is memory: a new one knows no timers.
+/// The attach/detach controller. Its state is held only in memory, so a restart resets all timers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct AttachDetach {
     /// `--disable-force-detach-on-timeout`
     never_force: bool,
-    /// In order of node, then volume.
+    /// The desired state of the world, sorted by node and then volume.
     wanted: Vec<Wanted>,
-    /// In order of volume, then node.
+    /// The actual state of the world, sorted by volume and then node.
     actual: Vec<Entry>,
     nodes: Vec<Seen>,
     operations: Operations,
 }
 
-/// A pod that wants a volume on its node.
+/// A scheduled pod that needs a volume on its node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Wish {
     /// The pod.
     pub pod: PodId,
-    /// Its namespace: who may read its name.
+    /// The pod's namespace, which determines who may see its name in events.
     pub namespace: Name,
 }
 
-/// A volume that pods want on a node.
+/// A volume that should be attached to a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Wanted {
     node: NodeId,
     volume: VolumeId,
     many_nodes: bool,
-    /// In the order of the pods.
+    /// The pods that need the volume, sorted by ID.
     wishes: Vec<Wish>,
-    /// Told once; forgotten only when the last of the pods is gone.
+    /// Whether the Multi-Attach error has been reported. It is reset only when the last pod is
+    /// removed.
     told: bool,
 }
 
-/// A volume that may be on a node.
+/// A volume that is, or may be, attached to a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     /// The volume.
     pub volume: VolumeId,
     /// The node.
     pub node: NodeId,
-    /// `false` while it is uncertain: a call failed, and nobody knows what it did.
+    /// `false` if the attachment is uncertain, because a call failed with an unknown effect.
     pub confirmed: bool,
-    /// The pass that first found it unwanted.
+    /// When the reconciler first found that the attachment is no longer desired.
     pub unwanted_since: Option<Millis>,
     many_nodes: bool,
 }
 
-/// What the controller has seen of a node.
+/// The controller's view of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Seen {
-    /// The condition Ready is True. Not so of a node that is gone.
+    /// Whether the Ready condition is True. Always `false` for a deleted node.
     ready: bool,
-    /// The taint `node.kubernetes.io/out-of-service` is there, with whatever effect.
+    /// Whether the node has the `node.kubernetes.io/out-of-service` taint, with any effect.
     out_of_service: bool,
-    /// `status.volumesInUse`, and what was attached since. In order.
+    /// `status.volumesInUse`, plus the volumes attached since it was read. Sorted.
     in_use: Vec<VolumeId>,
-    /// What `status.volumesAttached` should say. In order.
+    /// The intended value of `status.volumesAttached`. Sorted.
     report: Vec<VolumeId>,
-    /// It does not say so yet.
+    /// Whether `status.volumesAttached` still has to be written.
     to_write: bool,
 }
 
@@ -102,13 +104,14 @@ impl Default for Seen {
 }
 
 impl AttachDetach {
-    /// One that knows nothing yet. `never_force` is `--disable-force-detach-on-timeout`.
+    /// Creates a controller with empty state. `disable_force_detach` is
+    /// `--disable-force-detach-on-timeout`.
     #[must_use]
     pub fn new(never_force: bool) -> AttachDetach {
         AttachDetach { never_force, ..AttachDetach::default() }
     }
 
-    /// A pod wants a volume on its node. Asking again changes nothing.
+    /// Records that a pod needs a volume on its node. This is idempotent.
     pub fn want(&mut self, node: NodeId, volume: VolumeId, many_nodes: bool, wish: Wish) {
         let at = match self.wanted_at(node, volume) {
             Ok(at) => at,
@@ -124,7 +127,7 @@ impl AttachDetach {
         }
     }
 
-    /// A pod no longer does.
+    /// Records that a pod no longer needs a volume on its node.
     pub fn unwant(&mut self, node: NodeId, volume: VolumeId, pod: PodId) {
         let Ok(at) = self.wanted_at(node, volume) else { return };
         let wishes = &mut self.wanted[at].wishes;
@@ -134,17 +137,17 @@ impl AttachDetach {
         }
     }
 
-    /// The node's condition.
+    /// Records the node's Ready condition.
     pub fn saw_ready(&mut self, node: NodeId, ready: bool) {
         self.seen(node).ready = ready;
     }
 
-    /// The node's taint `node.kubernetes.io/out-of-service`.
+    /// Records whether the node has the `node.kubernetes.io/out-of-service` taint.
     pub fn saw_taint(&mut self, node: NodeId, out_of_service: bool) {
         self.seen(node).out_of_service = out_of_service;
     }
 
-    /// The node's `status.volumesInUse`. It replaces what was assumed.
+    /// Records the node's `status.volumesInUse`, replacing what the controller had assumed.
     pub fn saw_in_use(&mut self, node: NodeId, volumes: &[VolumeId]) {
         let seen = self.seen(node);
         seen.in_use.clear();
@@ -153,16 +156,16 @@ impl AttachDetach {
         }
     }
 
-    /// The Node is gone. What it last said to use is remembered.
+    /// Records that the Node was deleted. Its last reported volumes in use are kept.
     pub fn saw_gone(&mut self, node: NodeId) {
         let seen = self.seen(node);
         (seen.ready, seen.out_of_service) = (false, false);
     }
 
-    /// A call that a pass started has ended.
+    /// Records the result of a call that the reconciler started.
     ///
-    /// A failed attach leaves the entry uncertain and so does a failed detach, which is not put
-    /// back into `status.volumesAttached` either.
+    /// A failed attach or detach leaves the attachment uncertain. After a failed detach, the volume
+    /// is not added back to `status.volumesAttached`.
     pub fn ended(&mut self, now: Millis, call: &Call, ok: bool) {
         let &Call { kind, volume, node, many_nodes, .. } = call;
         match self.actual_at(volume, node) {
@@ -186,7 +189,7 @@ impl AttachDetach {
         self.operations.ended(now, volume, key(many_nodes, node), ok);
     }
 
-    /// An attachment that stands in the Node's status when the controller begins.
+    /// Records an attachment found in the Node's status at controller startup.
     pub fn found(&mut self, volume: VolumeId, node: NodeId, many_nodes: bool) {
         if let Err(at) = self.actual_at(volume, node) {
             let entry = Entry { volume, node, confirmed: true, unwanted_since: None, many_nodes };
@@ -196,7 +199,7 @@ impl AttachDetach {
         }
     }
 
-    /// A VolumeAttachment was removed by hand: what was there counts as detached.
+    /// Treats a volume as detached because its VolumeAttachment was removed manually.
     pub fn lost_sight(&mut self, volume: VolumeId, node: NodeId) {
         if let Ok(at) = self.actual_at(volume, node) {
             self.actual.remove(at);
@@ -205,44 +208,44 @@ impl AttachDetach {
         }
     }
 
-    /// A node joined, perhaps under the name of one that is gone: its status says nothing yet.
+    /// Records a new node with an empty status. It may reuse the name of a deleted node.
     pub fn saw_new(&mut self, node: NodeId) {
         let seen = self.seen(node);
         (seen.ready, seen.out_of_service, seen.to_write) = (true, false, !seen.report.is_empty());
         seen.in_use.clear();
     }
 
-    /// Whether it waits for a node's own word, however long.
+    /// Returns `true` if the controller waits indefinitely for a node to confirm an unmount.
     #[must_use]
     pub fn never_forces(&self) -> bool {
         self.never_force
     }
 
-    /// What is, as far as it knows: in order of volume, then node.
+    /// Returns the actual state of the world, sorted by volume and then node.
     #[must_use]
     pub fn actual(&self) -> &[Entry] {
         &self.actual
     }
 
-    /// The entry of a volume at a node.
+    /// Returns the attachment of a volume to a node.
     #[must_use]
     pub fn entry(&self, volume: VolumeId, node: NodeId) -> Option<&Entry> {
         self.actual_at(volume, node).ok().map(|at| &self.actual[at])
     }
 
-    /// The entries of a volume.
+    /// Returns all attachments of a volume.
     pub fn entries(&self, volume: VolumeId) -> impl Iterator<Item = &Entry> {
         let from = self.actual.partition_point(|entry| entry.volume < volume);
         self.actual[from..].iter().take_while(move |entry| entry.volume == volume)
     }
 
-    /// The pods that want a volume on a node.
+    /// Returns the pods that need a volume on a node.
     #[must_use]
     pub fn wishes(&self, node: NodeId, volume: VolumeId) -> &[Wish] {
         self.wanted_at(node, volume).map_or(&[], |at| &self.wanted[at].wishes)
     }
 
-    /// Every wish: node, volume and pod, in that order.
+    /// Returns the desired state of the world, sorted by node, volume and pod.
     pub fn all_wishes(&self) -> impl Iterator<Item = (NodeId, VolumeId, PodId)> {
         let each = |wanted: &Wanted| {
             (wanted.node, wanted.volume, wanted.wishes.iter().map(|wish| wish.pod).collect())
@@ -253,23 +256,22 @@ impl AttachDetach {
         })
     }
 
-    /// Whether the controller takes a volume for used on a node.
+    /// Returns `true` if the controller considers the volume in use on the node.
     #[must_use]
     pub fn in_use(&self, volume: VolumeId, node: NodeId) -> bool {
         self.nodes.get(node.index()).is_some_and(|seen| seen.in_use.binary_search(&volume).is_ok())
     }
 
-    /// A start anew, as after a restart or a change of leader: timers, back-off and what was told
-    /// are forgotten. What it knows of nodes and attachments it reads again, and it takes them as
-    /// they were.
+    /// Simulates a restart or a change of leader. Timers, backoff and reported errors are reset.
+    /// Nodes and attachments are read back unchanged.
     pub fn restart(&mut self) {
         self.operations = Operations::default();
         self.actual.iter_mut().for_each(|entry| entry.unwanted_since = None);
         self.wanted.iter_mut().for_each(|wanted| wanted.told = false);
     }
 
-    /// An attachment as a controller knows it that has run for a while. `leaving`: the Node was
-    /// told already that the volume goes.
+    /// Restores an attachment known to a controller that has been running for a while. `detaching`
+    /// means that the volume has already been removed from the Node's status.
     pub(crate) fn knows(&mut self, entry: (VolumeId, NodeId, bool), confirmed: bool, leaving: bool) {
         let (volume, node, many_nodes) = entry;
         if let Err(at) = self.actual_at(volume, node) {
@@ -281,15 +283,15 @@ impl AttachDetach {
         }
     }
 
-    /// Since when it has found a volume unwanted on a node.
+    /// Sets when the controller first found the attachment no longer desired.
     pub(crate) fn waits_since(&mut self, volume: VolumeId, node: NodeId, since: Option<Millis>) {
         if let Ok(at) = self.actual_at(volume, node) {
             self.actual[at].unwanted_since = since;
         }
     }
 
-    /// What it began for an attachment: the call that is under way, if one is, and the last
-    /// failure before it, with how many there were in a row.
+    /// Restores the operation for an attachment: whether a call is pending, and the time and
+    /// consecutive count of the failures before it.
     pub(crate) fn began(
         &mut self,
         (volume, node, many_nodes): (VolumeId, NodeId, bool),
@@ -301,19 +303,21 @@ impl AttachDetach {
         Call { kind, volume, node, verify: false, forced: None, many_nodes }
     }
 
-    /// How often the calls for an attachment failed in a row, and when the last did.
+    /// Returns the time of the last failed call for an attachment, and the number of consecutive
+    /// failures.
     pub(crate) fn failures(&self, volume: VolumeId, node: NodeId, many_nodes: bool) -> Option<(Millis, u32)> {
         self.operations.failures(volume, key(many_nodes, node))
     }
 
-    /// The pods that want a volume on a node know what keeps it.
+    /// Records that the Multi-Attach error has been reported to the pods that need the volume on
+    /// the node.
     pub(crate) fn has_told(&mut self, volume: VolumeId, node: NodeId) {
         if let Ok(at) = self.wanted_at(node, volume) {
             self.wanted[at].told = true;
         }
     }
 
-    /// What `status.volumesAttached` of a node says.
+    /// Returns the node's `status.volumesAttached`.
     pub(crate) fn reported(&self, node: NodeId) -> &[VolumeId] {
         self.nodes.get(node.index()).map_or(&[], |seen| &seen.report)
     }
@@ -335,7 +339,8 @@ impl AttachDetach {
     }
 }
 
-/// One operation at a time for a volume of one node, and for each node of a volume of many.
+/// Returns the key that serializes operations: per volume, or per volume and node if multi-attach
+/// is allowed.
 const fn key(many_nodes: bool, node: NodeId) -> Option<NodeId> {
     if many_nodes { Some(node) } else { None }
 }

@@ -6,7 +6,8 @@ use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-/// What is on a disk. PersistentVolumes come and go; what the driver calls it is the disk.
+/// The data on a backing volume. It is identified by driver and volume handle, so it outlives
+/// PersistentVolumes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Platter {
     pub(crate) driver: Name,
@@ -15,7 +16,7 @@ pub(crate) struct Platter {
     pub(crate) cached: Vec<Cached>,
 }
 
-/// A word that has not reached its disk.
+/// A write that is still in a node's page cache.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Cached {
     pub(crate) node: NodeId,

@@ -1,8 +1,10 @@
-//! What is broken outside the rules: a storage that refuses, a Secret that is missing, a controller that
-//! leaves its finalizer. The model does not know why; it knows which move is not made, what waits
-//! behind that, and when it is tried again after a repair.
+//! Failures whose cause is outside the model, such as a storage backend error, a missing Secret, or
+//! a controller that does not remove its finalizer.
 //!
-//! Left out: the single tries. A call that is stalled stays under way.
+//! The model does not know the cause. It knows which action is blocked, what waits for that action,
+//! and when it is retried after a repair.
+//!
+//! Not modeled: individual retries. A stalled call stays in flight.
 
 use super::world::{Log, World, refuse};
 use crate::cluster::api::call::Kind;
@@ -13,7 +15,7 @@ use crate::cluster::api::operation::Operation;
 use crate::cluster::api::rule::{Refusal, Rule};
 use crate::time::Millis;
 
-/// An operation that does not succeed.
+/// An operation that keeps failing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Stall {
     pub(crate) operation: Operation,
@@ -48,7 +50,8 @@ impl World {
         }
     }
 
-    /// When a move is really made that is due at a moment; `None`: not before a repair.
+    /// Returns when an action that is due at `due` really runs, or `None` if it needs a repair
+    /// first.
     pub(crate) fn delayed(&self, made: Move, due: Millis) -> Option<Millis> {
         let mut stalls = self.stalls.iter().filter(|stall| self.belongs_to(made, stall.operation));
         stalls.try_fold(due, |due, stall| {
@@ -73,7 +76,7 @@ impl World {
             (Operation::Detach(volume), Move::EndCall(call)) => {
                 (call.kind, call.volume) == (Kind::Detach, volume)
             }
-            // The controller gives up on a node where no pod wants the volume any more.
+            // The controller gives up on the attach once no pod on the node needs the volume.
             (Operation::Attach(volume, node), Move::EndCall(call)) => {
                 (call.kind, call.volume, call.node) == (Kind::Attach, volume, node)
                     && !self.controller.wishes(node, volume).is_empty()

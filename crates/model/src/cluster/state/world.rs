@@ -1,4 +1,4 @@
-//! The cluster: what there is, and how to find it.
+//! The state of the simulated cluster, and lookups of its objects.
 
 use super::attach::AttachDetach;
 use super::disk::Platter;
@@ -19,7 +19,7 @@ use crate::place::{Name, NodeId};
 use crate::time::{Millis, Pace, Timing};
 use alloc::vec::Vec;
 
-/// A cluster at a moment.
+/// The state of a simulated cluster at one instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     pub(crate) now: Millis,
@@ -29,67 +29,67 @@ pub struct World {
     pub(crate) classes: Vec<Class>,
     pub(crate) nodes: Vec<Node>,
     pub(crate) pods: Vec<Pod>,
-    /// The pods whose object or process is there.
+    /// The pods whose object or process still exists.
     pub(crate) live: Vec<PodId>,
     pub(crate) claims: Vec<Claim>,
     pub(crate) volumes: Vec<Volume>,
-    /// In order of volume, then node.
+    /// Sorted by volume and then node.
     pub(crate) attachments: Vec<Attachment>,
     pub(crate) snapshot_classes: Vec<SnapshotClass>,
     pub(crate) snapshots: Vec<Snapshot>,
     pub(crate) workloads: Vec<Workload>,
-    /// Disks on which something was written.
+    /// The contents of the backing volumes that have been written to.
     pub(crate) disks: Vec<Platter>,
     pub(crate) controller: AttachDetach,
-    /// Calls under way, with their end and whether chance has a hand in them.
+    /// The attach and detach calls in flight.
     pub(crate) flights: Vec<Flight>,
     pub(crate) stalls: Vec<Stall>,
-    /// When the attach/detach controller has a reason to look, and when it last did.
+    /// When the attach/detach controller next needs to reconcile.
     pub(crate) pass: Option<Millis>,
     pub(crate) passed: Option<Millis>,
     pub(crate) zones: Zones,
-    /// Since when the API server takes no writes.
+    /// When the API server stopped accepting writes.
     pub(crate) unwritable: Option<Millis>,
-    /// When a controller leads again.
+    /// When the controllers will have a leader again.
     pub(crate) lead: Option<Millis>,
-    /// Since when the controllers that lead have counted.
+    /// When the current leader started, and with it the in-memory timers.
     pub(crate) counted: Millis,
-    /// Of nodes that are alike, and of nodes that want one volume, the last comes first. Real
-    /// clusters leave the order open.
+    /// Whether the last node wins among equally ranked nodes, or among nodes that need the same
+    /// volume. Real clusters leave this order unspecified.
     pub(crate) last_first: bool,
     /// If set, the scheduler ignores scores and derives its choices from this seed.
     pub(crate) placement_seed: Option<u32>,
     pub(crate) quotas: Vec<ResourceQuota>,
-    /// Changes of what the scheduler looks at.
+    /// Incremented whenever something changes that can affect scheduling.
     pub(crate) epoch: u64,
 }
 
-/// A call to a driver that is under way.
+/// An attach or detach call in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Flight {
     /// The call.
     pub call: Call,
-    /// When it began.
+    /// When the call started.
     pub began: Millis,
-    /// When it ends.
+    /// When the call returns.
     pub ends: Millis,
-    /// What chance did to it.
+    /// The fault injected into the call, if any.
     pub fault: Option<Fault>,
 }
 
-/// What chance does to a call.
+/// A fault injected into a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Fault {
-    /// It does its work, and nobody hears of it.
+    /// The call takes effect, but its response is lost.
     Lost,
-    /// It does nothing.
+    /// The call fails without any effect.
     Failed,
 }
 
 pub(crate) type Log = Vec<Event>;
 
 impl World {
-    /// A cluster without anything.
+    /// Creates an empty cluster.
     pub(crate) fn empty(pace: Pace, timings: Timings, never_force: bool) -> World {
         World {
             now: Millis::ZERO,
@@ -123,133 +123,133 @@ impl World {
         }
     }
 
-    /// The moment.
+    /// Returns the current simulated time.
     #[must_use]
     pub fn now(&self) -> Millis {
         self.now
     }
 
-    /// The attach/detach controller.
+    /// Returns the attach/detach controller.
     #[must_use]
     pub fn attach_detach(&self) -> &AttachDetach {
         &self.controller
     }
 
-    /// The zones with their outlook.
+    /// Returns the state of each zone.
     #[must_use]
     pub fn zones(&self) -> &Zones {
         &self.zones
     }
 
-    /// The value of one of its timings.
+    /// Returns the duration of an operation with this cluster's timing.
     pub(crate) fn takes(&self, timing: impl Fn(&Timings) -> Timing) -> Millis {
         timing(&self.timings).at(self.pace)
     }
 
-    /// Every node, also one that is gone.
+    /// Returns all nodes, including deleted ones.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &Node)> {
         (0..).map(NodeId).zip(&self.nodes)
     }
 
-    /// Every pod, also one that is gone.
+    /// Returns all pods, including deleted ones.
     pub fn pods(&self) -> impl Iterator<Item = (PodId, &Pod)> {
         (0..).map(PodId).zip(&self.pods)
     }
 
-    /// Every claim, also one that is gone.
+    /// Returns all PVCs, including deleted ones.
     pub fn claims(&self) -> impl Iterator<Item = (ClaimId, &Claim)> {
         (0..).map(ClaimId).zip(&self.claims)
     }
 
-    /// Every volume, also one that is gone.
+    /// Returns all PVs, including deleted ones.
     pub fn volumes(&self) -> impl Iterator<Item = (VolumeId, &Volume)> {
         (0..).map(VolumeId).zip(&self.volumes)
     }
 
-    /// Every snapshot, also one that is gone.
+    /// Returns all VolumeSnapshots, including deleted ones.
     pub fn snapshots(&self) -> impl Iterator<Item = (SnapshotId, &Snapshot)> {
         (0..).map(SnapshotId).zip(&self.snapshots)
     }
 
-    /// Every workload, also one that is gone.
+    /// Returns all workloads, including deleted ones.
     pub fn workloads(&self) -> impl Iterator<Item = (WorkloadId, &Workload)> {
         (0..).map(WorkloadId).zip(&self.workloads)
     }
 
-    /// Every VolumeAttachment, in order of volume, then node.
+    /// Returns all VolumeAttachments, sorted by volume and then node.
     #[must_use]
     pub fn attachments(&self) -> &[Attachment] {
         &self.attachments
     }
 
-    /// The calls that are under way.
+    /// Returns the attach and detach calls in flight.
     #[must_use]
     pub fn flights(&self) -> &[Flight] {
         &self.flights
     }
 
-    /// The classes.
+    /// Returns the StorageClasses.
     #[must_use]
     pub fn classes(&self) -> &[Class] {
         &self.classes
     }
 
-    /// The CSI drivers.
+    /// Returns the CSI drivers.
     #[must_use]
     pub fn drivers(&self) -> &[Driver] {
         &self.drivers
     }
 
-    /// A node; `None` for an id of another world.
+    /// Returns the node with this ID, or `None` if the ID is not from this cluster.
     #[must_use]
     pub fn node(&self, id: NodeId) -> Option<&Node> {
         self.nodes.get(id.index())
     }
 
-    /// A pod.
+    /// Returns the pod with this ID.
     #[must_use]
     pub fn pod(&self, id: PodId) -> Option<&Pod> {
         self.pods.get(id.index())
     }
 
-    /// A claim.
+    /// Returns the PVC with this ID.
     #[must_use]
     pub fn claim(&self, id: ClaimId) -> Option<&Claim> {
         self.claims.get(id.index())
     }
 
-    /// A volume.
+    /// Returns the PV with this ID.
     #[must_use]
     pub fn volume(&self, id: VolumeId) -> Option<&Volume> {
         self.volumes.get(id.index())
     }
 
-    /// A snapshot.
+    /// Returns the VolumeSnapshot with this ID.
     #[must_use]
     pub fn snapshot(&self, id: SnapshotId) -> Option<&Snapshot> {
         self.snapshots.get(id.index())
     }
 
-    /// A workload.
+    /// Returns the workload with this ID.
     #[must_use]
     pub fn workload(&self, id: WorkloadId) -> Option<&Workload> {
         self.workloads.get(id.index())
     }
 
-    /// The node of a name, also one that is gone.
+    /// Returns the node with this name, even if it has been deleted.
     #[must_use]
     pub fn node_named(&self, name: &Name) -> Option<NodeId> {
         self.nodes().find(|(_, node)| node.spec.name == *name).map(|(id, _)| id)
     }
 
-    /// The pod of a name that is not gone.
+    /// Returns the existing pod with this name.
     #[must_use]
     pub fn pod_named(&self, namespace: &Name, name: &Name) -> Option<PodId> {
         let is = |pod: &Pod| !pod.gone && pod.name == *name && pod.spec.namespace == *namespace;
         self.live.iter().copied().find(|id| is(&self.pods[id.index()]))
     }
 
-    /// The claim of a name that is not gone.
+    /// Returns the existing PVC with this name.
     #[must_use]
     pub fn claim_named(&self, namespace: &Name, name: &Name) -> Option<ClaimId> {
         let is =
@@ -257,21 +257,21 @@ impl World {
         self.claims().find(|(_, claim)| is(claim)).map(|(id, _)| id)
     }
 
-    /// The snapshot of a name that is not gone.
+    /// Returns the existing VolumeSnapshot with this name.
     #[must_use]
     pub fn snapshot_named(&self, namespace: &Name, name: &Name) -> Option<SnapshotId> {
         let is = |one: &Snapshot| !one.gone && one.spec.name == *name && one.spec.namespace == *namespace;
         self.snapshots().find(|(_, one)| is(one)).map(|(id, _)| id)
     }
 
-    /// The volume of a name that is not gone.
+    /// Returns the existing PV with this name.
     #[must_use]
     pub fn volume_named(&self, name: &Name) -> Option<VolumeId> {
         let is = |volume: &Volume| volume.spec.name == *name && volume.phase != VolumePhase::Deleted;
         self.volumes().find(|(_, volume)| is(volume)).map(|(id, _)| id)
     }
 
-    /// The workload of a name that is not gone.
+    /// Returns the existing workload with this name.
     #[must_use]
     pub fn workload_named(&self, namespace: &Name, name: &Name) -> Option<WorkloadId> {
         let is =
@@ -283,13 +283,13 @@ impl World {
         self.drivers.iter().find(|driver| driver.name == *name)
     }
 
-    /// The driver of a volume; every volume that came in has one.
+    /// Returns the driver of a PV. Every PV that was added to the cluster has one.
     #[must_use]
     pub fn driver_of(&self, volume: VolumeId) -> Option<&Driver> {
         self.driver_named(&self.volume(volume)?.spec.driver)
     }
 
-    /// Whether a volume is attached to nodes at all.
+    /// Returns `true` if the volume's driver requires attaching.
     pub(crate) fn attachable(&self, volume: VolumeId) -> bool {
         self.driver_of(volume).is_some_and(|driver| driver.attach)
     }
@@ -329,7 +329,7 @@ impl World {
         Some(ClassId(found as u32))
     }
 
-    /// The claims of a pod, in its order; a name may lead nowhere.
+    /// Returns the PVCs of a pod in order, with `None` for those that do not exist.
     pub(crate) fn claims_of<'w>(&'w self, pod: &'w Pod) -> impl Iterator<Item = Option<ClaimId>> + 'w {
         pod.spec.claims.iter().map(|name| self.claim_named(&pod.spec.namespace, name))
     }
@@ -338,7 +338,7 @@ impl World {
         self.attachments.binary_search_by_key(&(volume, node), |one| (one.volume, one.node))
     }
 
-    /// The attachments of a volume.
+    /// Returns the VolumeAttachments of a PV.
     pub fn attachments_of(&self, volume: VolumeId) -> impl Iterator<Item = &Attachment> {
         let from = self.attachments.partition_point(|one| one.volume < volume);
         self.attachments[from..].iter().take_while(move |one| one.volume == volume)
@@ -348,7 +348,7 @@ impl World {
         log.push(Event { at: self.now, actor, what, about });
     }
 
-    /// Something changed that may let a pod be placed.
+    /// Records a change that may make a pending pod schedulable.
     pub(crate) fn changed(&mut self) {
         self.epoch += 1;
     }

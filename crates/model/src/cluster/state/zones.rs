@@ -1,6 +1,6 @@
-//! How many nodes of a zone are down, and how fast its nodes are tainted then.
+//! The disruption state of each zone, and the resulting rate at which its nodes are tainted.
 //!
-//! Source: kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`,
+//! Source: Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`,
 //! `ComputeZoneState` and `handleDisruption`.
 
 use crate::place::Zone;
@@ -8,29 +8,29 @@ use crate::time::Millis;
 use alloc::vec::Vec;
 use strum::IntoStaticStr;
 
-/// The share of nodes that makes an outage a partial one. The real code counts in 32 bits as
-/// well, which decides 11 of 20.
+/// The fraction of NotReady nodes at which a zone is partially disrupted. The upstream code also
+/// uses 32-bit floats, which matters for 11 of 20 nodes.
 const UNHEALTHY: f32 = 0.55;
 
-/// A zone of more nodes is large.
+/// A zone with more nodes than this counts as large.
 const LARGE: u32 = 50;
 
-/// How a zone is.
+/// The disruption state of a zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum ZoneState {
-    /// At most two nodes are down, or fewer than 55 % of them.
+    /// At most two nodes, or fewer than 55% of the nodes, are NotReady.
     #[strum(serialize = "Normal")]
     Normal,
-    /// More.
+    /// More than two nodes, and at least 55% of the nodes, are NotReady.
     #[strum(serialize = "PartialDisruption")]
     PartialDisruption,
-    /// All.
+    /// All nodes are NotReady.
     #[strum(serialize = "FullDisruption")]
     FullDisruption,
 }
 
 impl ZoneState {
-    /// The state of a zone with so many nodes that are ready and that are not.
+    /// Returns the state of a zone with these numbers of Ready and NotReady nodes.
     #[must_use]
     pub fn of(ready: u32, not_ready: u32) -> ZoneState {
         if ready == 0 && not_ready > 0 {
@@ -42,69 +42,69 @@ impl ZoneState {
         }
     }
 
-    /// The state as Kubernetes spells it.
+    /// Returns the name used by Kubernetes.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 }
 
-/// The time between two nodes of a zone that are tainted; `None`: none is.
+/// The time between tainting two nodes of a zone, or `None` if no nodes are tainted.
 pub type Rate = Option<Millis>;
 
-/// `--node-eviction-rate`: 0.1 nodes a second.
+/// `--node-eviction-rate`: 0.1 nodes per second.
 const NORMAL: Rate = Some(Millis::secs(10));
 
-/// `--secondary-node-eviction-rate`: 0.01 nodes a second.
+/// `--secondary-node-eviction-rate`: 0.01 nodes per second.
 const SECONDARY: Rate = Some(Millis::secs(100));
 
-/// A zone that has nodes.
+/// The status of a zone that has nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ZoneOutlook {
-    /// The zone; `None` for nodes without one.
+    /// The zone, or `None` for the nodes without one.
     pub zone: Option<Zone>,
-    /// Its state when it was last looked at; `None` before the first look.
+    /// The last observed state, or `None` before the first observation.
     pub state: Option<ZoneState>,
-    /// How fast its nodes are tainted. It is set only when the state changes, so a zone that
-    /// grows beyond 50 nodes while its outage lasts keeps its rate.
+    /// How often nodes are tainted. It is updated only when the state changes, so a zone that grows
+    /// beyond 50 nodes during a disruption keeps its rate.
     pub rate: Rate,
-    /// When the next of its nodes may be tainted.
+    /// When the next node in the zone may be tainted.
     pub next: Millis,
 }
 
-/// What changed for all zones together.
+/// A change in whether all zones are fully disrupted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Shift {
-    /// Nothing did.
+    /// There was no change.
     None,
-    /// All zones are down now: no node is tainted, and taints are taken back.
+    /// All zones are now down, so tainting stops and existing taints are removed.
     AllDown,
-    /// Not all are any more: the nodes are looked at afresh.
+    /// Some zone has recovered, so the nodes are evaluated again.
     NotAllDown,
 }
 
-/// The zones of a cluster, in order.
+/// The zones of a cluster, sorted by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Zones(Vec<ZoneOutlook>);
 
 impl Zones {
-    /// Every zone with a node.
+    /// Returns every zone that has a node.
     #[must_use]
     pub fn all(&self) -> &[ZoneOutlook] {
         &self.0
     }
 
-    /// The zone of a node.
+    /// Returns the status of a zone.
     pub(crate) fn of(&mut self, zone: &Option<Zone>) -> Option<&mut ZoneOutlook> {
         self.0.iter_mut().find(|outlook| outlook.zone == *zone)
     }
 
-    /// No node of any zone is tainted before then.
+    /// Delays tainting in all zones until the given time.
     pub(crate) fn hold_until(&mut self, moment: Millis) {
         self.0.iter_mut().for_each(|outlook| outlook.next = moment);
     }
 
-    /// Looks at every zone: how many of its nodes are ready and how many are not.
+    /// Updates the zones from their numbers of Ready and NotReady nodes.
     pub fn observe(&mut self, seen: &[(Option<Zone>, u32, u32)]) -> Shift {
         self.0.retain(|outlook| seen.iter().any(|zone| zone.0 == outlook.zone));
         for (zone, ..) in seen {

@@ -1,4 +1,4 @@
-//! What can be asked of the world, and who asks it.
+//! The commands of the sandbox model, and the actors that issue them.
 
 use super::rule::Rule;
 use super::spec::{
@@ -8,63 +8,63 @@ use super::spec::{
 use crate::place::NodeId;
 use strum::IntoStaticStr;
 
-/// One move.
+/// An action by a user, the orchestrator, an agent, a controller or the environment.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
-#[allow(missing_docs, reason = "a field is what its name and type say")]
+#[allow(missing_docs, reason = "the field names and types are self-explanatory")]
 pub enum Command {
-    /// Go past a guard from now on, or heed it again.
+    /// Bypasses a guard from now on, or enforces it again.
     #[strum(serialize = "pass")]
     Pass { guard: Rule, past: bool },
-    /// Every move that is due, until none is.
+    /// Runs the actions that are due until there are none left.
     #[strum(serialize = "settle")]
     Settle,
 
-    /// Change the template. Members keep what they were made from.
+    /// Changes the template. Existing sandboxes keep the template that they were created from.
     #[strum(serialize = "edit-template")]
     EditTemplate { template: Template },
-    /// Change the pool.
+    /// Changes the size and update strategy of the pool.
     #[strum(serialize = "edit-pool")]
     EditPool { replicas: u32, strategy: Strategy },
-    /// Delete the pool.
+    /// Deletes the pool.
     #[strum(serialize = "delete-pool")]
     DeletePool,
-    /// Write a SandboxClaim.
+    /// Creates a SandboxClaim.
     #[strum(serialize = "claim")]
     Claim { spec: ClaimSpec },
-    /// Write a PersistentVolumeClaim for a session.
+    /// Creates a PersistentVolumeClaim for a session.
     #[strum(serialize = "provision")]
     Provision { spec: VolumeSpec },
-    /// Take this volume for the claim: a new one, or that of an earlier session.
+    /// Selects the volume for a claim: a new one, or that of an earlier session.
     #[strum(serialize = "select")]
     Select { claim: ClaimId, volume: VolumeId },
-    /// Add the finalizer to the pod.
+    /// Adds the finalizer to the pod.
     #[strum(serialize = "protect")]
     Protect { pod: PodId },
-    /// Have the daemon make the directory, mount the volume and give it to the agent.
+    /// Asks the daemon to create the directory, mount the volume and change its owner to the agent.
     #[strum(serialize = "bind")]
     Bind { pod: PodId, volume: VolumeId, mode: Mode, target: Target },
-    /// Have the daemon write `.ready`.
+    /// Asks the daemon to write `.ready`.
     #[strum(serialize = "signal")]
     Signal { pod: PodId, mark: Mark },
-    /// Look from inside for the volume, and not for `.ready`.
+    /// Checks from inside the sandbox that the volume itself is visible, not just `.ready`.
     #[strum(serialize = "verify")]
     Verify { pod: PodId },
-    /// Delete the claim: how a session is paused or ended.
+    /// Deletes the claim, which pauses or ends the session.
     #[strum(serialize = "delete-claim")]
     DeleteClaim { claim: ClaimId, cascade: Cascade },
-    /// Tell the agent to end.
+    /// Tells the agent to exit.
     #[strum(serialize = "stop-agent")]
     StopAgent { pod: PodId },
-    /// Have the daemon unmount the topmost mount, at once or when it is free (`umount -l`).
+    /// Asks the daemon to unmount the topmost mount, immediately or lazily (`umount -l`).
     #[strum(serialize = "unbind")]
     Unbind { pod: PodId, lazy: bool },
-    /// Clear the finalizers of the claim and of its pod.
+    /// Removes the finalizers of the claim and its pod.
     #[strum(serialize = "release")]
     Release { claim: ClaimId },
-    /// Clear the finalizer of a pod.
+    /// Removes the finalizer of a pod.
     #[strum(serialize = "release-pod")]
     ReleasePod { pod: PodId },
-    /// Delete a volume's PersistentVolumeClaim.
+    /// Deletes a volume's PersistentVolumeClaim.
     #[strum(serialize = "delete-volume")]
     DeleteVolume { volume: VolumeId },
 
@@ -74,136 +74,137 @@ pub enum Command {
     /// The agent removes all files that it sees in `user_data`.
     #[strum(serialize = "remove-files")]
     RemoveFiles { pod: PodId },
-    /// The agent changes the mount point.
+    /// The agent replaces or removes the mount point.
     #[strum(serialize = "tamper")]
     Tamper { pod: PodId, how: Tamper },
-    /// The agent unmounts what it sees.
+    /// The agent unmounts the volume that it sees.
     #[strum(serialize = "unmount-inside")]
     UnmountInside { pod: PodId },
 
-    /// `operatingMode: Suspended`.
+    /// Sets `operatingMode: Suspended`.
     #[strum(serialize = "suspend")]
     Suspend { sandbox: SandboxId },
-    /// `operatingMode: Running`.
+    /// Sets `operatingMode: Running`.
     #[strum(serialize = "resume")]
     Resume { sandbox: SandboxId },
     /// The sandbox's `shutdownTime` passes.
     #[strum(serialize = "expire-sandbox")]
     ExpireSandbox { sandbox: SandboxId },
-    /// The claim's time passes.
+    /// The claim expires.
     #[strum(serialize = "expire-claim")]
     ExpireClaim { claim: ClaimId },
-    /// Delete a sandbox.
+    /// Deletes a sandbox.
     #[strum(serialize = "delete-sandbox")]
     DeleteSandbox { sandbox: SandboxId },
-    /// Delete a pod; by force its object does not wait for its node.
+    /// Deletes a pod. With `force`, the Pod object is removed without waiting for its node.
     #[strum(serialize = "delete-pod")]
     DeletePod { pod: PodId, force: bool },
-    /// Evict all pods of a node through the API, and let no new ones in.
+    /// Cordons a node and evicts all its pods through the API.
     #[strum(serialize = "drain")]
     Drain { node: NodeId },
-    /// The kubelet evicts a pod under pressure, or its program ends and is not restarted.
+    /// The kubelet evicts a pod under node pressure, or its process exits and is not restarted.
     #[strum(serialize = "evict")]
     Evict { pod: PodId },
-    /// The container crashes and is started again in the same pod.
+    /// The container crashes and restarts in the same pod.
     #[strum(serialize = "restart")]
     Restart { pod: PodId },
-    /// The node loses its power.
+    /// The node loses power.
     #[strum(serialize = "kill")]
     Kill { node: NodeId },
-    /// The node loses its network.
+    /// The node loses its network connection.
     #[strum(serialize = "cut-off")]
     CutOff { node: NodeId },
-    /// The node comes back.
+    /// The node recovers.
     #[strum(serialize = "revive")]
     Revive { node: NodeId },
-    /// Switch a silent node off and say so (`node.kubernetes.io/out-of-service`).
+    /// Powers off an unreachable node and adds the `node.kubernetes.io/out-of-service` taint.
     #[strum(serialize = "fence")]
     Fence { node: NodeId },
-    /// The daemon of the node goes away.
+    /// The node's daemon stops.
     #[strum(serialize = "stop-daemon")]
     StopDaemon { node: NodeId },
-    /// The daemon of the node comes back.
+    /// The node's daemon starts again.
     #[strum(serialize = "start-daemon")]
     StartDaemon { node: NodeId },
-    /// The file server stops answering.
+    /// The file server stops responding.
     #[strum(serialize = "storage-down")]
     StorageDown,
-    /// The file server answers again.
+    /// The file server responds again.
     #[strum(serialize = "storage-up")]
     StorageUp,
 
-    /// Provision and bind a Pending volume.
+    /// Provisions and binds a Pending volume.
     #[strum(serialize = "bind-claim")]
     BindClaim { volume: VolumeId },
-    /// Find a sandbox for the claim and write it down. With `waited` the two seconds are over in
-    /// which a member without an address is waited for.
+    /// Picks a sandbox for the claim and records the choice. `waited` means that the two-second
+    /// wait for a pool member without an IP address has expired.
     #[strum(serialize = "pick")]
     Pick { claim: ClaimId, waited: bool },
-    /// Take the sandbox that was written down.
+    /// Adopts the sandbox that was picked.
     #[strum(serialize = "adopt")]
     Adopt { claim: ClaimId },
-    /// Make a member for the pool.
+    /// Creates a pool member.
     #[strum(serialize = "refill")]
     Refill,
-    /// Delete a member: one too many, a stale one, or one of a pool that is gone.
+    /// Deletes a pool member that is surplus or stale, or whose pool is gone.
     #[strum(serialize = "drop")]
     Drop { sandbox: SandboxId },
-    /// Replace a member that was not ready for five minutes.
+    /// Replaces a pool member that has not become ready within five minutes.
     #[strum(serialize = "give-up")]
     GiveUp { sandbox: SandboxId },
-    /// Make a pod for the sandbox.
+    /// Creates a pod for the sandbox.
     #[strum(serialize = "make-pod")]
     MakePod { sandbox: SandboxId },
-    /// Find a node for the pod.
+    /// Binds the pod to a node.
     #[strum(serialize = "place")]
     Place { pod: PodId, node: NodeId },
-    /// Start the containers.
+    /// Starts the pod's containers.
     #[strum(serialize = "run")]
     Run { pod: PodId },
-    /// The agent finds `.ready` and goes to work.
+    /// The agent finds `.ready` and starts working.
     #[strum(serialize = "wake")]
     Wake { pod: PodId },
-    /// Collect a sandbox whose owner is gone, or goes last.
+    /// Garbage-collects a sandbox whose owner is gone or in foreground deletion.
     #[strum(serialize = "collect")]
     Collect { sandbox: SandboxId },
-    /// Remove a claim that goes last.
+    /// Removes a claim at the end of its foreground deletion.
     #[strum(serialize = "finish")]
     Finish { claim: ClaimId },
-    /// Stop the containers of a pod that is to go.
+    /// Stops the containers of a Terminating pod.
     #[strum(serialize = "stop")]
     Stop { pod: PodId },
-    /// Begin to remove the pod's emptyDir.
+    /// Starts removing the pod's emptyDir.
     #[strum(serialize = "remove-dir")]
     RemoveDir { pod: PodId },
-    /// Come to the end of it.
+    /// Finishes removing the pod's emptyDir.
     #[strum(serialize = "end-removal")]
     EndRemoval { pod: PodId },
-    /// Remove the pod's object.
+    /// Removes the Pod object.
     #[strum(serialize = "forget")]
     Forget { pod: PodId },
 }
 
-/// Who moves.
+/// The user or component that performs a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Actor {
-    /// Whoever's turn it is.
+    /// Whichever component has work to do.
     Everybody,
-    /// Somebody with `kubectl`.
+    /// A user with `kubectl`.
     Person,
-    /// The player that the text leaves out: it binds, signals, unbinds and keeps the finalizers.
+    /// The component that the article leaves out. It mounts, signals, unmounts and manages the
+    /// finalizers.
     Orchestrator,
-    /// The program in the sandbox.
+    /// The process in the sandbox.
     Agent,
-    /// What happens to machines.
+    /// Hardware and the network.
     Fault,
     /// The provisioner.
     Provisioner,
-    /// The controller of SandboxClaims.
+    /// The SandboxClaim controller.
     ClaimController,
-    /// The controller of SandboxWarmPools.
+    /// The SandboxWarmPool controller.
     PoolController,
-    /// The controller of Sandboxes.
+    /// The Sandbox controller.
     SandboxController,
     /// The scheduler.
     Scheduler,
@@ -214,13 +215,13 @@ pub enum Actor {
 }
 
 impl Command {
-    /// Its name, as stories write it.
+    /// Returns the command's name in stories.
     #[must_use]
     pub fn as_str(&self) -> &'static str {
         self.into()
     }
 
-    /// Who makes this move.
+    /// Returns who performs this command.
     #[must_use]
     pub const fn actor(&self) -> Actor {
         match self {

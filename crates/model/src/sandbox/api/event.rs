@@ -1,4 +1,4 @@
-//! What happened.
+//! The events of the sandbox model.
 
 use super::object::{Cwd, Mount};
 use super::rule::{About, Rule};
@@ -7,167 +7,173 @@ use super::spec::{
 };
 use crate::place::NodeId;
 
-/// One thing that happened.
+/// Something that happened in the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[allow(missing_docs, reason = "a field is what its name and type say")]
+#[allow(missing_docs, reason = "the field names and types are self-explanatory")]
 pub enum Event {
-    /// A guard is not heeded from now on, or is again.
+    /// A guard is bypassed from now on, or enforced again.
     Passing { guard: Rule, past: bool },
-    /// What follows would have been refused by this guard.
+    /// This guard would have rejected the command, but was bypassed.
     WentPast { guard: Rule },
-    /// It was so already.
+    /// The command had no effect, because the state was already as requested.
     NothingToDo,
 
-    /// The template is another one. It `rolls` when members made from the old one are stale now.
+    /// The template was changed. `makes_stale` is `true` if pool members created from the old one
+    /// are now stale.
     TemplateEdited { template: Template, rolls: bool },
-    /// The pool is to be of another size, or to treat stale members differently.
+    /// The size or update strategy of the pool was changed.
     PoolEdited { replicas: u32, strategy: Strategy },
-    /// The pool is gone; its free members follow.
+    /// The pool was deleted. Its unclaimed members will be deleted too.
     PoolDeleted,
-    /// The pool made a member.
+    /// The pool created a member.
     MemberMade { sandbox: SandboxId },
-    /// The sandbox got a disk of its own, from the template.
+    /// A dedicated disk was created for the sandbox from its template.
     DiskMade { volume: VolumeId, sandbox: SandboxId },
-    /// A member goes.
+    /// A pool member was deleted.
     MemberDropped { sandbox: SandboxId },
 
-    /// A claim was written.
+    /// A claim was created.
     ClaimCreated { claim: ClaimId, spec: ClaimSpec },
-    /// No member has an address yet: the controller waits, up to two seconds.
+    /// No pool member has an IP address yet, so the controller waits for up to two seconds.
     WaitsForMember { claim: ClaimId },
-    /// The controller wrote down which member it takes.
+    /// The controller recorded which pool member it will adopt.
     Picked { claim: ClaimId, sandbox: SandboxId },
-    /// The member is the claim's now.
+    /// The claim adopted the pool member.
     Adopted { claim: ClaimId, sandbox: SandboxId },
-    /// Another claim was quicker, or the member is gone. The controller looks again.
+    /// Another claim adopted the member first, or the member is gone. The controller will pick
+    /// again.
     AdoptionConflict { claim: ClaimId, sandbox: SandboxId },
-    /// No member would do: a sandbox of the claim's own name was made.
+    /// No pool member was suitable, so a sandbox was created with the claim's name.
     ColdStarted { claim: ClaimId, sandbox: SandboxId },
-    /// The claim is to go. Told again when asked again.
+    /// The claim was marked for deletion. Emitted again for each repeated request.
     ClaimDeleting { claim: ClaimId, cascade: Cascade },
-    /// Its finalizer was cleared.
+    /// The claim's finalizer was removed.
     ClaimReleased { claim: ClaimId },
-    /// The claim is gone.
+    /// The claim was removed.
     ClaimGone { claim: ClaimId },
-    /// Its time is over, and it stays.
+    /// The claim expired.
     ClaimExpired { claim: ClaimId },
 
-    /// A volume was asked for.
+    /// A PVC was created.
     VolumeRequested { volume: VolumeId, spec: VolumeSpec },
-    /// It will not be provisioned: no pod will ever name it. Told of `WaitForFirstConsumer`.
+    /// The PVC uses `WaitForFirstConsumer` and will never be provisioned, because no pod refers to
+    /// it.
     VolumeWaits { volume: VolumeId },
-    /// It was provisioned and bound.
+    /// The volume was provisioned and bound.
     VolumeBound { volume: VolumeId },
-    /// The orchestrator chose it for a claim.
+    /// The orchestrator selected the volume for a claim.
     Selected { claim: ClaimId, volume: VolumeId },
-    /// Its claim is gone, and it is kept.
+    /// The PVC was deleted, and the volume was retained.
     VolumeReleased { volume: VolumeId },
-    /// It is gone, with what was in it.
+    /// The volume was deleted, along with its data.
     VolumeDeleted { volume: VolumeId, mounted: bool },
 
-    /// A pod was made.
+    /// A pod was created.
     PodMade { pod: PodId, sandbox: SandboxId },
-    /// A node was found for it.
+    /// The pod was bound to a node.
     PodPlaced { pod: PodId, node: NodeId },
-    /// Its containers run.
+    /// The pod's containers are running.
     PodRuns { pod: PodId },
-    /// It has the finalizer.
+    /// The finalizer was added to the pod.
     Protected { pod: PodId },
-    /// Its finalizer was cleared.
+    /// The pod's finalizer was removed.
     PodReleased { pod: PodId },
-    /// It has a deletion timestamp.
+    /// The pod was marked for deletion.
     PodDeleting { pod: PodId },
-    /// It was evicted, or ended by itself: its containers are stopped and its object stays.
+    /// The pod was evicted or exited on its own. Its containers are stopped, and the Pod object
+    /// remains.
     Failed { pod: PodId },
-    /// Its container was started again; with a volume already bound and no propagation it has a
-    /// mount of its own now.
+    /// The pod's container restarted. Without mount propagation, it now has a private copy of any
+    /// volume that was already mounted.
     Restarted { pod: PodId, copy: Option<Mount> },
-    /// Its containers are stopped.
+    /// The pod's containers stopped.
     Stopped { pod: PodId },
-    /// Its object is gone.
+    /// The Pod object was removed.
     PodGone { pod: PodId },
 
-    /// The node has the volume mounted for the pod.
+    /// The node mounted the volume for the pod.
     Mounted { pod: PodId, mount: Mount },
-    /// It had already: the same share on the same directory is one mount.
+    /// The volume was already mounted. Mounting the same share on the same directory again has no
+    /// effect.
     AlreadyMounted { pod: PodId, volume: VolumeId },
-    /// The files were given to the agent, so many.
+    /// The owner of this many files was changed to the agent.
     Chowned { volume: VolumeId, files: u32 },
-    /// `root_squash`: root may not give them away. The mount stays.
+    /// `root_squash` prevented root from changing the owner of the files. The mount remains.
     ChownRefused { pod: PodId, volume: VolumeId },
     /// `.ready` was written.
     Signalled { pod: PodId, mark: Mark, onto: Option<VolumeId> },
-    /// The agent found it and went to work. `late` when it had to wait for the cache of the file
-    /// system, some half a minute.
+    /// The agent found `.ready` and started working. `delayed_by_cache` is `true` if it first had
+    /// to wait about 30 s for the filesystem's cache to expire.
     Woke { pod: PodId, cwd: Cwd, late: bool },
-    /// The volume is to be seen inside.
+    /// The volume is visible inside the sandbox.
     Verified { pod: PodId, volume: VolumeId },
-    /// The agent ended.
+    /// The agent exited.
     AgentEnded { pod: PodId },
-    /// The topmost mount is gone. `lingers` when the agent still works in it.
+    /// The topmost mount was removed. `lingers` is `true` if the agent is still working in it.
     Unmounted { pod: PodId, volume: VolumeId, left: u32, lingers: bool },
     /// Nothing was mounted.
     NothingMounted { pod: PodId },
 
-    /// A line is on the volume.
+    /// The agent wrote a line to the volume.
     Wrote { pod: PodId, volume: VolumeId },
-    /// A line is in the emptyDir and nowhere else.
+    /// The agent wrote a line that exists only in the emptyDir.
     WroteLocally { pod: PodId },
-    /// The write hangs until the file server answers.
+    /// The write blocks until the file server responds.
     Hangs { pod: PodId },
     /// The agent removed the files of a volume.
     FilesRemoved { pod: PodId, volume: VolumeId },
-    /// The agent changed the mount point.
+    /// The agent replaced or removed the mount point.
     Tampered { pod: PodId, how: Tamper },
-    /// With the directory the node's mount went, silently.
+    /// The node's mount was silently dropped along with the directory.
     MountLost { pod: PodId, volume: VolumeId },
-    /// The agent no longer sees a mount.
+    /// The agent unmounted the volume in its own mount namespace.
     UnmountedInside { pod: PodId },
 
-    /// The sandbox is to have no pod for now.
+    /// The sandbox was suspended, so it should have no pod.
     Suspended { sandbox: SandboxId },
-    /// It is to have one again.
+    /// The sandbox was resumed, so it should have a pod again.
     Resumed { sandbox: SandboxId },
-    /// Its time is over.
+    /// The sandbox expired.
     SandboxExpired { sandbox: SandboxId },
-    /// It is gone.
+    /// The sandbox was removed.
     SandboxGone { sandbox: SandboxId },
 
-    /// The kubelet is inside the emptyDir, removing; `volume` when a mount is in its way.
+    /// The kubelet started removing the emptyDir. `volume` is set if it will descend into a mount.
     RemovalBegan { pod: PodId, volume: Option<VolumeId> },
-    /// It removed the files of a volume.
+    /// The kubelet deleted the files of a volume.
     Wiped { pod: PodId, volume: VolumeId },
-    /// Part of the files was left when the mount was taken away under it.
+    /// The volume was unmounted during the removal, so some of its files survived.
     PartlyWiped { pod: PodId, volume: VolumeId },
-    /// It could not remove them: read-only, not root's, or gone.
+    /// The kubelet did not delete the volume's files, because they are read-only, protected from
+    /// root, or already gone.
     Spared { pod: PodId, volume: VolumeId },
-    /// It failed on the mount (`EBUSY`) and tries again.
+    /// The removal failed on the mount point (`EBUSY`) and will be retried.
     RemovalStuck { pod: PodId },
-    /// The emptyDir is gone; `lost` when work was in it.
+    /// The emptyDir was removed. `work_lost` is `true` if it held the session's work.
     Removed { pod: PodId, lost: bool },
 
-    /// The node lost its power.
+    /// The node lost power.
     NodeDied { node: NodeId },
-    /// The node cannot be reached.
+    /// The node became unreachable.
     NodeCutOff { node: NodeId },
-    /// The node is back. From a loss of power it comes without its mounts.
+    /// The node recovered. After a power loss, its mounts are gone.
     NodeRevived { node: NodeId },
-    /// The node is off for certain.
+    /// The node is confirmed to be powered off.
     Fenced { node: NodeId },
-    /// The node takes no new pods.
+    /// The node was cordoned.
     Cordoned { node: NodeId },
-    /// Its daemon is gone.
+    /// The node's daemon stopped.
     DaemonStopped { node: NodeId },
-    /// Its daemon is back.
+    /// The node's daemon started.
     DaemonStarted { node: NodeId },
-    /// The file server does not answer.
+    /// The file server stopped responding.
     StorageFailed,
-    /// It answers again.
+    /// The file server is responding again.
     StorageRecovered,
 }
 
 impl Event {
-    /// Of whom it speaks.
+    /// Returns the objects that the event refers to.
     #[must_use]
     pub fn about(&self) -> About {
         let mut about = About::default();

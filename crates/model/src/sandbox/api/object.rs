@@ -1,4 +1,4 @@
-//! The objects of the world: nodes, sandboxes, pods with their mounts, claims and volumes.
+//! The objects of the sandbox model: nodes, sandboxes, pods and their mounts, claims and volumes.
 
 use super::spec::{
     Access, Cascade, ClaimId, ClaimSpec, Mode, Owner, PodId, SandboxId, Strategy, Target, Template, VolumeId,
@@ -7,35 +7,35 @@ use super::spec::{
 use crate::place::{Name, NodeId};
 use alloc::vec::Vec;
 
-/// Whether a node answers, and why it does not. To everybody else the two silent ones look alike.
+/// The real state of a node. Other components cannot tell the two unreachable states apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Health {
-    /// It answers.
+    /// The node is reachable.
     Up,
-    /// It is off: its containers and its mounts are no more.
+    /// The node is shut down, so its containers and mounts are gone.
     Dead,
-    /// It runs on, out of reach.
+    /// The node is unreachable but still running.
     CutOff,
 }
 
 /// A node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Node {
-    /// Its name.
+    /// The node's name.
     pub name: Name,
-    /// Whether it answers.
+    /// Whether the node is reachable, and if not, why.
     pub health: Health,
-    /// Whether the storage daemon runs on it.
+    /// Whether the storage daemon is running on the node.
     pub daemon: bool,
-    /// Whether its mounts are shared, as systemd makes them. On a private tree nothing reaches
-    /// a container.
+    /// Whether the node's mounts are shared, as systemd configures them. With a private mount tree,
+    /// no mounts propagate to containers.
     pub shared: bool,
-    /// Whether it takes no new pods.
+    /// Whether the node is cordoned.
     pub cordoned: bool,
 }
 
 impl Node {
-    /// A node in order.
+    /// Creates a healthy node.
     #[must_use]
     pub const fn new(name: Name) -> Node {
         Node { name, health: Health::Up, daemon: true, shared: true, cordoned: false }
@@ -45,253 +45,255 @@ impl Node {
 /// The file server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Storage {
-    /// Whether it answers.
+    /// Whether the server is responding.
     pub up: bool,
-    /// `root_squash`: root on a node is nobody here.
+    /// `root_squash`: root on a node is mapped to `nobody`.
     pub squash: bool,
-    /// How the daemon gets at a volume.
+    /// How the daemon mounts a volume.
     pub access: Access,
 }
 
 /// A SandboxWarmPool.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pool {
-    /// Its name; members are called after it.
+    /// The pool's name, which is the prefix of its members' names.
     pub name: Name,
-    /// How many members there are to be.
+    /// The desired number of members.
     pub replicas: u32,
-    /// What becomes of stale members.
+    /// What happens to stale members.
     pub strategy: Strategy,
-    /// Whether it exists.
+    /// Whether the pool exists.
     pub exists: bool,
 }
 
-/// Who owns a sandbox.
+/// The owner of a sandbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Belongs {
-    /// The pool: it is warm and free.
+    /// The pool, so the sandbox is warm and unclaimed.
     Pool,
     /// A claim.
     Claim(ClaimId),
 }
 
-/// What a sandbox is to do.
+/// The lifecycle phase of a sandbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Life {
-    /// Have a pod.
+    /// The sandbox should have a pod.
     Running,
-    /// Have none, and keep itself and its disk (`operatingMode: Suspended`).
+    /// The sandbox has no pod, but it and its disk are kept (`operatingMode: Suspended`).
     Suspended,
-    /// Have none any more (`SandboxExpired`).
+    /// The sandbox will not get another pod (`SandboxExpired`).
     Expired,
-    /// It is gone.
+    /// The sandbox has been deleted.
     Gone,
 }
 
-/// A Sandbox. It stays in its place after it is gone.
+/// A Sandbox. It stays in the list after it is deleted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sandbox {
-    /// Its name; its pods have the same.
+    /// The sandbox's name, which its pods share.
     pub name: Name,
-    /// Its owner.
+    /// The sandbox's owner.
     pub owner: Belongs,
-    /// Whether a claim found it warm; `None` while it is in the pool.
+    /// Whether a claim adopted the sandbox from the warm pool, or `None` while it is in the pool.
     pub warm: Option<bool>,
-    /// What it is to do.
+    /// The lifecycle phase.
     pub life: Life,
-    /// What it was made from.
+    /// The template that the sandbox was created from.
     pub template: Template,
-    /// Whether the pool's template has changed since, beyond annotations.
+    /// Whether the pool's template has changed since then, ignoring annotations.
     pub stale: bool,
-    /// Its newest pod.
+    /// The sandbox's most recent pod.
     pub pod: Option<PodId>,
 }
 
-/// Where a pod's containers are.
+/// The state of a pod's containers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Containers {
-    /// Nowhere: no node was found for it.
+    /// The pod has not been scheduled.
     Unscheduled,
-    /// Being started.
+    /// The containers are starting.
     Starting,
-    /// Running, and the pod has an address.
+    /// The containers are running, and the pod has an IP address.
     Running,
-    /// Ended, for good.
+    /// The containers have stopped permanently.
     Stopped,
 }
 
-/// What is at `user_data` in the emptyDir, below all mounts.
+/// What is at `user_data` in the emptyDir, underneath any mounts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MountPoint {
     /// Nothing.
     Absent,
-    /// A directory of the daemon's; the agent may not write there.
+    /// A directory created by the daemon, to which the agent cannot write.
     Root,
-    /// A directory of the agent's.
+    /// A directory created by the agent.
     Agent,
-    /// A symbolic link of the agent's, out of the emptyDir.
+    /// A symbolic link created by the agent, pointing outside the emptyDir.
     Link,
 }
 
-/// One mount on the node for a pod.
+/// A mount that the node has made for a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Mount {
-    /// What is mounted.
+    /// The mounted volume.
     pub volume: VolumeId,
-    /// How.
+    /// The mount mode.
     pub mode: Mode,
-    /// Where it really is; `HostPath` when a path or a link led out of the emptyDir.
+    /// Where the mount really is. This is `HostPath` if a path or symbolic link led outside the
+    /// emptyDir.
     pub place: Target,
 }
 
-/// Where the agent's working directory is.
+/// The location of the agent's working directory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Cwd {
-    /// In a volume, with or without the right to write. It stays there whatever is unmounted.
+    /// In a volume, with or without write access. It stays there even if the volume is unmounted.
     Volume(VolumeId, bool),
-    /// In the emptyDir's own directory, below any mount that comes later.
+    /// In the emptyDir's own directory, underneath any later mount.
     Directory,
 }
 
-/// What the agent does.
+/// The state of the agent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Agent {
-    /// Waits for `.ready`.
+    /// The agent is waiting for `.ready`.
     Waiting,
-    /// Works.
+    /// The agent is working in this directory.
     Working(Cwd),
-    /// Was told to end, and did.
+    /// The agent has exited.
     Ended,
 }
 
-/// How far the kubelet is with removing a pod's emptyDir.
+/// The kubelet's progress in removing a pod's emptyDir.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Removal {
-    /// Not begun.
+    /// The removal has not started.
     None,
-    /// Under way, inside this mount.
+    /// The removal is running, inside this mount if there is one.
     Inside(Option<Mount>),
-    /// It failed on a mount and is tried again.
+    /// The removal failed on a mount and is being retried.
     Stuck,
-    /// Done.
+    /// The emptyDir has been removed.
     Done,
 }
 
-/// A pod, which is its UID.
+/// A pod, identified by its UID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Pod {
-    /// Its sandbox.
+    /// The sandbox that owns the pod.
     pub sandbox: SandboxId,
-    /// Its node.
+    /// The node to which the pod is bound.
     pub node: Option<NodeId>,
-    /// Its containers.
+    /// The state of the pod's containers.
     pub containers: Containers,
-    /// Whether it was evicted under pressure or ended by itself, and stays as it is.
+    /// Whether the pod was evicted under node pressure or exited on its own. It is not restarted.
     pub failed: bool,
-    /// Whether it has a deletion timestamp.
+    /// Whether the pod has a deletion timestamp.
     pub deleting: bool,
-    /// Whether it has the orchestrator's finalizer.
+    /// Whether the pod has the orchestrator's finalizer.
     pub finalizer: bool,
-    /// Whether its object is gone from the API.
+    /// Whether the Pod object has been removed from the API.
     pub gone: bool,
-    /// What is at `user_data` below all mounts.
+    /// What is at `user_data` underneath any mounts.
     pub mount_point: MountPoint,
-    /// What the node has mounted for it, the topmost last.
+    /// The node's mounts for the pod, with the topmost last.
     pub mounts: Vec<Mount>,
-    /// What the container mounted for itself when it started: it outlives the node's unmount.
+    /// The container's private copy of a mount, made when it started. It outlives an unmount on the
+    /// node.
     pub copy: Option<Mount>,
-    /// Whether the agent unmounted what it saw.
+    /// Whether the agent has unmounted the volume in its own mount namespace.
     pub blind: bool,
     /// Whether `.ready` is in the emptyDir.
     pub ready: bool,
-    /// Whether the orchestrator said that the volume is there, and not yet that it goes.
+    /// Whether the orchestrator has signaled that the volume is ready, and has not withdrawn that
+    /// yet.
     pub told: bool,
-    /// Whether it was told from another client, so that it hears of it late.
+    /// Whether `.ready` was written from another client, so that the agent sees it late.
     pub late: bool,
-    /// Its agent.
+    /// The state of the pod's agent.
     pub agent: Agent,
-    /// Whether the agent hangs in a write.
+    /// Whether the agent is blocked in a write.
     pub hung: bool,
-    /// Whether the emptyDir itself holds work of the agent's, done while it was told that the
-    /// volume is there.
+    /// Whether the emptyDir itself holds work that the agent did after being signaled.
     pub local: bool,
-    /// The removal of its emptyDir.
+    /// The progress of removing the pod's emptyDir.
     pub removal: Removal,
-    /// Whether work went with the emptyDir.
+    /// Whether work was deleted along with the emptyDir.
     pub lost: bool,
 }
 
-/// A SandboxClaim. It stays in its place after it is gone.
+/// A SandboxClaim. It stays in the list after it is deleted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Claim {
-    /// What was written.
+    /// The claim's spec.
     pub spec: ClaimSpec,
-    /// Whether the finalizer is still there.
+    /// Whether the claim still has its finalizer.
     pub finalizer: bool,
-    /// Whether it is being deleted, and how.
+    /// The cascading policy, if the claim is being deleted.
     pub deleting: Option<Cascade>,
-    /// Whether it is gone.
+    /// Whether the claim has been removed from the API.
     pub gone: bool,
-    /// Whether it expired and was kept.
+    /// Whether the claim has expired.
     pub expired: bool,
-    /// The member that its controller has written down and not yet taken.
+    /// The pool member that the controller has picked but not yet adopted.
     pub picked: Option<SandboxId>,
-    /// Its sandbox.
+    /// The claim's sandbox.
     pub sandbox: Option<SandboxId>,
-    /// The volume that the orchestrator chose for it.
+    /// The volume that the orchestrator selected for the claim.
     pub volume: Option<VolumeId>,
 }
 
-/// Where a volume stands.
+/// The phase of a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum VolumePhase {
-    /// Not provisioned.
+    /// The volume has not been provisioned.
     Pending,
-    /// There.
+    /// The volume is provisioned and bound.
     Bound,
-    /// Its claim is gone, and it is kept.
+    /// The PVC has been deleted, and the volume is retained.
     Released,
-    /// Gone, with what was in it.
+    /// The volume has been deleted, along with its data.
     Deleted,
 }
 
-/// How much of a volume's files the kubelet removed.
+/// How many of a volume's files the kubelet has deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Wiped {
-    /// Nothing.
+    /// None of them.
     No,
-    /// Some.
+    /// Some of them.
     Partly,
-    /// All.
+    /// All of them.
     All,
 }
 
 /// A volume and its files.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Volume {
-    /// What was asked for.
+    /// The volume's spec.
     pub spec: VolumeSpec,
-    /// The sandbox that owns it: the disk of a template. A session's volume has no owner, and
-    /// so it outlives them all.
+    /// The sandbox that owns the volume, for a disk from a template. A session's volume has no
+    /// owner, so it outlives every sandbox.
     pub owner: Option<SandboxId>,
-    /// Where it stands.
+    /// The volume's phase.
     pub phase: VolumePhase,
-    /// Whose its files are.
+    /// The owner of the files.
     pub files_of: Owner,
-    /// How many files were there before the first session.
+    /// The number of files that remain from before the first session.
     pub old: u32,
-    /// The pods whose work is on it, in order.
+    /// The pods whose work is on the volume, sorted by ID.
     pub written: Vec<PodId>,
-    /// Whether somebody wrote `.ready` into it.
+    /// Whether `.ready` has been written to the volume.
     pub ready: bool,
-    /// What the kubelet removed.
+    /// How many of the files the kubelet has deleted.
     pub wiped: Wiped,
-    /// Whether it was deleted while a node had it mounted.
+    /// Whether the volume was deleted while a node had it mounted.
     pub destroyed: bool,
 }
 
 impl Volume {
-    /// How many files are on it now.
+    /// Returns the current number of files.
     #[must_use]
     pub fn files(&self) -> u32 {
         self.old + self.written.len() as u32

@@ -1,4 +1,4 @@
-//! What people write and choose: templates, pools, claims, volumes, and how a volume is mounted.
+//! The specs of templates, pools, claims and volumes, and the options for mounting a volume.
 
 use crate::id::ids;
 use crate::place::Name;
@@ -7,88 +7,88 @@ use crate::volume::{Binding, Reclaim};
 use strum::{VariantArray, VariantNames};
 
 ids! {
-    /// A Sandbox.
+    /// The ID of a Sandbox.
     SandboxId;
-    /// A pod: its UID. A pod that is made again under the same name is another one.
+    /// The UID of a pod. A pod recreated with the same name has a new ID.
     PodId;
-    /// A SandboxClaim.
+    /// The ID of a SandboxClaim.
     ClaimId;
-    /// A PersistentVolumeClaim and the share behind it.
+    /// The ID of a PersistentVolumeClaim and the share behind it.
     VolumeId;
 }
 
-/// `mountPropagation` of the workspace: which mounts pass between the node and the container.
+/// The workspace's `mountPropagation`: which mounts propagate between the node and the container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Propagation {
-    /// None do (`rprivate`).
+    /// No mounts propagate (`rprivate`).
     #[strum(serialize = "None")]
     None,
-    /// Those of the node reach the container (`rslave`).
+    /// The node's mounts propagate to the container (`rslave`).
     #[strum(serialize = "HostToContainer")]
     HostToContainer,
-    /// Those of the container reach the node as well (`rshared`). Kubernetes gives it to
-    /// privileged containers only, and gVisor to none.
+    /// The container's mounts also propagate to the node (`rshared`). Kubernetes allows this only
+    /// for privileged containers, and gVisor not at all.
     #[strum(serialize = "Bidirectional")]
     Bidirectional,
 }
 
 impl Propagation {
-    /// All three.
+    /// All propagation modes.
     pub const ALL: [Propagation; 3] = variants();
 
-    /// As Kubernetes spells it.
+    /// Returns the name used in the Kubernetes API.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// What runs the containers.
+/// The container runtime.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Runtime {
-    /// gVisor: a file server outside the sandbox holds the workspace from the start.
+    /// gVisor, whose file server outside the sandbox holds the workspace open from the start.
     #[strum(serialize = "gvisor")]
     Gvisor,
-    /// Plain Linux.
+    /// Plain Linux containers.
     #[strum(serialize = "runc")]
     Runc,
 }
 
 impl Runtime {
-    /// All of them.
+    /// All runtimes.
     pub const ALL: [Runtime; 2] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// What a SandboxTemplate says of the workspace, an emptyDir. Each sandbox keeps what it was
-/// made from.
+/// The settings of a SandboxTemplate that affect the workspace, which is an emptyDir. Each sandbox
+/// keeps the template that it was created from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Template {
-    /// What runs it.
+    /// The container runtime.
     pub runtime: Runtime,
     /// `mountPropagation`.
     pub propagation: Propagation,
-    /// `dev.gvisor.empty-dir.<volume>.force-shared`. An annotation: changing it makes no member
-    /// of a pool stale.
+    /// The `dev.gvisor.empty-dir.<volume>.force-shared` annotation. Changing an annotation does not
+    /// make pool members stale.
     pub force_shared: bool,
-    /// Whether gVisor is told the volume's kind (GKE's webhook does). Without force-shared it
-    /// then keeps the emptyDir to itself.
+    /// Whether gVisor gets a hint about the volume's type, as GKE's webhook provides. Without
+    /// `force_shared`, gVisor then keeps the emptyDir internal.
     pub hint: bool,
     /// Whether the agent may mount and unmount.
     pub privileged: bool,
-    /// Whether the emptyDir has the sticky bit, so that only its owner may remove what is in it.
+    /// Whether the emptyDir has the sticky bit, so that only the owner of an entry may remove it.
     pub sticky: bool,
-    /// `volumeClaimTemplates`: each sandbox gets a disk of its own, and owns it.
+    /// `volumeClaimTemplates`: if set, each sandbox owns a dedicated disk with this reclaim policy.
     pub disk: Option<Reclaim>,
 }
 
 impl Template {
-    /// The text's template.
+    /// The template from the article.
     pub const LATE: Template = Template {
         runtime: Runtime::Gvisor,
         propagation: Propagation::HostToContainer,
@@ -99,45 +99,46 @@ impl Template {
         disk: None,
     };
 
-    /// Whether what is in the emptyDir on the node is in the container's workspace at all.
+    /// Returns `true` if the container's workspace is backed by the emptyDir on the node.
     #[must_use]
     pub const fn shares(&self) -> bool {
         matches!(self.runtime, Runtime::Runc) || self.force_shared || !self.hint
     }
 
-    /// Whether members made from the other template are stale. Annotations do not count.
+    /// Returns `true` if switching between the two templates makes pool members stale. Annotations
+    /// are ignored.
     #[must_use]
     pub fn rolls(&self, other: &Template) -> bool {
         Template { force_shared: other.force_shared, ..*self } != *other
     }
 }
 
-/// `updateStrategy` of a SandboxWarmPool.
+/// The `updateStrategy` of a SandboxWarmPool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Strategy {
-    /// Stale members stay and may be adopted; new ones are made from the new template.
+    /// Stale members remain and can be adopted. Only new members use the new template.
     #[strum(serialize = "OnReplenish")]
     OnReplenish,
-    /// Stale members are replaced, and no claim takes them.
+    /// Stale members are replaced and cannot be adopted.
     #[strum(serialize = "Recreate")]
     Recreate,
 }
 
 impl Strategy {
-    /// All of them.
+    /// All strategies.
     pub const ALL: [Strategy; 2] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// What becomes of a claim that expires (`shutdownPolicy`).
+/// What happens to a claim when it expires (`shutdownPolicy`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Shutdown {
-    /// The claim stays, and the controller deletes its sandbox.
+    /// The claim is retained, and the controller deletes its sandbox.
     #[strum(serialize = "Retain")]
     Retain,
     /// The claim is deleted in the background.
@@ -149,41 +150,42 @@ pub enum Shutdown {
 }
 
 impl Shutdown {
-    /// All of them.
+    /// All policies.
     pub const ALL: [Shutdown; 3] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// A SandboxClaim as somebody wrote it.
+/// The spec of a SandboxClaim.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClaimSpec {
-    /// Its name.
+    /// The claim's name.
     pub name: Name,
-    /// Whether it is made with the orchestrator's finalizer, `agent.sandbox/storage-cleanup`.
+    /// Whether the claim is created with the orchestrator's `agent.sandbox/storage-cleanup`
+    /// finalizer.
     pub finalizer: bool,
-    /// Whether it brings `env` or `volumeClaimTemplates`; then no warm sandbox will do.
+    /// Whether the claim sets `env` or `volumeClaimTemplates`, which rules out warm sandboxes.
     pub own_spec: bool,
-    /// What becomes of it when it expires.
+    /// What happens to the claim when it expires.
     pub shutdown: Shutdown,
 }
 
 impl ClaimSpec {
-    /// A claim as the text writes it.
+    /// Creates a claim with the article's settings.
     #[must_use]
     pub const fn new(name: Name) -> ClaimSpec {
         ClaimSpec { name, finalizer: true, own_spec: false, shutdown: Shutdown::Retain }
     }
 }
 
-/// Who owns the files of a volume.
+/// The owner of the files on a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Owner {
-    /// Root: the agent, uid 1000, may not write.
+    /// Root, so the agent (UID 1000) cannot write.
     #[strum(serialize = "root")]
     Root,
     /// The agent.
@@ -192,35 +194,35 @@ pub enum Owner {
 }
 
 impl Owner {
-    /// All of them.
+    /// All owners.
     pub const ALL: [Owner; 2] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// A volume for a session: a PersistentVolumeClaim that no pod names.
+/// The spec of a session's volume: a PersistentVolumeClaim that no pod refers to.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct VolumeSpec {
-    /// The claim's name.
+    /// The PVC's name.
     pub name: Name,
-    /// The class's binding mode.
+    /// The binding mode of the StorageClass.
     pub binding: Binding,
-    /// The class's reclaim policy.
+    /// The reclaim policy of the StorageClass.
     pub reclaim: Reclaim,
-    /// Whose the files are before the first session.
+    /// The owner of the files before the first session.
     pub owner: Owner,
-    /// How many files are there before the first session.
+    /// The number of files before the first session.
     pub files: u32,
-    /// Whether they lie in one subdirectory, and not side by side in the volume's root.
+    /// Whether the files are in one subdirectory rather than directly in the volume's root.
     pub nested: bool,
 }
 
 impl VolumeSpec {
-    /// A new, empty volume as the text writes it.
+    /// Creates an empty volume with the article's settings.
     #[must_use]
     pub const fn new(name: Name) -> VolumeSpec {
         let (binding, reclaim, owner) = (Binding::Immediate, Reclaim::Delete, Owner::Root);
@@ -231,45 +233,45 @@ impl VolumeSpec {
 /// How the daemon mounts a volume for a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Mode {
-    /// For this session alone.
+    /// Read-write and exclusive to this session.
     #[strum(serialize = "rw")]
     ReadWrite,
-    /// Beside others that have it `Shared` as well.
+    /// Read-write, shared with other sessions that also use `Shared`.
     #[strum(serialize = "shared")]
     Shared,
-    /// Read-only: mounted, then mounted again with the flag, as mount(8) does.
+    /// Read-only, by mounting and then remounting with the flag, as mount(8) does.
     #[strum(serialize = "ro")]
     ReadOnly,
-    /// Read-only in one mount(2) call together with the bind. The kernel ignores the flag, so it
-    /// is read-write.
+    /// A bind mount with the read-only flag in a single mount(2) call. The kernel ignores the flag,
+    /// so the mount is read-write.
     #[strum(serialize = "ro-in-one-call")]
     ReadOnlyInOneCall,
 }
 
 impl Mode {
-    /// All of them.
+    /// All modes.
     pub const ALL: [Mode; 4] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 
-    /// Whether one can write through it.
+    /// Returns `true` if the mount can be written to.
     #[must_use]
     pub const fn writes(self) -> bool {
         !matches!(self, Mode::ReadOnly)
     }
 
-    /// Whether two sessions with these may have a volume at once.
+    /// Returns `true` if two sessions with these modes may mount a volume at the same time.
     #[must_use]
     pub const fn agrees(self, other: Mode) -> bool {
         matches!((self, other), (Mode::ReadOnly, _) | (_, Mode::ReadOnly) | (Mode::Shared, Mode::Shared))
     }
 }
 
-/// Where the daemon is told to mount.
+/// The path at which the daemon is asked to mount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Target {
     /// `user_data` in the emptyDir.
@@ -278,16 +280,16 @@ pub enum Target {
     /// The emptyDir itself.
     #[strum(serialize = "root")]
     Root,
-    /// A path that leads out of the emptyDir, with `..` in it.
+    /// A path that escapes the emptyDir through `..`.
     #[strum(serialize = "outside")]
     HostPath,
 }
 
 impl Target {
-    /// All of them.
+    /// All targets.
     pub const ALL: [Target; 3] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
@@ -297,59 +299,59 @@ impl Target {
 /// Where the orchestrator writes `.ready`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Mark {
-    /// In the emptyDir, a local file.
+    /// In the emptyDir, as a local file.
     #[strum(serialize = "directory")]
     Directory,
-    /// In the volume, through the node's own mount: seen at once, and there for the next session
-    /// as well.
+    /// On the volume, through the node's own mount. It is visible immediately, but also remains for
+    /// the next session.
     #[strum(serialize = "volume")]
     Volume,
-    /// In the volume, from another client. The node's cache of missing names hides it, for half a
-    /// minute after the agent's first look.
+    /// On the volume, from another client. The node's negative lookup cache hides it for about 30 s
+    /// after the agent's first check.
     #[strum(serialize = "server")]
     Server,
 }
 
 impl Mark {
-    /// All of them.
+    /// All locations.
     pub const ALL: [Mark; 3] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// How claims and sandboxes are deleted.
+/// The cascading deletion policy for claims and sandboxes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Cascade {
-    /// The owner first: its dependents are collected when it is gone.
+    /// The owner is deleted first, and its dependents are garbage-collected afterwards.
     #[strum(serialize = "background")]
     Background,
-    /// The dependents first; finalizers of the owner do not hold them.
+    /// The dependents are deleted first. The owner's finalizers do not protect them.
     #[strum(serialize = "foreground")]
     Foreground,
 }
 
 impl Cascade {
-    /// All of them.
+    /// All policies.
     pub const ALL: [Cascade; 2] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// What the agent may do to the mount point while it is the agent's to change.
+/// What the agent can do to the mount point while it has permission to change it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Tamper {
-    /// Puts a symbolic link in its place.
+    /// Replaces it with a symbolic link.
     #[strum(serialize = "link")]
     Link,
-    /// Puts a directory of its own in its place.
+    /// Replaces it with a directory that the agent owns.
     #[strum(serialize = "own")]
     Own,
     /// Removes it.
@@ -358,33 +360,34 @@ pub enum Tamper {
 }
 
 impl Tamper {
-    /// All of them.
+    /// All actions.
     pub const ALL: [Tamper; 3] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]
     }
 }
 
-/// How the daemon gets at a volume.
+/// How the daemon mounts a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
 pub enum Access {
-    /// `mount -t nfs`, once for each volume (the text). The same share on the same directory
-    /// again is no second mount.
+    /// `mount -t nfs` for each volume, as in the article. Mounting the same share on the same
+    /// directory again has no effect.
     #[strum(serialize = "nfs")]
     Nfs,
-    /// `mount --bind` of a directory of one share (the reference implementation). It stacks.
+    /// `mount --bind` of a directory in a single share, as in the reference implementation.
+    /// Repeated mounts stack.
     #[strum(serialize = "bind")]
     Bind,
 }
 
 impl Access {
-    /// All of them.
+    /// All methods.
     pub const ALL: [Access; 2] = variants();
 
-    /// The word for it, as stories write it.
+    /// Returns the name used in stories.
     #[must_use]
     pub const fn as_str(self) -> &'static str {
         <Self as VariantNames>::VARIANTS[self as usize]

@@ -1,4 +1,4 @@
-//! The agent's moves: what a program inside can do to a volume, and to its mount point.
+//! The agent's commands: what a process inside the sandbox can do to a volume and its mount point.
 
 use super::decide::{Answer, Events, no};
 use crate::sandbox::api::event::Event;
@@ -9,7 +9,8 @@ use crate::sandbox::state::visibility::Sight;
 use crate::sandbox::state::world::World;
 
 impl World {
-    /// A pod whose agent can act: its containers really run, on a node that is on.
+    /// Returns the pod if its agent can act: its containers are really running, on a node that has
+    /// power.
     fn acting(&self, id: PodId) -> Result<&Pod, Refusal> {
         let about = || About::of_pod(id);
         let Some(pod) = self.pods.get(id.index()) else {
@@ -27,7 +28,8 @@ impl World {
             return no(Rule::AgentNotRunning, About::of_pod(id));
         };
         let Cwd::Volume(volume, writable) = cwd else {
-            // A directory that the daemon made is root's; anything else here is open to all.
+            // A directory created by the daemon is owned by root. Anything else here is
+            // world-writable.
             if pod.mount_point == MountPoint::Root {
                 return no(Rule::PermissionDenied, About::of_pod(id));
             }
@@ -42,7 +44,7 @@ impl World {
         Ok(())
     }
 
-    /// Whether the file server keeps the agent waiting. A volume that is gone is told at once.
+    /// Returns `true` if the agent blocks on the file server. A deleted volume fails immediately.
     fn hangs(&self, id: PodId, volume: VolumeId, events: &mut Events) -> Result<bool, Refusal> {
         if self.vol(volume).phase == VolumePhase::Deleted {
             let about = About::of_pod(id).and_volume(volume);
@@ -65,7 +67,7 @@ impl World {
         Ok(())
     }
 
-    /// `rm -rf user_data/*`: what it sees is the volume, and it is the agent's.
+    /// Runs `rm -rf user_data/*`. The volume must be visible to the agent and owned by it.
     pub(super) fn remove_files(&self, id: PodId, events: &mut Events) -> Answer {
         let pod = self.acting(id)?;
         let Sight::Volume(Mount { volume, mode, .. }) = self.sees(pod) else {
@@ -79,8 +81,8 @@ impl World {
         Ok(())
     }
 
-    /// Where it sees a mount the kernel keeps the mount point. Where it does not, the directory
-    /// can be removed, and the node's mount goes with it.
+    /// Replaces or removes the mount point. The kernel prevents this if the agent sees the mount.
+    /// Otherwise the directory can be removed, which also drops the node's mount.
     pub(super) fn tamper(&self, id: PodId, how: Tamper, events: &mut Events) -> Answer {
         let pod = self.acting(id)?;
         let template = &self.sandbox(pod.sandbox).template;
@@ -105,7 +107,8 @@ impl World {
         Ok(())
     }
 
-    /// Its own view, and under Bidirectional propagation the node's mount as well.
+    /// Unmounts the volume in the agent's mount namespace, and also on the node with Bidirectional
+    /// propagation.
     pub(super) fn unmount_inside(&self, id: PodId, events: &mut Events) -> Answer {
         let pod = self.acting(id)?;
         let template = &self.sandbox(pod.sandbox).template;
@@ -128,7 +131,7 @@ impl World {
         Ok(())
     }
 
-    /// It goes where a path leads it now, and stays there.
+    /// Makes the agent change into whatever its working path resolves to now. It then stays there.
     pub(super) fn wake(&self, id: PodId, events: &mut Events) {
         let pod = self.pod(id);
         let cwd = match self.sees(pod) {
@@ -139,7 +142,7 @@ impl World {
         events.tell(Event::Woke { pod: id, cwd, late });
     }
 
-    /// Whether it waits where `.ready` is to be seen.
+    /// Returns `true` if the agent is waiting and can see `.ready`.
     pub(super) fn wakes(&self, pod: &Pod) -> bool {
         self.lives(pod) && pod.agent == Agent::Waiting && self.sees_ready(pod)
     }

@@ -1,4 +1,4 @@
-//! The controllers' moves, the kubelet's and the collector's: what each may do, and what is due.
+//! The actions of the controllers, the kubelet and the garbage collector, and when each is due.
 
 use super::decide::{Answer, Events, no};
 use crate::place::NodeId;
@@ -12,7 +12,7 @@ use crate::volume::Binding;
 use alloc::vec::Vec;
 
 impl World {
-    /// A move of theirs, if it is due.
+    /// Runs a controller action if it is due.
     pub(super) fn controllers(&self, command: &Command, events: &mut Events) -> Answer {
         let not_due = |about| no(Rule::NotDue, about);
         match *command {
@@ -133,7 +133,7 @@ impl World {
         Err(Refusal { rule: Rule::NotDue, about: About::of_pod(id) })
     }
 
-    /// Every move that somebody is ready to make by himself, in a fixed order.
+    /// Returns all actions that components are ready to take on their own, in a fixed order.
     #[must_use]
     pub fn due(&self) -> Vec<Command> {
         let mut due = Vec::new();
@@ -178,19 +178,20 @@ impl World {
         })
     }
 
-    /// Whether the claim's controller looks for a sandbox. It does nothing for a claim that goes.
+    /// Returns `true` if the claim controller is looking for a sandbox. It ignores claims that are
+    /// being deleted.
     fn seeks(&self, claim: &Claim) -> bool {
         let without = claim.sandbox.is_none_or(|id| self.sandbox(id).life == Life::Gone);
         without && claim.picked.is_none() && !claim.gone && !claim.expired && claim.deleting.is_none()
     }
 
-    /// A member that a claim may take.
+    /// Returns `true` if the sandbox is a pool member that a claim may take.
     fn candidate(&self, sandbox: &Sandbox) -> bool {
         let fresh = !sandbox.stale || self.pool.strategy == Strategy::OnReplenish;
         sandbox.owner == Belongs::Pool && sandbox.life == Life::Running && fresh
     }
 
-    /// Its pod runs, and is not to go.
+    /// Returns `true` if the sandbox's pod is running and not Terminating.
     fn ready(&self, sandbox: &Sandbox) -> bool {
         sandbox.pod.is_some_and(|pod| {
             let pod = self.pod(pod);
@@ -198,13 +199,13 @@ impl World {
         })
     }
 
-    /// Members that are only being started are waited for.
+    /// Returns `true` if the claim waits because all candidates are still starting.
     fn waits(&self, claim: &Claim) -> bool {
         let mut members = self.sandboxes.iter().filter(|sandbox| self.candidate(sandbox)).peekable();
         !claim.spec.own_spec && members.peek().is_some() && !members.any(|member| self.ready(member))
     }
 
-    /// From the node with the most free members, and there the oldest.
+    /// Picks the oldest available member on the node with the most available members.
     fn pick(&self, claim: ClaimId, known: &Claim, waited: bool, events: &mut Events) {
         let node = |sandbox: &Sandbox| sandbox.pod.and_then(|pod| self.pod(pod).node);
         let free = |id: &SandboxId| {
@@ -238,7 +239,7 @@ impl World {
         }
     }
 
-    /// The free members that exist, and the pods of those that go.
+    /// Returns the number of unclaimed members, including deleted ones whose pods still exist.
     pub(super) fn population(&self) -> usize {
         let there = |sandbox: &&Sandbox| {
             let going = sandbox.pod.is_some_and(|pod| !self.pod(pod).gone);
@@ -251,7 +252,7 @@ impl World {
         self.pool.exists && self.population() < self.pool.replicas as usize
     }
 
-    /// A member too many (first one that is not ready, then the newest), or a stale one.
+    /// Returns a member to delete: a stale one, or a surplus one (unready first, then the newest).
     pub(crate) fn surplus(&self) -> Option<SandboxId> {
         let member = |id: &SandboxId| {
             let sandbox = self.sandbox(*id);
@@ -277,12 +278,13 @@ impl World {
         self.end_pod_of(id, events);
     }
 
-    /// A pod that is going is still the sandbox's pod, and one that failed is never replaced.
+    /// Returns `true` if the sandbox needs a pod. A Terminating pod still counts, and a failed pod
+    /// is never replaced.
     fn wants_pod(&self, sandbox: &Sandbox) -> bool {
         sandbox.life == Life::Running && sandbox.pod.is_none_or(|pod| self.pod(pod).gone)
     }
 
-    /// The first of the nodes with the fewest pods.
+    /// Returns the first of the nodes with the fewest pods.
     fn best_node(&self) -> Option<NodeId> {
         let pods = |node: NodeId| self.pods.iter().filter(|pod| pod.node == Some(node) && !pod.gone).count();
         let open = |id: &NodeId| {
@@ -292,7 +294,7 @@ impl World {
         self.node_ids().filter(open).min_by_key(|&node| pods(node))
     }
 
-    /// Whether its owner is gone, or goes after it.
+    /// Returns `true` if the sandbox's owner is gone or in foreground deletion.
     fn orphaned(&self, sandbox: &Sandbox) -> bool {
         let last = match sandbox.owner {
             Belongs::Pool => !self.pool.exists,
@@ -304,7 +306,7 @@ impl World {
         last && sandbox.life != Life::Gone
     }
 
-    /// A claim that goes last goes when nothing of it is left.
+    /// Returns `true` if a claim in foreground deletion has no dependents or finalizer left.
     fn ends(&self, claim: &Claim) -> bool {
         let left = claim.sandbox.is_some_and(|id| {
             let sandbox = self.sandbox(id);

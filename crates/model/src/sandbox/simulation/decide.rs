@@ -1,4 +1,4 @@
-//! What the rules answer: one door for every move, and the guards.
+//! Dispatches every command to its checks, and enforces the guards.
 
 use crate::Model;
 use crate::place::NodeId;
@@ -13,11 +13,11 @@ use alloc::vec::Vec;
 
 pub(super) type Answer = Result<(), Refusal>;
 
-/// What is told so far.
+/// The events emitted so far.
 pub(super) struct Events(pub(super) Vec<Event>);
 
 impl Events {
-    /// In one place, because to make room is code wherever it stands.
+    /// Not inlined, because each inlined `push` adds its own growth code.
     #[inline(never)]
     pub(super) fn tell(&mut self, event: Event) {
         self.0.push(event);
@@ -29,7 +29,7 @@ pub(super) fn no(rule: Rule, about: About) -> Answer {
     Err(Refusal { rule, about })
 }
 
-/// No more than this many moves come due by themselves one after another.
+/// The maximum number of consecutive automatic actions.
 const SETTLES: usize = 10_000;
 
 impl Model for World {
@@ -119,7 +119,8 @@ impl World {
         }
     }
 
-    /// Refuses when the guard sees harm coming; says so and lets it come when one goes past it.
+    /// Rejects a harmful command. If the guard is bypassed, emits an event and allows the command
+    /// instead.
     pub(super) fn guard(&self, guard: Rule, harm: bool, about: About, events: &mut Events) -> Answer {
         match harm {
             false => Ok(()),
@@ -137,13 +138,13 @@ impl World {
         Ok(())
     }
 
-    /// The first move that is due, and the first after that, until none is.
+    /// Runs the first due action repeatedly, until none is due.
     fn settle(&self, events: &mut Events) -> Answer {
         let mut world = self.clone();
         for _ in 0..SETTLES {
             let Some(next) = world.due().into_iter().next() else { break };
             let from = events.0.len();
-            // What is due is allowed; were it not, waiting would not help.
+            // A due action is always accepted. If it were not, retrying would not help.
             if world.ask(&next, events).is_err() {
                 break;
             }
@@ -157,7 +158,7 @@ impl World {
         Ok(())
     }
 
-    /// Whether the daemon on the pod's node can be asked, and answers.
+    /// Returns the pod and its node if the daemon on that node is reachable and running.
     pub(super) fn reach(&self, id: PodId) -> Result<(&Pod, NodeId), Refusal> {
         let pod = self.known_pod(id)?;
         let about = About { node: pod.node, ..About::of_pod(id) };

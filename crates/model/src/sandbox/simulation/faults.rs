@@ -1,4 +1,4 @@
-//! What happens to machines.
+//! Failures of pods, nodes, daemons and the file server.
 
 use super::decide::{Answer, Events, no};
 use crate::place::NodeId;
@@ -19,8 +19,8 @@ impl World {
         Ok(())
     }
 
-    /// The emptyDir, `.ready` and the node's mounts stay. A container without propagation takes
-    /// what is mounted now along, as a mount of its own.
+    /// Restarts a container. The emptyDir, `.ready` and the node's mounts remain. Without mount
+    /// propagation, the container gets a private copy of the current mount.
     pub(super) fn restart(&self, id: PodId, events: &mut Events) -> Answer {
         let pod = self.known_pod(id)?;
         if !self.lives(pod) {
@@ -39,7 +39,7 @@ impl World {
         events.tell(match health {
             _ if node.health == health => Event::NothingToDo,
             Health::Dead => Event::NodeDied { node: id },
-            // A node that is off cannot be cut off any more.
+            // Disconnecting a node that is powered off has no effect.
             _ if node.health == Health::Dead => Event::NothingToDo,
             Health::CutOff | Health::Up => Event::NodeCutOff { node: id },
         });
@@ -71,7 +71,8 @@ impl World {
         Ok(())
     }
 
-    /// What hung is written as soon as the file server answers, whatever was unmounted meanwhile.
+    /// Takes the file server down or brings it back. Blocked writes complete as soon as it
+    /// responds, even if the volume has been unmounted since.
     pub(super) fn storage_turns(&self, up: bool, events: &mut Events) -> Answer {
         events.tell(match up {
             _ if self.storage.up == up => Event::NothingToDo,

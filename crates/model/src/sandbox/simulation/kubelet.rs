@@ -1,4 +1,4 @@
-//! What the kubelet does by itself: starting, stopping, and the removal of an emptyDir.
+//! The kubelet's own actions: starting and stopping containers, and removing the emptyDir.
 
 use super::decide::Events;
 use crate::sandbox::api::event::Event;
@@ -12,7 +12,7 @@ impl World {
         pod.containers == Containers::Starting && self.health(pod) == Health::Up && !going
     }
 
-    /// No finalizer keeps the kubelet from it.
+    /// Finalizers do not keep the kubelet from stopping containers.
     pub(super) fn stops(&self, pod: &Pod) -> bool {
         let here = self.health(pod) == Health::Up;
         here && (pod.deleting || pod.gone) && pod.containers != Containers::Stopped
@@ -22,7 +22,8 @@ impl World {
         let over = pod.containers == Containers::Stopped && (pod.deleting || pod.gone || pod.failed);
         let begins = match pod.removal {
             Removal::None => true,
-            // Tried again and again; another try does something when the mount is another one.
+            // The removal is retried indefinitely, but a retry only has an effect if the mount has
+            // changed.
             Removal::Stuck => pod.top_inside().is_none_or(|mount| self.would_wipe(mount)),
             Removal::Inside(_) | Removal::Done => false,
         };
@@ -40,8 +41,8 @@ impl World {
         pod.deleting && !pod.gone && !pod.finalizer && over
     }
 
-    /// Whether a removal that goes into this mount takes files along: not through a read-only
-    /// mount, not as nobody, and not where nothing is.
+    /// Returns `true` if a removal that descends into this mount deletes files. It does not if the
+    /// mount is read-only, if root is squashed to `nobody`, or if there are no files.
     pub(super) fn would_wipe(&self, mount: Mount) -> bool {
         let volume = self.vol(mount.volume);
         let nobody = self.storage.squash && volume.files_of == Owner::Agent;
@@ -49,9 +50,9 @@ impl World {
         mount.mode.writes() && !nobody && files && volume.phase != VolumePhase::Deleted
     }
 
-    /// It removes what it finds, goes on after each error, and fails on the mount in the end. A
-    /// mount that was taken away under it is no obstacle any more, and too late for what is in
-    /// the directory that it is in.
+    /// Finishes the removal. The kubelet deletes what it finds, continues after errors, and finally
+    /// fails on the mount point. If the volume was unmounted meanwhile, the removal succeeds, but
+    /// the directory that it had already entered is still wiped.
     pub(super) fn end_removal(&self, id: PodId, pod: &Pod, events: &mut Events) {
         if let Removal::Inside(Some(mount)) = pod.removal {
             let volume = mount.volume;

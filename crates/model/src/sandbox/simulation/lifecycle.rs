@@ -1,4 +1,5 @@
-//! What people and clocks do to objects: templates, sandboxes and pods that are to go.
+//! Commands from users and timers that edit templates, and suspend, expire or delete sandboxes and
+//! pods.
 
 use super::decide::{Answer, Events, no};
 use crate::place::NodeId;
@@ -23,7 +24,8 @@ impl World {
         Ok(())
     }
 
-    /// Unmount first: whatever ends a pod ends in the removal of its emptyDir.
+    /// Checks that the volume is unmounted, because every pod termination ends with the removal of
+    /// its emptyDir.
     fn unmounted(&self, sandbox: SandboxId, events: &mut Events) -> Answer {
         let bound = self.sandbox(sandbox).pod.filter(|&pod| self.bound(pod));
         let about = About { pod: bound, ..About::of_sandbox(sandbox) };
@@ -65,7 +67,7 @@ impl World {
         Ok(())
     }
 
-    /// The sandbox, the disk that it owns, and its pod.
+    /// Deletes a sandbox, along with the disk that it owns and its pod.
     pub(super) fn end_sandbox(&self, id: SandboxId, events: &mut Events) {
         events.tell(Event::SandboxGone { sandbox: id });
         self.end_disk_of(id, events);

@@ -1,4 +1,4 @@
-//! Every move worth a button now, allowed or not.
+//! The commands worth offering in the current state. Some of them may be rejected.
 
 use crate::sandbox::api::command::Command;
 use crate::sandbox::api::object::{Agent, Belongs, Containers, Health, Life, Pod, VolumePhase};
@@ -8,8 +8,8 @@ use crate::testing::Explorable;
 use alloc::vec::Vec;
 
 impl Explorable for World {
-    /// For each claim, pod, sandbox, volume and node what one can do with it, then what is due.
-    /// What needs a choice (a name, a template) is the caller's to make.
+    /// Returns the commands for each claim, pod, sandbox, volume and node, followed by the actions
+    /// that are due. Commands that need input, such as a name or template, are left to the caller.
     fn offers(&self) -> Vec<Command> {
         let mut moves = Vec::new();
         for (claim, known) in self.claim_ids().zip(&self.claims).filter(|(_, claim)| !claim.gone) {

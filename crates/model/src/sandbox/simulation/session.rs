@@ -1,4 +1,4 @@
-//! The orchestrator's moves: from the claim to the bound volume and back.
+//! The orchestrator's commands, from creating a claim to mounting its volume, and the reverse.
 
 use super::decide::{Answer, Events, no};
 use crate::sandbox::api::event::Event;
@@ -67,7 +67,8 @@ impl World {
         events: &mut Events,
     ) -> Answer {
         if self.known_pod(id)?.removal == Removal::Done {
-            // The daemon looks for the pod's directory. The text's `mkdir -p` would make it again.
+            // The daemon requires the pod's directory to exist. The article's `mkdir -p` would
+            // recreate it.
             return no(Rule::UnknownPod, About::of_pod(id));
         }
         let share = self.known_volume(volume)?;
@@ -89,7 +90,7 @@ impl World {
         let astray = target == Target::HostPath || follows && foreign && pod.mounts.is_empty();
         self.guard(Rule::MountPointOutside, astray, about(), events)?;
         self.guard(Rule::UnfitTemplate, !self.fit(pod), about(), events)?;
-        // The `.ready` of a first session is never taken away: it would wake the agent too early.
+        // The first session's `.ready` is never removed, so it would wake the agent too early.
         self.guard(Rule::AlreadyMounted, !pod.mounts.is_empty() || pod.ready, about(), events)?;
         let rival = self.rival(id, volume, mode);
         self.guard(Rule::VolumeHasLiveWriter, rival.is_some(), About { other: rival, ..about() }, events)?;
@@ -103,7 +104,8 @@ impl World {
         } else {
             events.tell(Event::Mounted { pod: id, mount });
         }
-        // A read-only session needs no files of its own; afterwards they are the agent's for good.
+        // A read-only session does not need to own the files. Once changed, the ownership is
+        // permanent.
         if mode.writes() && share.files_of == Owner::Root {
             let files = share.old + share.written.len() as u32;
             events.tell(if self.storage.squash {
@@ -115,7 +117,7 @@ impl World {
         Ok(())
     }
 
-    /// Whether the pod's sandbox is a claim's, and the volume the claim's own.
+    /// Returns `true` if the pod's sandbox belongs to a claim, and the volume is that claim's.
     fn owns(&self, pod: &Pod, volume: VolumeId) -> bool {
         match self.sandbox(pod.sandbox).owner {
             Belongs::Claim(claim) => self.claims[claim.index()].volume == Some(volume),
@@ -123,7 +125,7 @@ impl World {
         }
     }
 
-    /// Whether the pod, or what it belongs to, is on its way out.
+    /// Returns `true` if the pod, its sandbox or its claim is terminating.
     fn leaves(&self, pod: &Pod) -> bool {
         let sandbox = self.sandbox(pod.sandbox);
         let ends = match sandbox.owner {
@@ -137,15 +139,16 @@ impl World {
         ends || stopped || pod.deleting || sandbox.life != Life::Running
     }
 
-    /// Whether a mount made on the node now reaches the pod's containers, and stays the node's.
+    /// Returns `true` if a new mount on the node would reach the pod's containers, and they could
+    /// not unmount it.
     pub(super) fn fit(&self, pod: &Pod) -> bool {
         let template = &self.sandbox(pod.sandbox).template;
         self.propagates(pod) && template.shares() && !template.privileged
     }
 
-    /// A pod that has the volume mounted as far as anybody knows: the tables of mounts, and what
-    /// they were when a node fell silent. What lingers in no table is not found here; that is why
-    /// writers stop first.
+    /// Returns another pod that is known to have a conflicting mount of the volume. This relies on
+    /// mount tables, using the last known ones for an unreachable node. A mount that lingers
+    /// outside every table is not found, which is why writers must be stopped first.
     fn rival(&self, id: PodId, volume: VolumeId, mode: Mode) -> Option<PodId> {
         self.pod_ids().find(|&other| {
             let pod = self.pod(other);
@@ -161,7 +164,7 @@ impl World {
         let about = About { volume: top.map(|mount| mount.volume), ..About::of_pod(id) };
         self.guard(Rule::SignalBeforeMount, !top.is_some_and(usable), about.clone(), events)?;
         self.guard(Rule::ReadyOnVolume, mark != Mark::Directory, about, events)?;
-        // A mount over the emptyDir takes even a local file in.
+        // With a mount over the emptyDir, even a local file ends up on the volume.
         let over = pod.mounts.iter().rev().find(|mount| mount.place == Target::Root);
         let below = pod.mounts.iter().rev().find(|mount| mount.place == Target::Subdirectory);
         let onto = match mark {
@@ -187,7 +190,7 @@ impl World {
         }
     }
 
-    /// The volume that a pod is to have.
+    /// Returns the volume that was selected for the pod's claim.
     pub(super) fn volume_for(&self, pod: PodId) -> Option<VolumeId> {
         self.claims[self.claim_of(pod)?.index()].volume
     }
@@ -214,7 +217,7 @@ impl World {
         if busy && !self.storage.up && !lazy {
             return no(Rule::StorageUnreachable, about());
         }
-        // An agent that has not begun would begin when the volume is gone.
+        // An agent that is still waiting could start after the volume is gone.
         let works = self.lives(pod) && pod.agent != Agent::Ended;
         self.guard(Rule::StopWritersFirst, works || pod.copy.is_some(), about(), events)?;
         if busy && !lazy {
@@ -235,9 +238,9 @@ impl World {
         Ok(())
     }
 
-    /// Marks the claim, and removes it at once if nothing holds it.
+    /// Marks the claim for deletion, and removes it immediately if nothing blocks that.
     pub(super) fn end_claim(&self, id: ClaimId, claim: &Claim, cascade: Cascade, events: &mut Events) {
-        // A deletion in the foreground stays one.
+        // A foreground deletion cannot be changed to a background one.
         let cascade = if claim.deleting == Some(Cascade::Foreground) { Cascade::Foreground } else { cascade };
         events.tell(Event::ClaimDeleting { claim: id, cascade });
         if cascade == Cascade::Background && !claim.finalizer {
@@ -245,7 +248,7 @@ impl World {
         }
     }
 
-    /// Whether a volume is mounted for the pod, as far as anybody knows.
+    /// Returns `true` if a volume is known to be mounted for the pod.
     pub(crate) fn bound(&self, pod: PodId) -> bool {
         !self.pod(pod).mounts.is_empty()
     }
@@ -279,7 +282,8 @@ impl World {
         Ok(())
     }
 
-    /// Of a silent node nobody knows whether its mounts and writers are gone.
+    /// Checks that finalizers may be removed. On an unreachable node, it is unknown whether the
+    /// mounts and writers are gone.
     fn may_release(&self, id: PodId, events: &mut Events) -> Answer {
         let pod = self.pod(id);
         let silent = self.health(pod) != Health::Up;

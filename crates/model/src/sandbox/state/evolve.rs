@@ -1,4 +1,4 @@
-//! How an event changes the world. Nothing here can fail: the rules said yes.
+//! Applies events to the state. Nothing here can fail, because the command has been accepted.
 
 use super::world::World;
 use crate::place::{Name, NodeId};
@@ -15,7 +15,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl World {
-    #[allow(clippy::too_many_lines, reason = "one arm an event")]
+    #[allow(clippy::too_many_lines, reason = "one match arm per event")]
     pub(crate) fn evolve(&mut self, event: &Event) {
         match event {
             Event::Passing { guard, past } => self.pass(*guard, *past),
@@ -219,14 +219,15 @@ impl World {
         self.volumes.push(Volume { spec, owner, phase, files_of, old, written, ready, wiped, destroyed });
     }
 
-    /// Takes the topmost mount away; the removal that was inside a flat volume finds no more.
+    /// Removes the topmost mount. A removal that is running inside a flat volume finds no more
+    /// files.
     fn unmount(&mut self, id: PodId) {
         let pod = self.pod_mut(id);
         pod.told = false;
         pod.mounts.pop();
     }
 
-    /// From a loss of power a node comes back without its mounts, and starts its containers again.
+    /// Restores a node. After a power loss, its mounts are gone and its containers restart.
     fn revive(&mut self, id: NodeId) {
         let node = self.node_mut(id);
         let dead = node.health == Health::Dead;
@@ -239,7 +240,7 @@ impl World {
         }
     }
 
-    /// Its pods are over for certain: no containers, no mounts, and no emptyDir that matters.
+    /// Fences a node. Its pods have certainly stopped, and their mounts and emptyDirs are gone.
     fn fence(&mut self, id: NodeId) {
         let node = self.node_mut(id);
         (node.health, node.cordoned) = (Health::Dead, true);
@@ -312,13 +313,13 @@ impl Pod {
         (self.copy, self.blind, self.hung, self.told) = (None, false, false, false);
     }
 
-    /// Whether the agent's working directory is in this volume.
+    /// Returns `true` if the agent's working directory is in this volume.
     #[must_use]
     pub fn works_in(&self, volume: VolumeId) -> bool {
         matches!(self.agent, Agent::Working(Cwd::Volume(inside, _)) if inside == volume)
     }
 
-    /// The mounts below the emptyDir, where a removal goes.
+    /// Returns the topmost mount inside the emptyDir, which a removal would descend into.
     pub(crate) fn top_inside(&self) -> Option<Mount> {
         self.mounts.iter().rev().find(|mount| mount.place != Target::HostPath).copied()
     }

@@ -1,5 +1,4 @@
-//! What has gone wrong, as the state shows it: the invariants of a session, each with its number
-//! in the facts.
+//! The violations of a session's safety invariants that can be detected from the state.
 
 use super::visibility::Sight;
 use super::world::World;
@@ -8,49 +7,49 @@ use crate::sandbox::api::spec::{Mode, PodId, Target, VolumeId};
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantNames};
 
-/// One thing that has gone wrong.
+/// A violated safety invariant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantNames)]
 pub enum Harm {
-    /// I1: the kubelet removed the files of a volume, or some of them.
+    /// The kubelet deleted some or all files of a volume.
     #[strum(serialize = "files-wiped")]
     FilesWiped(VolumeId),
-    /// I8: a volume was deleted while it was mounted.
+    /// A volume was deleted while it was mounted.
     #[strum(serialize = "destroyed")]
     Destroyed(VolumeId),
-    /// I6: two pods can write to a volume that was to be one's own.
+    /// Two pods can write to a volume that should be exclusive.
     #[strum(serialize = "two-writers")]
     TwoWriters(VolumeId),
-    /// I11, I3: a pod sees a volume that is not its session's.
+    /// A pod sees a volume that does not belong to its session.
     #[strum(serialize = "foreign-volume")]
     ForeignVolume(PodId),
-    /// I5: a second mount lies over the first.
+    /// A second mount is stacked on top of the first.
     #[strum(serialize = "stacked")]
     Stacked(PodId),
-    /// A volume is mounted somewhere else on the node.
+    /// A volume is mounted at an unintended path on the node.
     #[strum(serialize = "astray")]
     Astray(PodId),
-    /// I4: the agent was told that its volume is there, and works beside it.
+    /// The agent was told that its volume is ready, but works outside it.
     #[strum(serialize = "beside-volume")]
     BesideVolume(PodId),
-    /// I4: the agent was told, and cannot hear it: it waits for ever.
+    /// The agent was signaled but cannot see `.ready`, so it waits forever.
     #[strum(serialize = "waits-for-ever")]
     WaitsForEver(PodId),
-    /// I4: `.ready` lies in the volume, for the next session as well.
+    /// `.ready` is on the volume, where the next session will also find it.
     #[strum(serialize = "stale-ready")]
     StaleReady(VolumeId),
-    /// Work that was done for a session went with the emptyDir.
+    /// A session's work was deleted along with the emptyDir.
     #[strum(serialize = "work-lost")]
     WorkLost(PodId),
-    /// I1: the kubelet cannot remove the emptyDir, because of a mount in it.
+    /// The kubelet cannot remove the emptyDir, because it contains a mount.
     #[strum(serialize = "stuck")]
     Stuck(PodId),
 }
 
-/// Their names, as stories write them.
+/// The names of all harms in stories.
 pub const HARMS: &[&str] = Harm::VARIANTS;
 
 impl Harm {
-    /// Its name, as stories write it.
+    /// Returns the harm's name in stories.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -58,7 +57,7 @@ impl Harm {
 }
 
 impl World {
-    /// Everything that has gone wrong, in a fixed order.
+    /// Returns all current harms, in a fixed order.
     #[must_use]
     pub fn harms(&self) -> Vec<Harm> {
         let mut harms = Vec::new();
@@ -86,7 +85,7 @@ impl World {
         if self.writers(id).count() < 2 {
             return false;
         }
-        // All that share by agreement may.
+        // Multiple writers are allowed if all of them mounted the volume as shared.
         let alone = |pod: PodId| {
             let pod = self.pod(pod);
             let mounts = pod.mounts.iter().chain(&pod.copy);

@@ -8,7 +8,7 @@ pub(crate) fn broken(world: &World) -> Option<&'static str> {
     for (id, claim) in world.claim_ids().zip(&world.claims) {
         let own = |sandbox| world.sandbox(sandbox).owner == Belongs::Claim(id);
         if claim.sandbox.is_some_and(|sandbox| !own(sandbox)) {
-            return Some("I9: a claim has a sandbox that is another's");
+            return Some("a claim refers to a sandbox that it does not own");
         }
     }
     for (id, sandbox) in world.sandbox_ids().zip(&world.sandboxes) {
@@ -18,23 +18,23 @@ pub(crate) fn broken(world: &World) -> Option<&'static str> {
             other.owner == Belongs::Claim(claim) && other.life != Life::Gone
         });
         if sandbox.life != Life::Gone && twice.count() > 1 {
-            return Some("I9: a claim has two sandboxes");
+            return Some("a claim owns two sandboxes");
         }
         if sandbox.pod.is_some_and(|pod| world.pod(pod).sandbox != id) {
-            return Some("a sandbox has another's pod");
+            return Some("a sandbox refers to another sandbox's pod");
         }
     }
     if world.pool.exists && world.surplus().is_none() && members(world) > world.pool.replicas as usize {
-        return Some("I10: a pool has more members than it is to have");
+        return Some("a pool has more members than its desired count");
     }
     for pod in &world.pods {
         if pod.removal == Removal::Done
             && (pod.top_inside().is_some() || pod.mount_point != MountPoint::Absent)
         {
-            return Some("an emptyDir that was removed is still there");
+            return Some("a removed emptyDir still has contents");
         }
         if pod.gone && pod.finalizer {
-            return Some("a pod is gone in spite of its finalizer");
+            return Some("a pod was removed despite its finalizer");
         }
     }
     let owned = |volume: &Volume| {
@@ -47,7 +47,7 @@ pub(crate) fn broken(world: &World) -> Option<&'static str> {
     None
 }
 
-/// The free members that are not to go.
+/// Returns the number of unclaimed pool members that have not been deleted.
 fn members(world: &World) -> usize {
     let free = |sandbox: &&Sandbox| sandbox.owner == Belongs::Pool && sandbox.life != Life::Gone;
     world.sandboxes.iter().filter(free).count()

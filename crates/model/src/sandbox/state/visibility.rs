@@ -1,22 +1,22 @@
-//! What a container sees of what its node has mounted, and who can write to a volume.
+//! Which of the node's mounts a container can see, and which pods can write to a volume.
 
 use super::world::World;
 use crate::sandbox::api::object::{Agent, Containers, Cwd, Health, Mount, Pod, Removal};
 use crate::sandbox::api::spec::{PodId, Propagation, Runtime, Target, VolumeId};
 
-/// What is at `user_data` for a path looked up inside the container now.
+/// What the path `user_data` currently resolves to inside the container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sight {
-    /// A volume.
+    /// A mounted volume.
     Volume(Mount),
     /// The emptyDir's own directory.
     Directory,
-    /// A file system that gVisor keeps to itself: neither mounts nor `.ready` get there.
+    /// A filesystem internal to gVisor, which neither mounts nor `.ready` reach.
     Internal,
 }
 
 impl World {
-    /// Whether mounts that the node makes later reach the pod's containers.
+    /// Returns `true` if mounts that the node makes later propagate to the pod's containers.
     #[must_use]
     pub fn propagates(&self, pod: &Pod) -> bool {
         let template = &self.sandbox(pod.sandbox).template;
@@ -24,10 +24,10 @@ impl World {
         shared && template.propagation != Propagation::None
     }
 
-    /// What a new look from inside finds.
+    /// Returns what a fresh path lookup inside the container finds.
     ///
-    /// A mount over the emptyDir itself is seen by a path on plain Linux; gVisor's file server
-    /// holds the old directory.
+    /// On plain Linux, a lookup sees a mount over the emptyDir itself. gVisor's file server keeps
+    /// the old directory open and does not.
     #[must_use]
     pub fn sees(&self, pod: &Pod) -> Sight {
         let template = &self.sandbox(pod.sandbox).template;
@@ -47,7 +47,8 @@ impl World {
         seen.map_or(Sight::Directory, |&mount| Sight::Volume(mount))
     }
 
-    /// Whether the agent finds a `.ready`: a local one, or one in the volume that it sees.
+    /// Returns `true` if the agent finds a `.ready` file, either locally or on the volume that it
+    /// sees.
     #[must_use]
     pub fn sees_ready(&self, pod: &Pod) -> bool {
         match self.sees(pod) {
@@ -58,14 +59,15 @@ impl World {
         }
     }
 
-    /// Whether its containers really run, whatever anybody knows.
+    /// Returns `true` if the pod's containers are really running, regardless of the status in the
+    /// API.
     #[must_use]
     pub fn lives(&self, pod: &Pod) -> bool {
         pod.containers == Containers::Running && self.health(pod) != Health::Dead
     }
 
-    /// Whether this pod can really write to the volume now: by a path, or from a working
-    /// directory in it that outlived an unmount.
+    /// Returns `true` if the pod can really write to the volume now, either by path or through a
+    /// working directory that outlived an unmount.
     #[must_use]
     pub fn writes(&self, pod: &Pod, volume: VolumeId) -> bool {
         let by_path = || match self.sees(pod) {
@@ -75,13 +77,13 @@ impl World {
         self.lives(pod) && (pod.agent == Agent::Working(Cwd::Volume(volume, true)) || by_path())
     }
 
-    /// The pods that can really write to the volume now.
+    /// Returns the pods that can really write to the volume now.
     pub fn writers(&self, volume: VolumeId) -> impl Iterator<Item = PodId> {
         self.pod_ids().filter(move |&id| self.writes(self.pod(id), volume))
     }
 
-    /// Whether a process holds the mounts that the node would unmount: the agent's working
-    /// directory in a container that shares them, or the kubelet's removal.
+    /// Returns `true` if a process keeps the node's topmost mount busy: an agent whose working
+    /// directory is in it, or the kubelet's emptyDir removal.
     #[must_use]
     pub fn busy(&self, pod: &Pod) -> bool {
         let Some(top) = pod.mounts.last() else { return false };

@@ -1,4 +1,4 @@
-//! The world: what exists, and how to find it.
+//! The state of the sandbox model, and lookups of its objects.
 
 use crate::place::{Name, NodeId};
 use crate::sandbox::api::object::{
@@ -8,7 +8,7 @@ use crate::sandbox::api::rule::{About, Refusal, Rule};
 use crate::sandbox::api::spec::{ClaimId, PodId, SandboxId, Template, VolumeId};
 use alloc::vec::Vec;
 
-/// What a world begins with.
+/// The initial configuration of the model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Setup {
     /// The nodes.
@@ -21,10 +21,10 @@ pub struct Setup {
     pub storage: Storage,
 }
 
-/// Nodes, a pool of sandboxes, their pods, claims and volumes.
+/// The state of the nodes, the warm pool, and all sandboxes, pods, claims and volumes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
-    /// The guards that one goes past, a bit each.
+    /// A bit set of the guards that are bypassed.
     pub(crate) passed: u64,
     pub(crate) nodes: Vec<Node>,
     pub(crate) template: Template,
@@ -37,7 +37,7 @@ pub struct World {
 }
 
 impl World {
-    /// A world in which nothing was made yet.
+    /// Creates a state with no sandboxes, claims or volumes.
     #[must_use]
     pub fn new(setup: Setup) -> World {
         let Setup { nodes, template, pool, storage } = setup;
@@ -45,93 +45,93 @@ impl World {
         World { passed: 0, nodes, template, pool, storage, sandboxes, pods, claims, volumes }
     }
 
-    /// The nodes, in the order in which they were given.
+    /// Returns the nodes in their configured order.
     #[must_use]
     pub fn nodes(&self) -> &[Node] {
         &self.nodes
     }
 
-    /// The present template.
+    /// Returns the current template.
     #[must_use]
     pub fn template(&self) -> &Template {
         &self.template
     }
 
-    /// The pool.
+    /// Returns the pool.
     #[must_use]
     pub fn pool(&self) -> &Pool {
         &self.pool
     }
 
-    /// The file server.
+    /// Returns the file server.
     #[must_use]
     pub fn storage(&self) -> Storage {
         self.storage
     }
 
-    /// All sandboxes, gone ones as well.
+    /// Returns all sandboxes, including deleted ones.
     #[must_use]
     pub fn sandboxes(&self) -> &[Sandbox] {
         &self.sandboxes
     }
 
-    /// All pods, gone ones as well.
+    /// Returns all pods, including deleted ones.
     #[must_use]
     pub fn pods(&self) -> &[Pod] {
         &self.pods
     }
 
-    /// All claims, gone ones as well.
+    /// Returns all claims, including deleted ones.
     #[must_use]
     pub fn claims(&self) -> &[Claim] {
         &self.claims
     }
 
-    /// All volumes, deleted ones as well.
+    /// Returns all volumes, including deleted ones.
     #[must_use]
     pub fn volumes(&self) -> &[Volume] {
         &self.volumes
     }
 
-    /// The ids of all sandboxes.
+    /// Returns the IDs of all sandboxes.
     pub fn sandbox_ids(&self) -> impl Iterator<Item = SandboxId> + use<> {
         (0..self.sandboxes.len() as u32).map(SandboxId)
     }
 
-    /// The ids of all pods.
+    /// Returns the IDs of all pods.
     pub fn pod_ids(&self) -> impl Iterator<Item = PodId> + use<> {
         (0..self.pods.len() as u32).map(PodId)
     }
 
-    /// The ids of all claims.
+    /// Returns the IDs of all claims.
     pub fn claim_ids(&self) -> impl Iterator<Item = ClaimId> + use<> {
         (0..self.claims.len() as u32).map(ClaimId)
     }
 
-    /// The ids of all volumes.
+    /// Returns the IDs of all volumes.
     pub fn volume_ids(&self) -> impl Iterator<Item = VolumeId> + use<> {
         (0..self.volumes.len() as u32).map(VolumeId)
     }
 
-    /// The ids of all nodes.
+    /// Returns the IDs of all nodes.
     pub fn node_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes.len() as u32).map(NodeId)
     }
 
-    /// Whether one goes past this guard.
+    /// Returns `true` if this guard is bypassed.
     #[must_use]
     pub const fn passes(&self, guard: Rule) -> bool {
         self.passed & (1 << guard as u64) != 0
     }
 
-    /// The pod that is a claim's now.
+    /// Returns the claim's current pod.
     #[must_use]
     pub fn pod_of(&self, claim: ClaimId) -> Option<PodId> {
         let sandbox = self.claims.get(claim.index())?.sandbox?;
         self.sandboxes[sandbox.index()].pod
     }
 
-    /// The claim that a pod works for.
+    /// Returns the claim that owns the pod's sandbox.
     #[must_use]
     pub fn claim_of(&self, pod: PodId) -> Option<ClaimId> {
         match self.sandboxes[self.pods.get(pod.index())?.sandbox.index()].owner {
@@ -140,7 +140,7 @@ impl World {
         }
     }
 
-    /// The living claim of this name.
+    /// Returns the existing claim with this name.
     #[must_use]
     pub fn claim_named(&self, name: &Name) -> Option<ClaimId> {
         self.claim_ids().find(|&id| {
@@ -149,7 +149,7 @@ impl World {
         })
     }
 
-    /// The sandbox of this name that exists.
+    /// Returns the existing sandbox with this name.
     #[must_use]
     pub fn sandbox_named(&self, name: &Name) -> Option<SandboxId> {
         self.sandbox_ids().find(|&id| {
@@ -158,7 +158,7 @@ impl World {
         })
     }
 
-    /// The volume of this name that exists.
+    /// Returns the existing volume with this name.
     #[must_use]
     pub fn volume_named(&self, name: &Name) -> Option<VolumeId> {
         self.volume_ids().find(|&id| {
@@ -167,13 +167,13 @@ impl World {
         })
     }
 
-    /// The node of this name.
+    /// Returns the node with this name.
     #[must_use]
     pub fn node_named(&self, name: &Name) -> Option<NodeId> {
         self.node_ids().find(|id| self.nodes[id.index()].name == *name)
     }
 
-    /// The name of a pod: its sandbox's.
+    /// Returns the name of a pod, which is that of its sandbox.
     #[must_use]
     pub fn pod_name(&self, pod: PodId) -> &Name {
         &self.sandboxes[self.pods[pod.index()].sandbox.index()].name
@@ -206,33 +206,33 @@ impl World {
         &self.volumes[id.index()]
     }
 
-    /// The health of the node of a pod; `Up` for a pod that has none.
+    /// Returns the health of the pod's node, or `Up` for an unscheduled pod.
     pub(crate) fn health(&self, pod: &Pod) -> Health {
         pod.node.map_or(Health::Up, |node| self.nodes[node.index()].health)
     }
 
-    /// A pod whose object exists.
+    /// Returns the pod, or a rejection if it does not exist.
     pub(crate) fn known_pod(&self, id: PodId) -> Result<&Pod, Refusal> {
         let about = About { pod: Some(id).filter(|id| id.index() < self.pods.len()), ..About::default() };
         let found = self.pods.get(id.index()).filter(|pod| !pod.gone);
         found.ok_or(Refusal { rule: Rule::UnknownPod, about })
     }
 
-    /// A claim that is not gone.
+    /// Returns the claim, or a rejection if it does not exist.
     pub(crate) fn known_claim(&self, id: ClaimId) -> Result<&Claim, Refusal> {
         let about = About { claim: Some(id).filter(|id| id.index() < self.claims.len()), ..About::default() };
         let found = self.claims.get(id.index()).filter(|claim| !claim.gone);
         found.ok_or(Refusal { rule: Rule::UnknownClaim, about })
     }
 
-    /// A sandbox that exists.
+    /// Returns the sandbox, or a rejection if it does not exist.
     pub(crate) fn known_sandbox(&self, id: SandboxId) -> Result<&Sandbox, Refusal> {
         let sandbox = Some(id).filter(|id| id.index() < self.sandboxes.len());
         let found = self.sandboxes.get(id.index()).filter(|sandbox| sandbox.life != Life::Gone);
         found.ok_or(Refusal { rule: Rule::UnknownSandbox, about: About { sandbox, ..About::default() } })
     }
 
-    /// A volume that is not deleted.
+    /// Returns the volume, or a rejection unless it is Pending or Bound.
     pub(crate) fn known_volume(&self, id: VolumeId) -> Result<&Volume, Refusal> {
         let volume = Some(id).filter(|id| id.index() < self.volumes.len());
         let there = |volume: &&Volume| matches!(volume.phase, VolumePhase::Pending | VolumePhase::Bound);
@@ -240,7 +240,7 @@ impl World {
         found.ok_or(Refusal { rule: Rule::UnknownVolume, about: About { volume, ..About::default() } })
     }
 
-    /// A node of this world.
+    /// Returns the node, or a rejection if it does not exist.
     pub(crate) fn known_node(&self, id: NodeId) -> Result<&Node, Refusal> {
         let none = Refusal { rule: Rule::UnknownNode, about: About::default() };
         self.nodes.get(id.index()).ok_or(none)

@@ -1,12 +1,12 @@
-//! The cluster as CSI has it: modes, arrows, and where the codes stand.
-//! That the arrows hold in every order of things is in `explore_cluster.rs`.
+//! Checks the cluster model against the CSI specification: access modes, state transitions and
+//! error codes. `explore_cluster.rs` checks that the transitions hold in every interleaving.
 
 use tsunagu_model::cluster::csi::{Code, Mode, Rpc, State};
 use tsunagu_model::cluster::{Modes, Rule};
 use tsunagu_model::volume::AccessMode;
 
-/// Every set of access modes, and what is said to the driver: without its capability
-/// SINGLE_NODE_MULTI_WRITER, and with it. What is not in the list has no word in CSI.
+/// Each set of access modes and the CSI mode sent to the driver, without and with the
+/// SINGLE_NODE_MULTI_WRITER capability. Sets that are not listed have no CSI equivalent.
 const MODES: [(&[&str], Mode, Mode); 7] = [
     (&["ReadWriteOnce"], Mode::SingleNodeWriter, Mode::SingleNodeMultiWriter),
     (&["ReadWriteOncePod"], Mode::SingleNodeWriter, Mode::SingleNodeSingleWriter),
@@ -38,7 +38,7 @@ fn each_set_of_modes_has_one_word_or_none() {
     }
 }
 
-/// Many nodes at once, and the modes of CSI that say so, are the same sets.
+/// A set of access modes allows multiple nodes if and only if its CSI mode does.
 #[test]
 fn what_attaches_to_many_nodes_is_said_so() {
     for set in 1..16_u8 {
@@ -52,8 +52,8 @@ fn what_attaches_to_many_nodes_is_said_so() {
     }
 }
 
-/// A rule whose source is CSI says there with which call and code a driver refuses, and the same
-/// stands in the table of that call.
+/// A rule that cites CSI names the call and the code with which a driver rejects it, and the error
+/// table of that call agrees.
 #[test]
 fn codes_stand_where_the_rules_say() {
     for &rule in Rule::ALL {
@@ -70,13 +70,13 @@ fn codes_stand_where_the_rules_say() {
     }
 }
 
-/// Each way into a state has its way back, over the same states.
+/// Every state transition has an inverse between the same states.
 #[test]
 fn the_diagram_can_be_walked_both_ways() {
     let arrows: Vec<(State, State)> = Rpc::ALL.iter().filter_map(|rpc| rpc.arrow()).collect();
     assert_eq!(arrows.len(), 6);
     for (from, to) in &arrows {
-        assert!(arrows.contains(&(*to, *from)), "no way back from {to:?}");
+        assert!(arrows.contains(&(*to, *from)), "no inverse transition from {to:?}");
     }
     let numbers = [
         Mode::SingleNodeWriter as u8,
@@ -85,5 +85,5 @@ fn the_diagram_can_be_walked_both_ways() {
         Mode::SingleNodeSingleWriter as u8,
         Mode::SingleNodeMultiWriter as u8,
     ];
-    assert_eq!(numbers, [1, 3, 5, 6, 7], "the numbers of the protocol");
+    assert_eq!(numbers, [1, 3, 5, 6, 7], "enum values in the CSI protocol");
 }

@@ -1,6 +1,6 @@
-//! A small cluster in motion, its controllers interleaved in every order (`explore/cluster.rs`), with
-//! blows and people's moves at every point: one volume for one node, two nodes, one Deployment, so
-//! two pods at a time.
+//! Explores every interleaving of the controllers in a small cluster (`explore/cluster.rs`), with
+//! faults and user actions at every point. The cluster has one single-node volume, two nodes and
+//! one Deployment, so at most two pods exist at a time.
 
 use super::explorer::{Found, Moves, Search, counts, explore};
 use tsunagu_model::Model;
@@ -11,7 +11,7 @@ use tsunagu_model::time::{Millis, Pace};
 
 const NODE_A: NodeId = NodeId::nth(0);
 
-/// Blows and repairs of the first node, and what people do about it and its pods.
+/// Returns the faults and repairs of the first node, and all user actions on it and its pods.
 fn everything(world: &World) -> Vec<Command> {
     let mut moves = gentle(world);
     let node = world.node(NODE_A).unwrap();
@@ -27,7 +27,7 @@ fn everything(world: &World) -> Vec<Command> {
     moves
 }
 
-/// What takes nothing from anybody who was not asked.
+/// Returns the faults and user actions that do not force anything.
 fn gentle(world: &World) -> Vec<Command> {
     let node = world.node(NODE_A).unwrap();
     let mut moves = vec![
@@ -56,7 +56,7 @@ fn settled(never_force: bool) -> World {
 #[test]
 fn blows_and_people_at_every_point() {
     let found = explore(settled(false), &search(everything, 2));
-    counts("everything, 2 strokes", &found, 13_100, 16_716, 0);
+    counts("all actions, at most 2", &found, 13_100, 16_716, 0);
     for what in [
         What::MultiAttachNode,
         What::MultiAttachPod,
@@ -68,25 +68,26 @@ fn blows_and_people_at_every_point() {
         What::TwoWriters,
         What::CutWhileWriting,
     ] {
-        assert!(found.seen.contains(&what), "{what:?} was never seen");
+        assert!(found.seen.contains(&what), "{what:?} never occurred");
     }
-    assert_eq!(found.outside, 342, "worlds outside of CSI's diagram");
+    assert_eq!(found.outside, 342, "states outside the CSI state diagram");
 }
 
-/// From the very first move of the controllers on. Here one blow is enough, and nobody has to do
-/// anything: a node that is cut off while a container starts goes on with it, the API has it for
-/// never started, and five and six minutes later its volume is taken and given to the next.
+/// Starts before the controllers' first step. Here a single fault causes damage without any user
+/// action: a node that is disconnected while a container starts keeps running it, the API server
+/// believes that it never started, and five plus six minutes later its volume is force-detached and
+/// attached for the next pod.
 #[test]
 fn blows_while_everything_is_made() {
     let start = small::written(Workload::Deployment, Pace::Usual, false);
     let found = explore(start, &search(everything, 1));
-    counts("from the start, 1 stroke", &found, 2301, 2764, 0);
+    counts("from the start, 1 action", &found, 2301, 2764, 0);
     assert_eq!(two_writers(&found), Some(&vec![Command::Disconnect(NODE_A)]));
 }
 
-/// The other paces reach other worlds. At the latest one stroke is enough for damage: when a node
-/// that lives is tainted, its pods end in good order, and while it is still unmounting the volume
-/// is taken from it.
+/// Other timings reach other states. With late timing, one action is enough to cause damage: when a
+/// healthy node is tainted, its pods terminate gracefully, but the volume is detached while it is
+/// still being unmounted.
 #[test]
 fn at_every_pace() {
     for (pace, worlds, moves) in
@@ -98,31 +99,31 @@ fn at_every_pace() {
             let damage = (pace == Pace::Latest).then_some((Damage::Cut, cut));
             assert_eq!(found.damage, Vec::from_iter(damage));
             if workload == Workload::Deployment {
-                counts(&format!("everything, {pace:?}, 1 stroke"), &found, worlds, moves, 0);
+                counts(&format!("all actions, {pace:?}, at most 1"), &found, worlds, moves, 0);
             }
         }
     }
 }
 
-/// Where nobody forces anything and the controller is told never to, one process writes.
+/// If the user forces nothing and force detach is disabled, there is only ever one writer.
 #[test]
 fn without_any_force_there_is_one_writer() {
     let found = explore(settled(true), &search(gentle, 3));
-    counts("gentle and never forced, 3 strokes", &found, 60_568, 80_279, 14);
+    counts("non-forcing, force detach disabled, 3 actions", &found, 60_568, 80_279, 14);
     assert_eq!(found.damage, []);
     assert!(!found.seen.contains(&What::ForceDetaching));
-    assert_eq!(found.outside, 0, "CSI's order of calls holds");
+    assert_eq!(found.outside, 0, "calls follow the CSI state diagram");
 }
 
-/// With the six minutes, two blows do no damage, and three may: a node that came back is cut off
-/// while a container starts, which nobody was told of.
+/// With the six-minute force detach timeout, two faults cause no damage but three can: a node that
+/// has rebooted is disconnected while a container starts, before it reports that container.
 #[test]
 fn the_timer_alone_makes_two_writers() {
     let two = explore(settled(false), &search(gentle, 2));
-    counts("gentle, 2 strokes", &two, 1894, 2415, 0);
+    counts("non-forcing, 2 actions", &two, 1894, 2415, 0);
     assert_eq!(two.damage, []);
     let three = explore(settled(false), &search(gentle, 3));
-    counts("gentle, 3 strokes", &three, 70_257, 91_193, 14);
+    counts("non-forcing, 3 actions", &three, 70_257, 91_193, 14);
     let blows = vec![Command::PowerOff(NODE_A), Command::PowerOn(NODE_A), Command::Disconnect(NODE_A)];
     assert_eq!(two_writers(&three), Some(&blows));
 }
@@ -132,8 +133,8 @@ fn two_writers(found: &Found) -> Option<&Vec<Command>> {
     both.map(|(_, history)| history)
 }
 
-/// "One writer at any time" does not hold. The shortest histories that show it, each with the
-/// blow and one thing that a person does; they are stories under `tests/stories/cluster`.
+/// "At most one writer" is not an invariant. These are the shortest counterexamples, each with one
+/// fault and one user action. They also exist as stories in `tests/stories/cluster`.
 #[test]
 fn the_shortest_histories_to_two_writers() {
     let cut = || Command::Disconnect(NODE_A);

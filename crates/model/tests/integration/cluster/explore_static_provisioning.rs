@@ -1,6 +1,6 @@
-//! Volumes of an administrator and the claims that want them, in every order: written, deleted,
-//! given free, used, with people's moves at every point. What the search is bounded by stands in
-//! `explore/cluster.rs`.
+//! Explores statically provisioned PVs and their PVCs in every order of creation, deletion, release
+//! and use, with user actions at every point. See `explore/cluster.rs` for the bounds of the
+//! search.
 
 use super::explorer::{Search, counts, explore};
 use tsunagu_model::cluster::{
@@ -48,7 +48,7 @@ fn claim(text: &str, gibibytes: u32, wants: Option<&str>) -> ClaimSpec {
     }
 }
 
-/// A node, and two volumes: one that is kept and one that is not.
+/// Creates a node and two PVs, one with the Retain and one with the Delete reclaim policy.
 fn start() -> World {
     let node = NodeSpec { room: 10, ..NodeSpec::new(name("node-a")) };
     let given = Given {
@@ -60,7 +60,7 @@ fn start() -> World {
     World::new(given).unwrap()
 }
 
-/// Two claims, one of which names a volume; a pod; and what is done to volumes.
+/// Returns the user actions on two PVCs (one of which names a PV), a pod and the PVs.
 fn moves(world: &World) -> Vec<Command> {
     let mut moves = Vec::new();
     for spec in [claim("free", 1, None), claim("named", 6, Some("kept"))] {
@@ -98,27 +98,27 @@ fn holds(before: &World, after: &World) {
     for (id, volume) in after.volumes() {
         if volume.phase == VolumePhase::Bound {
             let claim = volume.claim.and_then(|claim| after.claim(claim)).unwrap();
-            assert!(claim.bound && !claim.gone && claim.volume == Some(id), "bound to one that is not");
+            assert!(claim.bound && !claim.gone && claim.volume == Some(id), "a PV is bound to a PVC that is not bound to it");
         }
         let was = before.volume(id).unwrap();
         match (was.phase, volume.phase) {
-            (VolumePhase::Bound, VolumePhase::Deleted) => panic!("a volume goes from under its claim"),
-            (VolumePhase::Released, VolumePhase::Bound) => panic!("a Released volume is given away"),
+            (VolumePhase::Bound, VolumePhase::Deleted) => panic!("a bound PV was deleted"),
+            (VolumePhase::Released, VolumePhase::Bound) => panic!("a Released PV was bound"),
             (from, VolumePhase::Deleted) if from != VolumePhase::Deleted => {
                 let spent = was.phase == VolumePhase::Released && was.spec.reclaim == Reclaim::Delete;
-                assert!(was.deleted.is_some() || spent, "a volume goes that nobody deletes");
+                assert!(was.deleted.is_some() || spent, "a PV was deleted without a request or a Delete reclaim policy");
             }
             _ => {}
         }
     }
     for (id, claim) in before.claims() {
         let now = after.claim(id).unwrap();
-        assert!(!now.gone || claim.gone || !mounted_by(before, claim), "a claim goes from under a pod");
+        assert!(!now.gone || claim.gone || !mounted_by(before, claim), "a PVC was deleted while a pod uses it");
         if now.bound && !claim.bound {
             let (spec, was) = (&now.spec, before.volume(now.volume.unwrap()).unwrap());
             let mine = was.spec.claim_ref.as_ref().is_some_and(|claim_ref| claim_ref.name == spec.name);
-            assert!(was.spec.size >= spec.size, "less than was asked");
-            assert!(was.claim.is_none() && (was.spec.claim_ref.is_none() || mine), "another claim's volume");
+            assert!(was.spec.size >= spec.size, "the PV is smaller than requested");
+            assert!(was.claim.is_none() && (was.spec.claim_ref.is_none() || mine), "the PV belongs to another PVC");
         }
     }
 }
@@ -139,7 +139,7 @@ fn static_volumes_and_their_claims() {
         What::Mounted,
         What::Finished,
     ] {
-        assert!(found.seen.contains(&what), "{what:?} was never seen");
+        assert!(found.seen.contains(&what), "{what:?} never occurred");
     }
-    counts("static volumes, 4 strokes", &found, 18_880, 31_367, 152);
+    counts("static volumes, 4 actions", &found, 18_880, 31_367, 152);
 }

@@ -1,5 +1,5 @@
-//! Growth, snapshots, clones, static binding and contents in every order: a volume that an
-//! administrator made, a claim that takes it, a pod that writes, and what people do about them.
+//! Explores expansion, snapshots, clones, static binding and disk contents in every order, with a
+//! statically provisioned PV, a PVC that binds to it, a pod that writes, and user actions on them.
 
 use super::explorer::{Moves, Search, counts, explore};
 use tsunagu_model::Model;
@@ -36,8 +36,8 @@ fn claim(called: &str, source: Option<Source>) -> ClaimSpec {
     }
 }
 
-/// One node, a class of disks that grow, a volume of 2Gi that fits, and the claim and the pod for it,
-/// running and quiet.
+/// Creates one node, an expandable StorageClass, a matching 2Gi PV, and a PVC and a pod that use
+/// it, then lets the cluster settle.
 fn start() -> World {
     let class = Class {
         name: name("disk"),
@@ -82,7 +82,7 @@ fn start() -> World {
     world
 }
 
-/// Grow, write, snapshot, copy, delete.
+/// Returns the actions that expand, write, snapshot, clone and delete.
 fn storage(world: &World) -> Vec<Command> {
     let spec = |called: &str| world.claim_named(&name("default"), &name(called));
     let write = |word, sync| Command::Write { pod: WEB, claim: name("data"), word: name(word), sync };
@@ -114,13 +114,13 @@ fn storage(world: &World) -> Vec<Command> {
     moves
 }
 
-/// What never happens to what is stored.
+/// Checks the invariants of stored data.
 fn holds(before: &World, after: &World) {
     for (id, volume) in before.volumes() {
         let now = after.volume(id).unwrap();
-        assert!(now.spec.size >= volume.spec.size, "a volume shrinks");
+        assert!(now.spec.size >= volume.spec.size, "a volume shrank");
         if now.phase != VolumePhase::Deleted {
-            assert!(after.contents(id).starts_with(before.contents(id)), "what is on a disk goes");
+            assert!(after.contents(id).starts_with(before.contents(id)), "disk contents were lost");
         }
     }
     for (id, claim) in after.claims().filter(|(_, claim)| claim.bound && !claim.gone) {
@@ -128,7 +128,7 @@ fn holds(before: &World, after: &World) {
         let capacity = claim.capacity.as_ref().unwrap();
         assert!(*capacity <= volume.spec.size, "a file system is larger than its disk");
         match before.claim(id).filter(|claim| claim.bound) {
-            Some(old) => assert!(old.capacity.as_ref() <= Some(capacity), "a claim loses room"),
+            Some(old) => assert!(old.capacity.as_ref() <= Some(capacity), "the capacity of a PVC decreased"),
             None => bound(before, claim),
         }
     }
@@ -136,24 +136,24 @@ fn holds(before: &World, after: &World) {
         let now = after.snapshot(id).unwrap();
         let under_way = snapshot.work.is_some() && !snapshot.ready;
         let source = |world: &World| world.claim_named(&snapshot.spec.namespace, &snapshot.spec.claim);
-        assert!(!under_way || source(after) == source(before), "a claim goes while it is copied");
-        assert!(snapshot.taken.is_none() || snapshot.taken == now.taken, "a snapshot changes");
+        assert!(!under_way || source(after) == source(before), "a PVC was deleted while a snapshot of it was in progress");
+        assert!(snapshot.taken.is_none() || snapshot.taken == now.taken, "a snapshot changed");
         if now.gone && !snapshot.gone {
             assert!(snapshot.deleted.is_some() && now.erased == snapshot.taken.is_some());
             let from = Some(Source::Snapshot(snapshot.spec.name.clone()));
             let waits = |claim: &tsunagu_model::cluster::Claim| claim.spec.source == from && !claim.bound;
-            assert!(!after.claims().any(|(_, claim)| !claim.gone && waits(claim)), "a source goes");
+            assert!(!after.claims().any(|(_, claim)| !claim.gone && waits(claim)), "a snapshot was deleted while a PVC was restoring from it");
         }
     }
 }
 
-/// What a claim gets: never less than it asked for, and all that its source held.
+/// Checks that a newly bound PVC has at least the requested size and the size of its source.
 fn bound(before: &World, claim: &tsunagu_model::cluster::Claim) {
-    assert!(claim.capacity.as_ref() >= Some(&claim.spec.size), "a claim gets less than it asked for");
+    assert!(claim.capacity.as_ref() >= Some(&claim.spec.size), "a PVC got less than it requested");
     if let Some(Source::Snapshot(source)) = &claim.spec.source {
         let snapshot = before.snapshot_named(&claim.spec.namespace, source).unwrap();
         let taken = before.snapshot(snapshot).unwrap().taken.as_ref().unwrap();
-        assert!(claim.capacity.as_ref() >= Some(&taken.size), "a copy that does not hold its source");
+        assert!(claim.capacity.as_ref() >= Some(&taken.size), "a restored PVC is smaller than its source");
     }
 }
 
@@ -164,7 +164,7 @@ fn search(moves: Moves, strokes: u32) -> Search {
 #[test]
 fn what_is_stored_is_kept_in_every_order() {
     let found = explore(start(), &search(storage, 3));
-    counts("storage, 3 strokes", &found, 90_948, 111_559, 2654);
+    counts("storage, 3 actions", &found, 90_948, 111_559, 2654);
     for what in [
         What::FileSystemGrown,
         What::SnapshotReady,
@@ -175,7 +175,7 @@ fn what_is_stored_is_kept_in_every_order() {
         What::WrittenOut,
         What::WritesLost,
     ] {
-        assert!(found.seen.contains(&what), "{what:?} was never seen");
+        assert!(found.seen.contains(&what), "{what:?} never occurred");
     }
     assert_eq!((found.damage, found.outside), (Vec::new(), 0));
 }

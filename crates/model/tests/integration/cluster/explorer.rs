@@ -1,9 +1,10 @@
-//! Every order of a cluster's controllers, with moves of people and nature at every point.
+//! Explores every interleaving of a cluster's controllers, with user actions and faults at every
+//! point.
 //!
-//! The clock goes on only when nothing is due, so a controller may be late by any number of other
-//! moves of the same moment, and not by time; the paces of the other tests cover that. Two bounds:
-//! at most [`Search::strokes`] moves of people and nature in one history, and no history beyond
-//! [`HORIZON`] after it began. Where both are reached is counted.
+//! The clock advances only when nothing is due, so a controller can be delayed by any number of
+//! other steps at the same instant, but not by time; the timing variants in other tests cover that.
+//! There are two bounds: a history has at most [`Search::max_actions`] user actions and faults, and
+//! lasts at most [`HORIZON`]. Histories that reach the bounds are counted.
 
 use std::collections::hash_map::DefaultHasher;
 use std::collections::{BTreeSet, HashMap, VecDeque};
@@ -14,17 +15,17 @@ use tsunagu_model::cluster::{Command, Damage, Event, Move, What, World};
 use tsunagu_model::time::Millis;
 
 pub(crate) const HORIZON: Millis = Millis::minutes(20);
-/// More worlds than this in one search mean that it does not end.
+/// A search that exceeds this many states is assumed not to terminate.
 const LIMIT: usize = 3_000_000;
 
 pub(crate) type Moves = fn(&World) -> Vec<Command>;
 
 pub(crate) struct Search {
-    /// The moves of people and nature that are tried.
+    /// Returns the user actions and faults to try.
     pub(crate) moves: Moves,
-    /// How many of them one history may have.
+    /// The maximum number of them in one history.
     pub(crate) strokes: u32,
-    /// What holds in each step besides.
+    /// An additional check of every transition.
     pub(crate) holds: fn(&World, &World),
 }
 
@@ -32,17 +33,18 @@ pub(crate) struct Search {
 pub(crate) struct Found {
     pub(crate) worlds: usize,
     pub(crate) moves: usize,
-    /// Histories that ended at the horizon.
+    /// The number of histories that were truncated at the horizon.
     pub(crate) cut: usize,
     pub(crate) seen: BTreeSet<What>,
-    /// Worlds in which a disk was taken from a node that still shows it to a pod, which is nowhere
-    /// in CSI's diagram.
+    /// The number of states in which a disk was detached from a node where a pod still mounts it.
+    /// The CSI state diagram has no such state.
     pub(crate) outside: usize,
-    /// The first history, a shortest one, that ended in each damage: its people's moves.
+    /// For each kind of damage, the user actions and faults of the first (and thus shortest)
+    /// history that caused it.
     pub(crate) damage: Vec<(Damage, Vec<Command>)>,
 }
 
-/// Breadth first, so that what is found first is found by a shortest history.
+/// Searches breadth-first, so the first history that reaches a state is a shortest one.
 pub(crate) fn explore(start: World, search: &Search) -> Found {
     let mut found = Found::default();
     let began = start.now();
@@ -70,11 +72,11 @@ pub(crate) fn explore(start: World, search: &Search) -> Found {
         for (command, stroke) in moves {
             let mut after = world.clone();
             let Ok(events) = after.apply(&command) else {
-                assert_eq!(after, world, "{command:?} was refused and changed the world");
+                assert_eq!(after, world, "{command:?} was rejected but changed the state");
                 continue;
             };
             found.moves += 1;
-            assert_eq!(world.decide(&command).as_ref(), Ok(&events), "the same input, the same history");
+            assert_eq!(world.decide(&command).as_ref(), Ok(&events), "decide and apply return the same events");
             check_step(&world, &command, &events, &after);
             (search.holds)(&world, &after);
             found.seen.extend(events.iter().map(|event| event.what));
@@ -94,7 +96,7 @@ pub(crate) fn explore(start: World, search: &Search) -> Found {
                 found.damage.push((damage, history(&paths, paths.len() - 1)));
             }
             waiting.push_back((after, strokes, paths.len() - 1));
-            assert!(known.len() <= LIMIT, "more than {LIMIT} worlds");
+            assert!(known.len() <= LIMIT, "more than {LIMIT} states");
         }
     }
     found
@@ -115,15 +117,15 @@ fn check_world(world: &World) {
     assert_eq!(world.broken(), None);
 }
 
-/// A world in which nothing is due and nothing will be moves no more.
+/// Asserts that a state with nothing due and no pending timer never changes.
 fn quiet(world: &World) {
     let mut later = world.clone();
     later.apply(&Command::Settle(Millis::hours(24))).unwrap();
-    assert_eq!(&later, world, "a settled world is quiet");
+    assert_eq!(&later, world, "a settled state does not change");
 }
 
 fn check_step(before: &World, command: &Command, events: &[Event], after: &World) {
-    assert!(!events.is_empty(), "{command:?} tells nothing");
+    assert!(!events.is_empty(), "{command:?} emitted no event");
     check_csi(before, command, events, after);
     if let Command::Move(Move::Mount(pod)) = *command {
         let pod = before.pod(pod).unwrap();
@@ -131,22 +133,22 @@ fn check_step(before: &World, command: &Command, events: &[Event], after: &World
         for &volume in pod.volumes.iter().flatten() {
             let mut held = before.attachments_of(volume);
             let attached = held.any(|one| Some(one.node) == pod.on() && one.attached && one.landed);
-            assert!(attached && node.attached.contains(&volume), "mounted where it is not attached");
+            assert!(attached && node.attached.contains(&volume), "mounted on a node where it is not attached");
         }
     }
     for event in events.iter().filter(|event| event.what == What::Detaching) {
         let (volume, node) = (event.about.volume.unwrap(), event.about.node.unwrap());
         let used = before.node(node).is_some_and(|node| node.gone.is_none() && node.in_use.contains(&volume));
-        // Then the Node is read once more, and the call refused.
+        // In that case the controller reads the Node again and aborts the call.
         let mut flights = after.flights().iter().filter(|flight| flight.call.volume == volume);
         let refused = flights.any(|flight| flight.ends - flight.began < Millis(100));
         assert!(!used || refused, "a volume in use is detached without force or taint");
     }
 }
 
-/// The calls of a step are arrows of CSI's state diagram, taken from where the volume stood, and
-/// lead to where it stands. Two things leave the diagram: a disk that is taken by force from a
-/// node that shows it to a pod, and a call of which nobody knows what it did.
+/// Checks that the calls of a step are transitions in the CSI state diagram from the volume's old
+/// state to its new one. There are two exceptions: a force detach from a node where a pod still
+/// mounts the volume, and a call whose result is unknown.
 fn check_csi(before: &World, command: &Command, events: &[Event], after: &World) {
     let calls: Vec<Call> = events.iter().flat_map(|event| before.calls(event)).collect();
     assert!(calls.iter().all(|call| Rpc::ALL.contains(&call.rpc)));
@@ -169,15 +171,15 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
                     Rpc::NodeUnpublishVolume if pods > 1 => pods -= 1,
                     Rpc::ControllerUnpublishVolume if state == Some(State::Published) => {
                         let forced = matches!(command, Command::Move(Move::EndCall(call)) if !call.verify);
-                        assert!(forced, "taken from a node that shows it, and not by force");
+                        assert!(forced, "detached while mounted, without force");
                         state = None;
                     }
-                    // What is put away after the disk is gone has left the diagram already.
+                    // Cleanup after the disk has been detached is already outside the diagram.
                     Rpc::NodeUnpublishVolume | Rpc::NodeUnstageVolume if state.is_none() => {}
-                    // Unpublishing what is not there is a success, and so is publishing it again.
+                    // ControllerPublishVolume and ControllerUnpublishVolume are idempotent.
                     Rpc::ControllerUnpublishVolume | Rpc::ControllerPublishVolume if state == Some(to) => {}
                     _ => {
-                        assert_eq!(state, Some(from), "{:?} is asked out of turn", call.rpc);
+                        assert_eq!(state, Some(from), "{:?} was called in the wrong state", call.rpc);
                         state = Some(to);
                         pods = usize::from(to == State::Published);
                     }
@@ -185,16 +187,16 @@ fn check_csi(before: &World, command: &Command, events: &[Event], after: &World)
             }
             let put_away = state.is_none() && after.csi_state(volume, node) == Some(State::Created);
             if !power && !put_away {
-                assert_eq!(state, after.csi_state(volume, node), "{command:?} moves a volume without a call");
+                assert_eq!(state, after.csi_state(volume, node), "{command:?} changed the state of a volume without a call");
             }
         }
     }
 }
 
-/// Told, and held against what it is known to come to.
+/// Prints the size of the search and compares it with the expected counts.
 #[track_caller]
 pub(crate) fn counts(name: &str, found: &Found, worlds: usize, moves: usize, cut: usize) {
     let Found { worlds: w, moves: m, cut: c, .. } = found;
-    println!("{name}: {w} worlds, {m} moves, {c} histories cut at the horizon");
-    assert_eq!((*w, *m, *c), (worlds, moves, cut), "{name}: worlds, moves, histories cut");
+    println!("{name}: {w} states, {m} transitions, {c} histories truncated at the horizon");
+    assert_eq!((*w, *m, *c), (worlds, moves, cut), "{name}: states, transitions, truncated histories");
 }

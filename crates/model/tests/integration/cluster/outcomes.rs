@@ -1,6 +1,6 @@
-//! What comes of a dead node: the table of workload, failure and way out, as the model computes it.
+//! The outcome of a node failure for each workload, failure and fix, as computed by the model.
 //!
-//! The common "5 + 6 = 11 minutes" is in none of its rows.
+//! No row matches the commonly quoted "5 + 6 = 11 minutes".
 
 use tsunagu_model::Model;
 use tsunagu_model::cluster::small::{self, ACTS_AFTER, Failure, Outage, Outcome, Remedy, Workload};
@@ -10,8 +10,8 @@ use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::Reclaim;
 use tsunagu_tests::fix_search;
 
-/// Workload, failure, way out (ten minutes after the failure); seconds from the failure until a pod is
-/// Ready, at the earliest and at the latest; writers at one time; damage.
+/// Columns: workload; failure; fix (applied ten minutes after the failure); earliest and latest
+/// seconds from the failure until a pod is Ready; concurrent writers; damage.
 const TABLE: &str = "\
 Deployment   power    wait            never           0 none
 Deployment   power    force delete    963.1..1000.1   1 none
@@ -62,11 +62,11 @@ fn the_table_of_outcomes() {
         let [workload, failure, way] = [workload.as_str(), failure.as_str(), way.as_str()];
         table += &format!("{workload:<12} {failure:<8} {way:<15} {back:<15} {writers} {damage}\n");
     }
-    assert_eq!(table, TABLE, "the table is now\n{table}");
+    assert_eq!(table, TABLE, "actual table:\n{table}");
 }
 
-/// Asked ten minutes after the failure what would end its wait, the model names the four ways out
-/// with the times and the damage of the table, and nothing else.
+/// Ten minutes after the failure, the forecast finds exactly the four fixes, with the times and
+/// damage from the table.
 #[test]
 fn what_would_end_it_is_found_by_trying() {
     for (workload, failure) in
@@ -88,7 +88,8 @@ fn what_would_end_it_is_found_by_trying() {
             let (from, to) = outcome.back.unwrap();
             let When::Within(first, last) = one.ready else { panic!("{one:?}") };
             let (first, last) = (ACTS_AFTER + first, ACTS_AFTER + last);
-            // The forecast also has the pod come to the other node: report, detach and attach more.
+            // The forecast also covers the pod moving to the other node, which adds a status
+            // report, a detach and an attach.
             let to = if way == Remedy::Repair { to + Millis::secs(40) } else { to };
             assert!(from <= first && last <= to, "{way:?}: {one:?} is not within {from:?} to {to:?}");
             assert_eq!(one.damage, outcome.damage, "{way:?}");
@@ -97,7 +98,7 @@ fn what_would_end_it_is_found_by_trying() {
     }
 }
 
-/// A pod waits for a claim that names a retained volume, and the volume is still its old claim's.
+/// A pod waits for a PVC that names a retained PV, whose `claimRef` still points to the old PVC.
 #[test]
 fn a_retained_volume_is_given_back_by_hand() {
     let name = |text| Name::new(text).unwrap();
@@ -125,8 +126,8 @@ fn a_retained_volume_is_given_back_by_hand() {
     );
 }
 
-/// Every wait that is told to end by itself does so in its range, and one that is told never to
-/// end has not ended a day later.
+/// Every blocker that is predicted to resolve does so within its range, and one that is predicted
+/// never to resolve is still there a day later.
 #[test]
 fn what_is_told_of_a_wait_comes_true() {
     let (mut ended, mut never) = (0, 0);
@@ -136,7 +137,7 @@ fn what_is_told_of_a_wait_comes_true() {
             let commands = Outage::new(workload, failure, way).commands(&world);
             for command in commands.into_iter().chain([Command::Advance(ACTS_AFTER)]) {
                 if let Command::Advance(length) = command {
-                    // Looks at every second.
+                    // Check once per second.
                     for _ in 0..length.0 / 1000 {
                         world.apply(&Command::Advance(Millis::secs(1))).unwrap();
                         check(&world, &mut ended, &mut never);
@@ -148,7 +149,7 @@ fn what_is_told_of_a_wait_comes_true() {
             }
         }
     }
-    println!("{ended} waits ended as told, {never} never did");
+    println!("{ended} blockers resolved as predicted, {never} never resolved");
     assert!(ended > 1000 && never > 100);
 }
 
@@ -164,21 +165,21 @@ fn check(world: &World, ended: &mut u32, never: &mut u32) {
         };
         match last.ends {
             Ends::Never => {
-                assert!(still(world.now() + small::HORIZON), "{:?} ended by itself", last.rule);
+                assert!(still(world.now() + small::HORIZON), "{:?} resolved unexpectedly", last.rule);
                 *never += 1;
             }
             Ends::Between(from, to) => {
                 if from > world.now() + Millis(1) && last.rule != Rule::Tolerated {
-                    assert!(still(from - Millis(1)), "{:?} ended before its time", last.rule);
+                    assert!(still(from - Millis(1)), "{:?} resolved too early", last.rule);
                 }
                 assert!(
                     !still(to.max(world.now()) + Millis(1)),
-                    "{:?} did not end in its time: {why:?}",
+                    "{:?} did not resolve in time: {why:?}",
                     last.rule
                 );
                 *ended += 1;
             }
-            Ends::WithNext => panic!("the last link waits for a next one: {why:?}"),
+            Ends::WithNext => panic!("the last blocker depends on a next one: {why:?}"),
         }
     }
 }

@@ -1,17 +1,18 @@
-//! Late binding: every interleaving of orchestrator, controllers, kubelet, agent and one fault, in
-//! a world of one volume, two sandboxes and two nodes.
+//! Explores late binding: every interleaving of the orchestrator, controllers, kubelet, agent and
+//! one fault, with one volume, two sandboxes and two nodes.
 //!
-//! With all guards on nothing goes wrong in any world that is reached. With one guard taken away
-//! the search goes by breadth, so the first harm that it meets has the shortest history; those
-//! histories are pinned here, and they are the table that the page shows.
+//! With all guards enabled, no reachable state has any harm. With one guard disabled, the
+//! breadth-first search finds the harm with the shortest history. Those histories are pinned here,
+//! and the page shows them as a table.
 //!
-//! Bounds: one volume with files from before, so that no agent has to write to it first; two claims
-//! at most, each choosing the volume as it is written; no member is made in place of an adopted one;
-//! no third pod where there are two sessions, and the second claim then gets its sandbox at once;
-//! one fault, which hits what a claim uses, and its repair. [`Sessions`] says which faults. What an
-//! orchestrator would have no use for is left out: guarding free members (unless that guard is
-//! passed), a second deletion of one claim. Moves beyond the bounds are not followed. Worlds are
-//! told apart by a fingerprint of 64 bits: that two of a million agree by chance is one in 10^7.
+//! Bounds: one volume that already has files, so no agent has to write to it first; at most two
+//! claims, each selecting the volume when it is created; the pool is not refilled after an
+//! adoption; with two sessions there is no third pod, and the second claim gets its sandbox
+//! immediately; one fault, which affects something that a claim uses, and its repair. [`Sessions`]
+//! determines which faults apply. Commands that are useless to an orchestrator are omitted:
+//! protecting free pool members (unless that guard is bypassed) and deleting a claim twice.
+//! Commands beyond the bounds are not followed. States are identified by a 64-bit fingerprint;
+//! among a million states, the chance of a collision is one in 10^7.
 
 use std::collections::{BTreeSet, HashSet, VecDeque};
 use std::hash::{Hash, Hasher};
@@ -23,12 +24,12 @@ use tsunagu_model::sandbox::{
     board,
 };
 
-/// More worlds than this in one search mean that it does not end.
+/// A search that exceeds this many states is assumed not to terminate.
 const LIMIT: usize = 3_000_000;
 
-/// How many sessions there are. With one, every fault may happen and a third pod is made in
-/// place of one that is gone; with two, which share the volume, the machines fail, and the
-/// second claim gets its sandbox at once.
+/// The number of sessions. With one, every fault can occur and a third pod replaces a deleted one.
+/// With two, which share the volume, only machine faults occur, and the second claim gets its
+/// sandbox immediately.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Sessions {
     One,
@@ -42,7 +43,7 @@ enum Eviction {
     In,
 }
 
-/// Two warm sandboxes and a volume of three files from an earlier session.
+/// Creates two warm sandboxes and a volume with three files from an earlier session.
 fn begin(setup: Setup) -> World {
     let owner = if setup.storage.squash { Owner::Agent } else { Owner::Root };
     let mut world = World::new(setup);
@@ -63,7 +64,7 @@ fn volume(world: &World) -> VolumeId {
     world.volume_ids().next().unwrap()
 }
 
-/// The faults: each may happen once in a history, and one of them only.
+/// Returns the possible faults. A history contains at most one.
 fn faults(world: &World, eviction: Eviction, all: bool) -> Vec<Command> {
     let used = |pod: &PodId| world.claim_of(*pod).is_some() && !world.pods()[pod.index()].gone;
     let node = |pod: PodId| world.pods()[pod.index()].node;
@@ -94,7 +95,7 @@ fn faults(world: &World, eviction: Eviction, all: bool) -> Vec<Command> {
     faults
 }
 
-/// How a fault is made good, and by whom.
+/// Returns the commands that repair a fault.
 fn repairs(world: &World) -> Vec<Command> {
     let mut repairs = Vec::new();
     for (node, known) in world.node_ids().zip(world.nodes()) {
@@ -111,7 +112,7 @@ fn repairs(world: &World) -> Vec<Command> {
     repairs
 }
 
-/// What the orchestrator may try, careful or not: guards are what keeps it from harm.
+/// Returns everything that the orchestrator may try, safe or not. Only the guards prevent harm.
 fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
     let mut moves = Vec::new();
     let volume = volume(world);
@@ -174,7 +175,7 @@ fn agent(world: &World) -> Vec<Command> {
     moves
 }
 
-/// What comes by itself, within the bounds.
+/// Returns the automatic steps that are due, within the bounds.
 fn due(world: &World, sessions: Sessions) -> Vec<Command> {
     let bounded = |command: &Command| match command {
         Command::Refill | Command::Drop { .. } => false,
@@ -187,14 +188,15 @@ fn due(world: &World, sessions: Sessions) -> Vec<Command> {
 
 struct Found {
     worlds: usize,
-    /// What was so in some world: that nothing goes wrong is not because nothing happens.
+    /// The conditions that occurred in some state, which show that the absence of harm is not
+    /// vacuous.
     seen: BTreeSet<&'static str>,
-    /// The first harm met, and the moves that led there.
+    /// The first harm found and the commands that led to it.
     harm: Option<(Harm, Vec<Command>)>,
 }
 
-/// Words of eight bytes, turned and multiplied: a world has a thousand of them, and the standard
-/// hasher takes most of the search's time.
+/// A rotate-and-multiply hasher over 8-byte words. A state has about a thousand words, and the
+/// default hasher would dominate the search time.
 #[derive(Default)]
 struct Quick(u64);
 
@@ -227,11 +229,11 @@ fn explore(start: World, eviction: Eviction, sessions: Sessions) -> Found {
     explore_for(start, eviction, sessions, |_| true)
 }
 
-/// Tries every move in every world that is reached, until the first harm of the kind looked for.
+/// Applies every command in every reachable state, until the first harm that matches `is_target`.
 fn explore_for(start: World, eviction: Eviction, sessions: Sessions, looked: fn(&Harm) -> bool) -> Found {
     let mut seen = HashSet::from([fingerprint(&start, false)]);
     let passing = Rule::GUARDS.iter().any(|guard| start.passes(*guard));
-    // How each world was reached: the one before it, and the move.
+    // How each state was reached: the index of its parent and the command.
     let mut parents: Vec<(usize, Option<Command>)> = vec![(0, None)];
     let mut waiting = VecDeque::from([(0_usize, start, false)]);
     let mut worlds = 1;
@@ -270,7 +272,7 @@ fn explore_for(start: World, eviction: Eviction, sessions: Sessions, looked: fn(
             }
             look(&after, &mut seen_once);
             worlds += 1;
-            assert!(worlds <= LIMIT, "more than {LIMIT} worlds");
+            assert!(worlds <= LIMIT, "more than {LIMIT} states");
             parents.push((at, Some(command)));
             let here = parents.len() - 1;
             if let Some(harm) = after.harms().into_iter().find(looked) {
@@ -282,18 +284,18 @@ fn explore_for(start: World, eviction: Eviction, sessions: Sessions, looked: fn(
     Found { worlds, seen: seen_once, harm: None }
 }
 
-/// What no single world shows, because it is about a move. The other invariants of the facts are harms,
-/// or hold past every guard: `World::broken`.
+/// Checks the invariants that concern a transition rather than a single state. The other invariants
+/// are either harms or hold even without guards (`World::broken`).
 fn careless(before: &World, command: &Command, after: &World) -> Option<&'static str> {
     let pods = || before.pods().iter().zip(after.pods());
     if pods().any(|(pod, then)| pod.finalizer && !then.finalizer && !pod.mounts.is_empty()) {
-        return Some("I2: a pod's finalizer went while its volume was mounted");
+        return Some("I2: a pod's finalizer was removed while its volume was mounted");
     }
     for (claim, (known, then)) in before.claim_ids().zip(before.claims().iter().zip(after.claims())) {
         let pod = before.pod_of(claim).map(|pod| &before.pods()[pod.index()]);
         let mounted = pod.is_some_and(|pod| !pod.gone && !pod.mounts.is_empty());
         if known.finalizer && !then.finalizer && mounted {
-            return Some("I2: a claim's finalizer went while its volume was mounted");
+            return Some("I2: a claim's finalizer was removed while its volume was mounted");
         }
     }
     let ends = |volume: &VolumePhase, then: &VolumePhase| *volume == VolumePhase::Bound && volume != then;
@@ -301,10 +303,10 @@ fn careless(before: &World, command: &Command, after: &World) -> Option<&'static
     if volumes.any(|(volume, then)| ends(&volume.phase, &then.phase))
         && !matches!(command, Command::DeleteVolume { .. })
     {
-        return Some("I7: a volume went with its session");
+        return Some("I7: a volume was deleted with its session");
     }
     if pods().any(|(pod, then)| pod.gone && then.mounts.len() > pod.mounts.len()) {
-        return Some("I12: something was mounted for a pod that is gone");
+        return Some("I12: a volume was mounted for a deleted pod");
     }
     None
 }
@@ -330,8 +332,8 @@ fn look(world: &World, seen: &mut BTreeSet<&'static str>) {
         (over == 1 && !mounted && world.pods().iter().any(|pod| pod.gone), "a session is over"),
         (over == 1 && working == 1, "the next session works on the same volume"),
         (over == 2, "two sessions are over"),
-        (world.pods().len() == 3, "a pod was made again"),
-        (world.volumes()[volume.index()].phase == VolumePhase::Deleted, "the volume is gone by intent"),
+        (world.pods().len() == 3, "a pod was recreated"),
+        (world.volumes()[volume.index()].phase == VolumePhase::Deleted, "the volume was deleted on purpose"),
         (
             mounted && world.nodes().iter().any(|node| node.health == Health::CutOff),
             "a bound node is cut off",
@@ -340,7 +342,8 @@ fn look(world: &World, seen: &mut BTreeSet<&'static str>) {
     seen.extend(facts.iter().filter(|fact| fact.0).map(|fact| fact.1));
 }
 
-/// A history in the words of stories. What a claim brings with it is told of the second only.
+/// Formats a history with the step names of stories. The implicit pick and adopt are shown only for
+/// the second claim.
 fn told(moves: &[Command]) -> String {
     let mut claims = 0;
     let word = |command: &Command| {
@@ -353,7 +356,7 @@ fn told(moves: &[Command]) -> String {
     moves.iter().map(word).collect::<Vec<_>>().join(" ")
 }
 
-/// The moves of the story that tells what happens past a guard, from the claim on.
+/// Returns the steps of the story that shows what happens without `guard`, starting at the claim.
 fn story(guard: Rule) -> String {
     let path =
         format!("{}/../../tests/stories/sandbox/guards/{}.yaml", env!("CARGO_MANIFEST_DIR"), guard.as_str());
@@ -372,9 +375,9 @@ fn with_all_guards_on_nothing_goes_wrong() {
         "a bound node is cut off",
         "a session is over",
         "an agent works on the volume",
-        "the volume is gone by intent",
+        "the volume was deleted on purpose",
     ];
-    let only_one = ["a pod was made again"];
+    let only_one = ["a pod was recreated"];
     assert_eq!(one.seen, some.into_iter().chain(only_one).collect());
 
     // Two sessions reach 40 times as many states.
@@ -387,8 +390,8 @@ fn with_all_guards_on_nothing_goes_wrong() {
     }
 }
 
-/// No object is deleted in an eviction, so nothing that watches objects can keep the kubelet from
-/// it. A server that knows no root can, whatever else is neglected.
+/// An eviction deletes no object, so nothing that watches objects can stop the kubelet. A server
+/// with root squash can, even if every other precaution is missing.
 #[test]
 fn against_an_eviction_only_root_squash_helps() {
     let found = explore(start(false), Eviction::In, Sessions::One);
@@ -401,7 +404,7 @@ fn against_an_eviction_only_root_squash_helps() {
     assert_eq!((found.harm, found.worlds), (None, 16_364));
 }
 
-/// Each guard, and the shortest history in which something goes wrong without it, as moves.
+/// Each guard, with the shortest history that causes harm without it.
 const SHORTEST: [(Rule, &str); Rule::GUARDS.len()] = [
     (Rule::ClaimFinalizer, "claim pick adopt protect bind delete-claim collect stop remove-dir end-removal"),
     (Rule::MountBeforeOwnership, "protect bind"),
@@ -429,7 +432,7 @@ const SHORTEST: [(Rule, &str); Rule::GUARDS.len()] = [
     (Rule::VolumeInUse, "claim pick adopt protect bind delete-volume"),
 ];
 
-/// What the absence of each guard lets through first.
+/// The first harm that occurs without each guard.
 const NEEDED: [&str; Rule::GUARDS.len()] = [
     "FilesWiped",
     "ForeignVolume",
@@ -448,14 +451,14 @@ const NEEDED: [&str; Rule::GUARDS.len()] = [
     "Destroyed",
 ];
 
-/// What a guard keeps from happening: the first harm that its absence lets through, and how.
+/// Returns the first harm that occurs without `guard`, and the history that leads to it.
 fn without(guard: Rule, setup: Setup) -> (String, String) {
     let mut world = begin(setup);
     world.apply(&Command::Pass { guard, past: true }).unwrap();
-    // Of a rival one session knows nothing.
+    // A competing writer requires two sessions.
     let two = guard == Rule::VolumeHasLiveWriter;
     let found = explore(world, Eviction::Out, if two { Sessions::Two } else { Sessions::One });
-    let (harm, moves) = found.harm.unwrap_or_else(|| panic!("without {guard:?} nothing goes wrong"));
+    let (harm, moves) = found.harm.unwrap_or_else(|| panic!("no harm occurs without {guard:?}"));
     let harm = format!("{harm:?}");
     (harm.split('(').next().unwrap().to_owned(), told(&moves))
 }
@@ -467,7 +470,7 @@ fn each_guard_is_needed() {
         let mut setup = board::setup();
         match guard {
             Rule::UnfitTemplate => setup.template.propagation = Propagation::None,
-            // A second mount of one share is none; a second bind is.
+            // Mounting the same share twice has no effect, but a second bind mount does.
             Rule::AlreadyMounted => setup.storage.access = Access::Bind,
             _ => {}
         }
@@ -476,7 +479,7 @@ fn each_guard_is_needed() {
     }
 }
 
-/// The other ways in which a template can be unfit.
+/// The other ways in which a template can be unsuitable.
 #[test]
 fn each_part_of_the_template_is_needed() {
     let late = board::setup().template;

@@ -22,10 +22,10 @@ fn did(world: &mut World, command: Command) -> Vec<Event> {
 fn refused(world: &mut World, command: Command, rule: Rule) {
     let before = world.clone();
     assert_eq!(world.apply(&command).map_err(|refusal| refusal.rule), Err(rule), "{command:?}");
-    assert_eq!(*world, before, "a refusal changed the world");
+    assert_eq!(*world, before, "a rejected command changed the state");
 }
 
-/// The careful orchestrator, and everybody else in between.
+/// Runs a careful orchestrator's steps, and lets the other components act in between.
 fn use_volume(world: &mut World, claim: ClaimId, volume: VolumeId) -> Vec<&'static str> {
     let mut steps = Vec::new();
     loop {
@@ -46,7 +46,7 @@ fn pause(world: &mut World, claim: ClaimId) -> Vec<&'static str> {
     steps
 }
 
-/// A session at work, with a line on the volume.
+/// Returns a working session that has written one line to its volume.
 fn working() -> (World, ClaimId, VolumeId, PodId) {
     let mut world = board::board();
     did(&mut world, board::claim(1));
@@ -65,7 +65,7 @@ fn a_session_pauses_and_goes_on_in_another_pod_with_its_files() {
     assert_eq!(world.sandboxes().len(), 3, "the pool was refilled");
     assert_eq!(pause(&mut world, claim), ["delete-claim", "stop-agent", "unbind", "release"]);
     assert!(world.pods()[first.index()].gone);
-    assert_eq!(world.volumes()[volume.index()].phase, VolumePhase::Bound, "I7: it outlives them all");
+    assert_eq!(world.volumes()[volume.index()].phase, VolumePhase::Bound, "the volume outlives the session");
 
     did(&mut world, board::claim(2));
     let again = world.claim_ids().last().unwrap();
@@ -102,7 +102,7 @@ fn a_member_without_an_address_is_waited_for_and_then_no_longer() {
     did(&mut world, Command::Refill);
     did(&mut world, board::claim(1));
     let claim = world.claim_ids().next().unwrap();
-    assert!(!world.due().contains(&Command::Pick { claim, waited: false }), "it is no reason to act");
+    assert!(!world.due().contains(&Command::Pick { claim, waited: false }), "the pick is not due yet");
     let waits = did(&mut world, Command::Pick { claim, waited: false });
     assert_eq!(waits, [Event::WaitsForMember { claim }]);
     let cold = did(&mut world, Command::Pick { claim, waited: true });
@@ -126,7 +126,7 @@ fn an_annotation_makes_no_member_stale_and_anything_else_does() {
     assert!(world.sandboxes().iter().all(|sandbox| !sandbox.stale));
     did(&mut world, Command::EditTemplate { template: Template { sticky: true, ..late } });
     assert!(world.sandboxes().iter().all(|sandbox| sandbox.stale));
-    // OnReplenish keeps them, and a claim may take one; Recreate replaces them.
+    // OnReplenish keeps stale members, and a claim may adopt one. Recreate replaces them.
     assert_eq!(world.due(), []);
     did(&mut world, Command::EditPool { replicas: 2, strategy: Strategy::Recreate });
     world.settled();
@@ -176,7 +176,7 @@ fn a_suspended_sandbox_comes_back_cold_with_another_pod_and_needs_the_volume_ane
     world.settled();
     let second = world.pod_of(claim).unwrap();
     assert_ne!(first, second);
-    assert_eq!(world.pod_name(first), world.pod_name(second), "the same name, another UID");
+    assert_eq!(world.pod_name(first), world.pod_name(second), "the new pod has the same name but a new UID");
     assert_eq!(use_volume(&mut world, claim, volume), ["protect", "bind", "signal"]);
 }
 
@@ -206,7 +206,7 @@ fn a_disk_of_the_template_goes_with_its_sandbox_and_a_volume_of_the_session_does
         setup.template.disk = Some(reclaim);
         let mut world = World::new(setup);
         world.settled();
-        assert_eq!(world.volumes().len(), 2, "a disk a member, claimed or not");
+        assert_eq!(world.volumes().len(), 2, "each member has a disk, claimed or not");
         let spec = ClaimSpec { shutdown: Shutdown::Retain, ..ClaimSpec::new(name("session-1")) };
         did(&mut world, Command::Claim { spec });
         did(&mut world, board::volume(1));
@@ -214,7 +214,7 @@ fn a_disk_of_the_template_goes_with_its_sandbox_and_a_volume_of_the_session_does
         let claim = world.claim_ids().next().unwrap();
         let sandbox = world.claims()[0].sandbox.unwrap();
         let disk = world.volumes().iter().position(|volume| volume.owner == Some(sandbox)).unwrap();
-        // The claim expires, and its controller deletes what it adopted.
+        // When the claim expires, its controller deletes the adopted sandbox.
         did(&mut world, Command::ExpireClaim { claim });
         assert_eq!(world.volumes()[disk].phase, after);
         assert!(world.claims()[0].expired && !world.claims()[0].gone);

@@ -1,4 +1,4 @@
-//! Corners of the volume model that the suites for the whole do not single out.
+//! Edge cases of the volume model that the workspace-wide suites do not cover individually.
 
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId, Zone};
@@ -15,8 +15,9 @@ fn zone(text: &str) -> Option<Zone> {
     Some(Zone::new(text).unwrap())
 }
 
-/// Classes `kept` (Immediate) and `late` (WaitForFirstConsumer), both Retain, and `now`
-/// (Immediate, Delete); a node in each of two zones, and `node-free` in none.
+/// Returns a cluster with the StorageClasses `kept` (Immediate, Retain), `late`
+/// (WaitForFirstConsumer, Retain) and `now` (Immediate, Delete). It has one node in each of two
+/// zones, and `node-free` without a zone.
 fn world() -> World {
     let class = |text, binding, reclaim| Class { name: name(text), binding, reclaim };
     let node = |text, zone| Node { name: name(text), zone };
@@ -45,7 +46,7 @@ fn nodes(world: &World) -> [NodeId; 3] {
     nodes.try_into().unwrap()
 }
 
-/// Frees a volume of each size and zone, in this order.
+/// Returns a cluster with an Available PV of each size and zone, created in this order.
 fn with_free(class: &str, free: &[(u32, Option<Zone>)]) -> (World, Vec<VolumeId>) {
     let mut world = world();
     let claims = free.iter().enumerate();
@@ -76,10 +77,10 @@ fn bound_to(world: &mut World, spec: ClaimSpec) -> Option<VolumeId> {
 fn of_the_free_volumes_that_fit_the_smallest_is_taken() {
     let free = [(50, None), (30, None), (10, None), (30, None)];
     let (mut world, volumes) = with_free("kept", &free);
-    assert_eq!(bound_to(&mut world, spec("a", "kept", 20, None)), Some(volumes[1]), "30, the first made");
-    assert_eq!(bound_to(&mut world, spec("b", "kept", 20, None)), Some(volumes[3]), "the other 30");
+    assert_eq!(bound_to(&mut world, spec("a", "kept", 20, None)), Some(volumes[1]), "the older of the two 30 GiB volumes");
+    assert_eq!(bound_to(&mut world, spec("b", "kept", 20, None)), Some(volumes[3]), "the other 30 GiB volume");
     assert_eq!(bound_to(&mut world, spec("c", "kept", 20, None)), Some(volumes[0]), "50");
-    assert_eq!(bound_to(&mut world, spec("d", "kept", 20, None)), None, "10 is too small");
+    assert_eq!(bound_to(&mut world, spec("d", "kept", 20, None)), None, "10 GiB is too small");
     assert_eq!(
         bound_to(&mut world, spec("e", "kept", 10, None)),
         Some(volumes[2]),
@@ -88,15 +89,15 @@ fn of_the_free_volumes_that_fit_the_smallest_is_taken() {
     assert_eq!(world.broken(), None);
 }
 
-/// The PV controller binds an Immediate claim before a node is known, and does not look at where
-/// a free volume can be reached from.
+/// The PV controller binds an Immediate PVC before a node is known, so it ignores the zones of
+/// available PVs.
 #[test]
 fn an_immediate_claim_takes_the_smallest_of_any_zone() {
     let free = [(40, zone("zone-a")), (20, zone("zone-b")), (35, None)];
     let (world, volumes) = with_free("kept", &free);
     let taken = |size, zone| bound_to(&mut world.clone(), spec("new", "kept", size, zone));
     assert_eq!(taken(10, None), Some(volumes[1]));
-    assert_eq!(taken(10, zone("zone-a")), Some(volumes[1]), "the zone is for what is yet to be made");
+    assert_eq!(taken(10, zone("zone-a")), Some(volumes[1]), "the PVC's zone applies only to provisioning");
     assert_eq!(taken(21, zone("zone-b")), Some(volumes[2]));
     assert_eq!(taken(36, zone("zone-c")), Some(volumes[0]));
     assert_eq!(taken(41, None), None);
@@ -130,16 +131,16 @@ fn a_claim_that_waited_takes_the_smallest_that_its_node_can_reach() {
             ref other => panic!("{other:?}"),
         }
     };
-    assert_eq!(taken(10, a), Some(volumes[2]), "zone-b is out of reach");
+    assert_eq!(taken(10, a), Some(volumes[2]), "zone-b is not accessible");
     assert_eq!(taken(10, b), Some(volumes[1]));
-    assert_eq!(taken(32, a), Some(volumes[3]), "a volume without a zone is reached from all");
+    assert_eq!(taken(32, a), Some(volumes[3]), "a volume without a zone is accessible from every node");
     assert_eq!(taken(36, b), None);
-    assert_eq!(taken(10, free), Some(volumes[1]), "a node without a zone reaches all");
+    assert_eq!(taken(10, free), Some(volumes[1]), "a node without a zone can access every volume");
     assert_eq!(taken(36, free), Some(volumes[0]));
     assert_eq!(taken(41, a), None);
 }
 
-/// The claim is gone, the volume was kept, and the node answers late for a pod.
+/// The PVC is gone, the PV was retained, and the node confirms the pod afterwards.
 #[test]
 fn a_pod_that_outlived_its_claim_is_still_answered_for() {
     let mut world = world();
@@ -176,8 +177,8 @@ fn a_free_volume_of_another_class_or_mode_is_not_taken() {
     assert!(bound_to(&mut world.clone(), spec("new", "kept", 10, None)).is_some());
 }
 
-/// A volume that was given free while a node still had it: the next claim is bound to it, and
-/// meets what the node does.
+/// A PV that was made available while still attached binds to the next PVC, which is then
+/// constrained by that attachment.
 #[test]
 fn a_free_volume_that_a_node_still_has_is_not_attached_to_another() {
     let mut world = world();
@@ -192,7 +193,7 @@ fn a_free_volume_that_a_node_still_has_is_not_attached_to_another() {
     let (new, _) = request(&mut world, spec("new", "late", 20, None));
     let refused = Refusal::AttachedElsewhere { volume, holder: free, node: a };
     assert_eq!(world.apply(&attach(new, a)), Err(refused));
-    assert_eq!(world.claim(new).unwrap().phase, ClaimPhase::Pending, "a refusal binds nothing");
+    assert_eq!(world.claim(new).unwrap().phase, ClaimPhase::Pending, "a rejected command binds nothing");
     let events = world.apply(&attach(new, free)).unwrap();
     assert_eq!(events, [Event::Bound { volume, claim: new }, Event::AlreadyAttached { volume, node: free }]);
     assert_eq!(world.broken(), None);
@@ -213,7 +214,7 @@ fn the_next_pod_counts_those_of_its_node_and_the_unconfirmed_ones() {
     world.apply(&world.next_mount(claim, a)).unwrap();
     assert_eq!((pod(&world, a), pod(&world, b)), ("web-3".into(), "web-1".into()));
     world.apply(&Command::ForceDetach { claim, node: None }).unwrap();
-    assert_eq!((pod(&world, a), pod(&world, b)), ("web-3".into(), "web-1".into()), "they may still run");
+    assert_eq!((pod(&world, a), pod(&world, b)), ("web-3".into(), "web-1".into()), "unconfirmed pods may still be running");
     world.apply(&Command::Attach { claim, node: a }).unwrap();
     world.apply(&world.next_mount(claim, a)).unwrap();
     assert_eq!(pod(&world, a), "web-4");
@@ -236,7 +237,7 @@ fn detach_of_one_node_leaves_the_others_and_asks_only_for_its_own_pods() {
     }
     let detach = |node| Command::Detach { claim, node };
     let held: Vec<NodeId> = world.volume(volume).unwrap().attachments.iter().map(|held| held.node).collect();
-    assert_eq!(held, [a, b], "in the order of the nodes");
+    assert_eq!(held, [a, b], "attachments are sorted by node");
     assert_eq!(world.decide(&detach(None)), Err(Refusal::StillMounted { volume, pods: 2 }));
     assert_eq!(world.decide(&detach(Some(b))), Err(Refusal::StillMounted { volume, pods: 2 }));
     assert_eq!(world.apply(&detach(Some(a))), Ok(vec![Event::Detached { volume, node: a }]));
@@ -267,9 +268,9 @@ fn force_detach_of_one_node_leaves_a_terminating_claim_to_the_pods_of_the_others
         Event::Released { volume },
         Event::VolumeDeleted { volume },
     ];
-    assert_eq!(world.apply(&force(b)), Ok(ended.to_vec()), "nobody uses it as far as the cluster knows");
+    assert_eq!(world.apply(&force(b)), Ok(ended.to_vec()), "no pod is known to use the volume");
     assert_eq!(world.claim(claim).unwrap().phase, ClaimPhase::Deleted { left: Some(volume) });
-    assert_eq!(world.volume(volume).unwrap().unconfirmed, [], "nobody writes to what is gone");
+    assert_eq!(world.volume(volume).unwrap().unconfirmed, [], "a deleted volume has no writers");
     assert_eq!(world.broken(), None);
 }
 
@@ -302,7 +303,7 @@ fn an_unmount_of_an_unconfirmed_pod_is_the_answer_that_was_missing() {
     let unmount = |node| Command::Unmount { claim, node, pod: pod.clone() };
     assert_eq!(world.apply(&unmount(b)), Ok(vec![Event::NothingMounted { claim }]), "another node's pod");
     assert_eq!(world.apply(&Command::UnmountAll { claim }), Ok(vec![Event::NothingMounted { claim }]));
-    assert_eq!(world.volume(volume).unwrap().unconfirmed.len(), 1, "its node does not answer to that");
+    assert_eq!(world.volume(volume).unwrap().unconfirmed.len(), 1, "UnmountAll does not reach an unreachable node");
     let answer = [
         Event::Answered { volume, node: a, pod: pod.clone() },
         Event::Unmounted { volume, node: a, pod: pod.clone() },

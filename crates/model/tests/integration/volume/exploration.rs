@@ -1,16 +1,16 @@
-//! Every reachable world of two nodes, two claims and three pods, for every mode, binding,
-//! reclaim policy, with zones and without.
+//! Explores every reachable state of two nodes, two PVCs and three pods, for every access mode,
+//! binding mode and reclaim policy, with and without zones.
 //!
-//! The search is our own and not stateright's, for three reasons. What is claimed here is as much
-//! about moves as about worlds (a zone never changes, a refusal changes nothing), and stateright
-//! checks properties of states. Its `next_state` gives `None` for a no, where the reason is what
-//! we count. And it compares whole states, while ours remember what is gone: a claim can be
-//! written and deleted for ever. [`key`] therefore tells worlds apart by what lives in them, in
-//! one exact number, so that histories without end are still finitely many worlds; the last test
-//! shows that nothing is lost by it.
+//! The search does not use stateright, for three reasons. First, many properties here concern
+//! transitions (a zone never changes, a rejection changes nothing), whereas stateright checks
+//! properties of states. Second, its `next_state` returns `None` for a rejection, but the reason is
+//! what we count. Third, it compares whole states, and ours retain deleted objects, so a PVC can be
+//! created and deleted forever. [`key`] therefore identifies a state by its live objects, encoded
+//! as one exact number, which makes the state space finite. The last test shows that this loses
+//! nothing.
 //!
-//! One bound is left: [`VOLUMES`] volumes exist at a time, the one of a claim that is gone
-//! included. Moves that would go beyond are counted and not followed.
+//! One bound remains: at most [`VOLUMES`] volumes exist at a time, including the volume of a
+//! deleted PVC. Transitions that exceed it are counted but not followed.
 
 mod properties;
 mod state_space;
@@ -22,16 +22,17 @@ use tsunagu_model::Model;
 use tsunagu_model::volume::{AccessMode, Command, Reclaim, World};
 use tsunagu_tests::is_full_run;
 
-/// More worlds than this in one search mean that it does not end.
+/// A search that exceeds this many states is assumed not to terminate.
 const LIMIT: usize = 200_000;
 
-/// Where a move leads: the outcome, and the world after it unless that is beyond the bound.
+/// The outcome of a command and the key of the next state, or `None` if that state exceeds the
+/// bound.
 type Edge = (&'static str, Option<u64>);
 
 struct Found {
-    /// Every world, with the edges of its moves in their fixed order.
+    /// Every state, with its outgoing edges in a fixed order.
     worlds: BTreeMap<u64, Vec<Edge>>,
-    /// What was seen at least once.
+    /// The conditions that occurred at least once.
     seen: BTreeSet<&'static str>,
 }
 
@@ -45,7 +46,7 @@ impl Found {
     }
 }
 
-/// Tries every move in every world that is reached. `next` takes a world from those that wait.
+/// Applies every command in every reachable state. `next` takes the next state from the queue.
 fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Option<World>) -> Found {
     let start = setting.start();
     let mut found = Found { worlds: BTreeMap::from([(key(&start), Vec::new())]), seen: BTreeSet::new() };
@@ -61,10 +62,10 @@ fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Opti
                 continue;
             }
             let outcome = after.apply(&command);
-            assert_eq!(outcome, world.decide(&command), "apply answers as decide");
+            assert_eq!(outcome, world.decide(&command), "apply agrees with decide");
             match outcome {
                 Err(refusal) => {
-                    assert_eq!(after, world, "{command:?} was refused and changed the world");
+                    assert_eq!(after, world, "{command:?} was rejected but changed the state");
                     let slug = refusal.rule().as_str();
                     found.seen.insert(slug);
                     edges.push((slug, Some(here)));
@@ -88,13 +89,14 @@ fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Opti
             }
         }
         found.worlds.insert(here, edges);
-        assert!(found.worlds.len() <= LIMIT, "{setting:?}: more than {LIMIT} worlds");
+        assert!(found.worlds.len() <= LIMIT, "{setting:?}: more than {LIMIT} states");
     }
     found
 }
 
-/// Worlds with force detach and without it, for zones off and on. The modes of many nodes differ
-/// in what a driver lets pods do, and in no answer here.
+/// The number of states with and without force detach, for zones off and on. The multi-node access
+/// modes share their counts: they differ only in what a driver lets pods do, which is not modeled
+/// here.
 type Counts = [[(usize, usize); 2]; 4];
 
 #[rustfmt::skip]
@@ -138,14 +140,14 @@ fn all_settings(mode: AccessMode, counts: Counts) {
         }
         let (worlds, without) = (forced.worlds.len(), gentle.worlds.len());
         println!(
-            "{setting}: {worlds} worlds ({without} without force), {} moves, {} beyond {VOLUMES} volumes",
+            "{setting}: {worlds} states ({without} without force detach), {} transitions, {} beyond {VOLUMES} volumes",
             forced.moves(),
             forced.cut()
         );
         reached.push((worlds, without));
     }
     assert!(!reached.is_empty());
-    assert_eq!(reached, expected, "worlds with force detach, and without");
+    assert_eq!(reached, expected, "states with and without force detach");
 }
 
 #[test]
@@ -168,14 +170,14 @@ fn read_write_once_pod() {
     all_settings(ReadWriteOncePod, POD);
 }
 
-/// The other order of search reaches each world by another, far longer history, with more and
-/// other things gone before. Were anything that is gone to matter, some move would lead elsewhere.
+/// Depth-first search reaches each state through a different and much longer history, with other
+/// deleted objects. If deleted objects mattered, some command would lead to a different state.
 #[test]
 fn what_is_gone_changes_no_answer() {
     for setting in AccessMode::ALL.into_iter().flat_map(Setting::all) {
         let force = is_full_run() && setting.mode == ReadWriteOncePod && setting.reclaim == Reclaim::Delete;
         let wide = explore(setting, force, VecDeque::pop_front);
         let deep = explore(setting, force, VecDeque::pop_back);
-        assert!(wide.worlds == deep.worlds, "{setting:?}: the two orders of search disagree");
+        assert!(wide.worlds == deep.worlds, "{setting:?}: breadth-first and depth-first search disagree");
     }
 }

@@ -1,12 +1,13 @@
-//! Every rule provoked, in order of precedence; and where two forbid a move, the first is told.
+//! Triggers every rule in order of precedence, and checks that the earlier rule is reported when
+//! two reject a command.
 
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
 use tsunagu_model::volume::{Class, Command, Node, Refusal, Rule, World};
 use tsunagu_tests::volume_fixture::{Stage, name};
 
-/// What provokes a rule, and the rule that comes next in precedence. No wildcard: a new rule does
-/// not compile until it has its scene and its place.
+/// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
+/// arm, so a new rule does not compile until it has a scenario and a position.
 fn scene(rule: Rule) -> (Stage, Command, Option<Rule>) {
     let scene = |moves: &[&str], line: &str, next| {
         let stage = Stage::after(true, moves);
@@ -56,21 +57,22 @@ fn scene(rule: Rule) -> (Stage, Command, Option<Rule>) {
     }
 }
 
-/// A node that a world of two does not have.
+/// Returns a node ID that does not exist in a two-node cluster.
 fn nowhere() -> NodeId {
     let nodes = ["node-a", "node-b", "node-c"].map(|text| Node { name: name(text), zone: None });
     World::new([] as [Class; 0], nodes).unwrap().node_ids().last().unwrap()
 }
 
-/// Refused by this rule, in words as in deeds: `decide` and `apply` agree, nothing changes.
+/// Asserts that `rule` rejects the command, that `decide` and `apply` agree, and that the state is
+/// unchanged.
 #[track_caller]
 fn refused(stage: &mut Stage, command: &Command, rule: Rule) {
     let before = stage.world.clone();
     let decided: Result<_, Refusal> = stage.world.decide(command);
     assert_eq!(decided.as_ref().map_err(Refusal::rule), Err(rule), "{command:?}");
-    assert_eq!(stage.world, before, "decide changed the world: {command:?}");
-    assert_eq!(stage.world.apply(command), decided, "apply answers as decide");
-    assert_eq!(stage.world, before, "a refusal changed the world: {command:?}");
+    assert_eq!(stage.world, before, "decide changed the state: {command:?}");
+    assert_eq!(stage.world.apply(command), decided, "apply agrees with decide");
+    assert_eq!(stage.world, before, "a rejected command changed the state: {command:?}");
     assert_eq!(stage.world.broken(), None);
 }
 
@@ -84,8 +86,8 @@ fn every_rule_is_provoked_in_order_of_precedence() {
         told.push(rule);
         next = follows;
     }
-    assert_eq!(told, Rule::ALL, "Rule::ALL holds every rule, by precedence");
-    assert!(Rule::ALL.is_sorted(), "the rules compare by precedence");
+    assert_eq!(told, Rule::ALL, "Rule::ALL lists every rule in order of precedence");
+    assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
 }
 
 #[test]
@@ -102,8 +104,8 @@ fn every_rule_has_a_slug_of_its_own_and_a_source() {
     }
 }
 
-/// Two rules that both forbid a move. The second line is the same move where only the cause of
-/// the earlier rule is gone, so that the later one is heard.
+/// Two rules that both reject a command. `later_only` is the same command without the cause of the
+/// earlier rule, so that the later rule is reported.
 struct Pair {
     earlier: Rule,
     later: Rule,
@@ -213,7 +215,7 @@ fn of_two_rules_that_forbid_a_move_the_earlier_is_told() {
     }
 }
 
-/// Commands that concern a claim and a node, in the order of what they can be refused for.
+/// Returns the commands that take both a PVC and a node.
 fn on_claim_and_node(stage: &Stage, node: NodeId) -> [Command; 5] {
     let claim = stage.claim("data");
     [
@@ -241,7 +243,7 @@ fn a_claim_that_is_gone_is_told_before_a_node_that_is_not_there() {
 #[test]
 fn a_node_that_is_not_there_is_told_before_all_that_follows() {
     use Rule::{AttachedElsewhere, ClaimTerminating, NotAttachedHere, NotProvisioned};
-    // The rules that forbid attach, mount and detach where the node is there.
+    // The rules that reject attach, mount and detach if the node exists.
     let later = [
         (PENDING, [None, Some(NotProvisioned), Some(NotProvisioned)]),
         (USED, [Some(AttachedElsewhere), Some(NotAttachedHere), None]),

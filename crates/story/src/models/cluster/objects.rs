@@ -206,7 +206,7 @@ pub(crate) struct Node {
     pub(super) name: NameRef,
     /// The value of the `topology.kubernetes.io/zone` label.
     zone: Option<Zone>,
-    /// Other labels.
+    /// Additional labels.
     #[serde(default)]
     labels: Vec<Label>,
     /// The allocatable capacity, in abstract units. Defaults to 10.

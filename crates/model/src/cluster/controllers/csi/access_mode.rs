@@ -1,44 +1,46 @@
-//! How the access modes of Kubernetes are said to a driver.
+//! Maps Kubernetes access modes to CSI access modes.
 //!
 //! Source: CSI specification 1.11, `VolumeCapability.AccessMode`; csi-lib-utils
 //! `accessmodes/access_modes.go`.
 //!
-//! Left out: the calls on a node, which say only the first mode that is written.
+//! Not modeled: node RPCs, which pass only the first listed access mode.
 
 use crate::cluster::api::access_modes::Modes;
 use crate::cluster::api::rule::Rule;
 use crate::volume::AccessMode;
 use strum::IntoStaticStr;
 
-/// An access mode as CSI has it. SINGLE_NODE_READER_ONLY and MULTI_NODE_SINGLE_WRITER exist too;
-/// Kubernetes never asks for them.
+/// A CSI access mode. SINGLE_NODE_READER_ONLY and MULTI_NODE_SINGLE_WRITER are omitted, because
+/// Kubernetes never requests them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Mode {
-    /// One node. Of the pods on it the specification allows one, Kubernetes any number.
+    /// Read-write on one node. The specification allows one pod on that node, but Kubernetes allows
+    /// any number.
     #[strum(serialize = "SINGLE_NODE_WRITER")]
     SingleNodeWriter = 1,
-    /// Many nodes that read.
+    /// Read-only on multiple nodes.
     #[strum(serialize = "MULTI_NODE_READER_ONLY")]
     MultiNodeReaderOnly = 3,
-    /// Many nodes.
+    /// Read-write on multiple nodes.
     #[strum(serialize = "MULTI_NODE_MULTI_WRITER")]
     MultiNodeMultiWriter = 5,
-    /// One pod.
+    /// Read-write by one pod.
     #[strum(serialize = "SINGLE_NODE_SINGLE_WRITER")]
     SingleNodeSingleWriter = 6,
-    /// One node, and any number of pods on it.
+    /// Read-write by any number of pods on one node.
     #[strum(serialize = "SINGLE_NODE_MULTI_WRITER")]
     SingleNodeMultiWriter = 7,
 }
 
 impl Mode {
-    /// Its name.
+    /// Returns the name used in the CSI specification.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
     }
 
-    /// Whether a driver that keeps to the letter shows such a volume to one pod of a node only.
+    /// Returns `true` if a strictly conforming driver publishes the volume to only one pod per
+    /// node.
     #[must_use]
     pub const fn one_target(self) -> bool {
         matches!(self, Mode::SingleNodeWriter | Mode::SingleNodeSingleWriter)
@@ -46,12 +48,12 @@ impl Mode {
 }
 
 impl Modes {
-    /// What is said to the driver when the volume is attached. `multi_writer` is its capability
-    /// SINGLE_NODE_MULTI_WRITER.
+    /// Returns the CSI access mode that is passed to the driver on attach. `multi_writer` is the
+    /// driver's SINGLE_NODE_MULTI_WRITER capability.
     ///
     /// # Errors
-    /// [`Rule::ModesConflict`]: for ReadOnlyMany with ReadWriteOnce, ReadWriteOncePod beside
-    /// others, and no mode at all there is no word.
+    /// Returns [`Rule::ModesConflict`] if CSI has no equivalent: ReadOnlyMany with ReadWriteOnce,
+    /// ReadWriteOncePod with any other mode, or no mode at all.
     pub fn csi(self, multi_writer: bool) -> Result<Mode, Rule> {
         let is = |mode| self == Modes::from(mode);
         if self.has(AccessMode::ReadWriteMany) && !self.has(AccessMode::ReadWriteOncePod) {

@@ -1,12 +1,13 @@
-//! What pods wrote, and where it is now: on the disk, or still in the memory of a machine.
+//! Tracks the data that pods write, both on disk and in a node's page cache.
 //!
-//! What is written is a word, and a disk holds words in the order in which they reached it.
+//! Each write is one record. A disk holds its records in the order in which they reached it.
 //!
-//! Source: Linux `Documentation/admin-guide/sysctl/vm.rst` (`dirty_expire_centisecs`), `fsync(2)`,
-//! `umount(2)`; csi-driver and snapshot contracts as in `snapshot.rs` and `source.rs`.
+//! Source: Linux `Documentation/admin-guide/sysctl/vm.rst` (`dirty_expire_centisecs`), `fsync(2)`
+//! and `umount(2)`; the CSI driver and snapshot contracts cited in `snapshot.rs` and `source.rs`.
 //!
-//! Left out: what two writers at once make of a file system, which is told as damage beside; files
-//! and places within a disk; caches of network file systems, which are taken for the same.
+//! Not modeled: filesystem corruption by concurrent writers, which is reported separately as
+//! damage; files and offsets within a disk; the caches of network filesystems, which are treated
+//! like the page cache.
 
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{About, What};
@@ -20,13 +21,14 @@ use crate::time::Millis;
 use alloc::vec::Vec;
 
 impl World {
-    /// The words on the disk of a volume.
+    /// Returns the records on the backing volume of a PV.
     #[must_use]
     pub fn contents(&self, volume: VolumeId) -> &[Name] {
         self.platter(volume).map_or(&[], |disk| &disk.words)
     }
 
-    /// The words that a pod sees through one of its claims; `None` where it sees nothing.
+    /// Returns the records that a pod can read through one of its PVCs, or `None` if the volume is
+    /// not mounted.
     #[must_use]
     pub fn sees(&self, pod: PodId, claim: &Name) -> Option<Vec<&Name>> {
         let (found, volume) = (self.pod(pod)?, self.mounted(pod, claim)?);
@@ -54,7 +56,7 @@ impl World {
         &mut self.disks[at]
     }
 
-    /// The volume that a pod mounts for a claim of this name.
+    /// Returns the volume that a pod mounts for the PVC with this name.
     fn mounted(&self, pod: PodId, claim: &Name) -> Option<VolumeId> {
         let pod = &self.pods[pod.index()];
         let named = pod.spec.claims.contains(claim).then(|| self.claim_named(&pod.spec.namespace, claim));
@@ -62,13 +64,13 @@ impl World {
         pod.volumes.iter().flatten().any(|&one| one == volume).then_some(volume)
     }
 
-    /// Whether what a node writes to a volume reaches the disk.
+    /// Returns `true` if the node's writes to the volume reach the disk.
     pub(crate) fn disk_here(&self, volume: VolumeId, node: NodeId) -> bool {
         let landed = self.attachment(volume, node).is_ok_and(|at| self.attachments[at].landed);
         landed || !self.attachable(volume)
     }
 
-    /// A process writes a word; with `sync` it waits until the disk has it.
+    /// Writes a record from a pod. With `sync`, the write goes straight to disk.
     pub(crate) fn write(
         &mut self,
         (pod, claim, word): (PodId, &Name, &Name),
@@ -100,7 +102,7 @@ impl World {
         Ok(())
     }
 
-    /// A machine writes out by itself what is old enough.
+    /// Returns when the node next writes back expired dirty pages.
     pub(crate) fn when_write_back(&self, id: NodeId) -> Option<Millis> {
         let cached = self.disks.iter().flat_map(|disk| &disk.cached);
         let here = cached.filter(|one| one.node == id && self.disk_here(one.volume, id));
@@ -119,8 +121,8 @@ impl World {
         volumes.into_iter().for_each(|volume| self.write_out(volume, id, log));
     }
 
-    /// What a machine has in memory for a disk reaches it: after a while, and when the last pod is
-    /// done with the volume.
+    /// Flushes a node's cached writes for a volume to disk. This happens on writeback, and when the
+    /// last pod unmounts the volume.
     pub(crate) fn write_out(&mut self, volume: VolumeId, node: NodeId, log: &mut Log) {
         let Some(count) = self.cached(volume, node) else { return };
         let disk = self.platter_mut(volume);
@@ -132,13 +134,14 @@ impl World {
         self.tell(log, Actor::Nature, What::WrittenOut, about);
     }
 
-    /// How many words of a volume a machine has only in memory, if any.
+    /// Returns the number of writes to a volume that exist only in the node's page cache, or `None`
+    /// if there are none.
     fn cached(&self, volume: VolumeId, node: NodeId) -> Option<usize> {
         let count = self.platter(volume)?.cached.iter().filter(|one| one.node == node).count();
         (count > 0).then_some(count)
     }
 
-    /// The disk is taken from a machine: what it has only in memory is lost.
+    /// Discards a node's unflushed writes to a volume, because the volume was detached.
     pub(crate) fn lose_writes(&mut self, volume: VolumeId, node: NodeId, log: &mut Log) {
         let Some(count) = self.cached(volume, node) else { return };
         self.platter_mut(volume).cached.retain(|one| one.node != node);
@@ -146,20 +149,20 @@ impl World {
         self.tell(log, Actor::Nature, What::WritesLost, about);
     }
 
-    /// A machine loses its memory.
+    /// Discards all unflushed writes of a node.
     pub(crate) fn lose_memory(&mut self, node: NodeId, log: &mut Log) {
         let cached = self.disks.iter().flat_map(|disk| &disk.cached).filter(|one| one.node == node);
         let volumes: Vec<VolumeId> = cached.map(|one| one.volume).collect();
         volumes.into_iter().for_each(|volume| self.lose_writes(volume, node, log));
     }
 
-    /// The driver deletes a disk.
+    /// Deletes the contents of the backing volume.
     pub(crate) fn erase(&mut self, volume: VolumeId) {
         let spec = &self.volumes[volume.index()].spec;
         self.disks.retain(|disk| disk.handle != spec.handle || disk.driver != spec.driver);
     }
 
-    /// A new disk holds what its claim's source does.
+    /// Populates a new volume from its PVC's data source.
     pub(crate) fn copy_source(&mut self, id: ClaimId, to: VolumeId) {
         let spec = &self.claims[id.index()].spec;
         let words = match &spec.source {

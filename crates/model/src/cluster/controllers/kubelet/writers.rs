@@ -1,5 +1,5 @@
-//! What is in a volume: who could write to it, and when. Two writers that the mode keeps apart,
-//! and a disk taken from under a writer, are damage.
+//! Tracks which pods could write to a volume and when. A volume is damaged if it has concurrent
+//! writers that its access mode forbids, or if it is detached from a writer.
 
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{About, What};
@@ -10,19 +10,19 @@ use crate::place::{Name, NodeId};
 use crate::volume::AccessMode;
 use strum::IntoStaticStr;
 
-/// What may have happened to the contents of a volume.
+/// Possible damage to the contents of a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
 pub enum Damage {
-    /// Its disk was taken while it was mounted: what was not written out is lost.
+    /// The volume was detached while mounted, so unflushed writes are lost.
     #[strum(serialize = "cut")]
     Cut,
-    /// Two processes wrote at one time, although the mode keeps them apart.
+    /// Two processes wrote at the same time, although the access mode forbids it.
     #[strum(serialize = "two-writers")]
     TwoWriters,
 }
 
 impl Damage {
-    /// The stable name.
+    /// Returns the stable slug.
     #[must_use]
     pub fn as_str(self) -> &'static str {
         self.into()
@@ -36,7 +36,7 @@ impl Session {
 }
 
 impl Volume {
-    /// The worst that may have happened to its contents, so far.
+    /// Returns the worst damage that the contents may have suffered so far.
     #[must_use]
     pub fn damage(&self) -> Option<Damage> {
         let rivals = |at: usize| {
@@ -50,7 +50,7 @@ impl Volume {
         }
     }
 
-    /// How many could write at one time at most.
+    /// Returns the maximum number of concurrent writers so far.
     #[must_use]
     pub fn most_writers(&self) -> usize {
         let beside = |one: &Session| {
@@ -59,7 +59,8 @@ impl Volume {
         self.writes.iter().map(beside).max().unwrap_or(0)
     }
 
-    /// Whether the mode keeps two writers apart: on two nodes, or at all.
+    /// Returns `true` if the access mode forbids these two writers, either because they are on
+    /// different nodes or because it allows only one pod.
     fn keeps_apart(&self, one: &Session, other: &Session) -> bool {
         if self.spec.modes.many_nodes() {
             return false;
@@ -69,7 +70,7 @@ impl Volume {
 }
 
 impl World {
-    /// A pod's process writes to its volumes from now on.
+    /// Records that a pod's process starts writing to its volumes.
     pub(crate) fn begin_writing(&mut self, id: PodId, log: &mut Log) {
         let Some(node) = self.pods[id.index()].on() else { return };
         let session = Session { pod: id, node, from: self.now, to: None, cut: false };
@@ -89,8 +90,8 @@ impl World {
         }
     }
 
-    /// Whether a pod sees a volume and cannot write to it. The access mode alone keeps nobody from
-    /// writing.
+    /// Returns `true` if the pod mounts the volume read-only. The access mode alone never prevents
+    /// writes.
     pub(crate) fn reads_only(&self, pod: PodId, volume: VolumeId) -> bool {
         let spec = &self.pods[pod.index()].spec;
         let of = |name: &Name| self.claim_named(&spec.namespace, name);
@@ -103,7 +104,8 @@ impl World {
         found.read_only || mounted.any(|claim| claim.volume == Some(volume)) || published()
     }
 
-    /// It no longer does: it ended and what it wrote is written out, or its machine is off.
+    /// Records that a pod stops writing, because it exited and its writes were flushed, or because
+    /// its machine is off.
     pub(crate) fn end_writing(&mut self, id: PodId) {
         let now = self.now;
         for volume in self.pods[id.index()].volumes.clone().unwrap_or_default() {
@@ -113,8 +115,8 @@ impl World {
         }
     }
 
-    /// The disk is taken from a node. Whoever has it mounted there is cut off, or is not: a
-    /// session goes on until the process is seen to end.
+    /// Records that a volume was detached from a node. A pod that has it mounted there may or may
+    /// not still be able to write, so its write session stays open until the process ends.
     pub(crate) fn cut(&mut self, at: VolumeId, node: NodeId, log: &mut Log) {
         self.lose_writes(at, node, log);
         let writes = &mut self.volumes[at.index()].writes;

@@ -11,13 +11,14 @@ use crate::cluster::state::world::World;
 use crate::place::NodeId;
 
 impl PodSpec {
-    /// Whether a node matches the `nodeSelector` and the required node affinity.
+    /// Returns `true` if a node matches the `nodeSelector` and the required node affinity.
     pub(crate) fn selects(&self, node: &Node) -> bool {
         self.selector.iter().all(|label| Label::find(&node.labels, &label.key) == Some(&*label.value))
             && self.scheduling.matches_node(node.spec.name.as_str(), &node.labels)
     }
 
-    /// Whether the pod tolerates a node's own taints and those that follow from its state.
+    /// Returns `true` if the pod tolerates a node's own taints and those that follow from its
+    /// state.
     pub(crate) fn tolerates_taints(&self, node: &Node) -> bool {
         let state = [
             node.cordoned.then_some((Taint::UNSCHEDULABLE, "", Effect::NoSchedule)),
@@ -31,7 +32,8 @@ impl PodSpec {
 }
 
 impl World {
-    /// The simulated pods that hold resources on a node, except for the preemption victims in `without`.
+    /// Returns the simulated pods that hold resources on a node, except for the preemption victims
+    /// in `excluded`.
     pub(crate) fn pods_on<'w>(&'w self, node: &'w Node, without: &[PodId]) -> impl Iterator<Item = &'w Pod> {
         let ids = node.pods.iter().filter(|id| !without.contains(id));
         ids.map(|id| &self.pods[id.index()]).filter(|pod| !pod.ended())

@@ -1,6 +1,6 @@
-//! NodeVolumeLimits: how many disks of a driver a node takes.
+//! The NodeVolumeLimits plugin, which limits the number of volumes per driver on a node.
 //!
-//! Source: kubernetes v1.36 `pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`.
+//! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`.
 
 use super::volume_zone::Named;
 use crate::cluster::api::id::{ClaimId, PodId};
@@ -11,19 +11,19 @@ use crate::cluster::state::world::World;
 use crate::place::{Name, NodeId};
 use alloc::vec::Vec;
 
-/// A disk by its driver and handle, or one that is still to be made for a claim.
+/// Identifies a volume by its driver and handle, or by its PVC if it has not been provisioned yet.
 type Disk<'w> = (&'w Name, Result<&'w str, ClaimId>);
 
 impl World {
-    /// Whether a node takes the disks of a pod, too. `without` are pods that are taken away, as
-    /// preemption asks.
+    /// Checks whether a node has room for the pod's volumes, ignoring the preemption victims in
+    /// `excluded`.
     ///
-    /// A disk that the pod shares with a pod of the node counts once. One that is attached to
-    /// the node and used by no pod there counts as attached and as new: twice, which is a flaw of
-    /// the real code and keeps a pod from the full node that it came from.
+    /// A volume shared with another pod on the node counts once. A volume that is attached to the
+    /// node but not used by any pod there counts twice, as attached and as new. This upstream flaw
+    /// keeps a pod from returning to the full node that it came from.
     ///
     /// # Errors
-    /// When a claim of the pod does not exist, or the node takes no more.
+    /// Fails if a PVC of the pod does not exist, or if the node's limit would be exceeded.
     pub fn volume_limits(&self, pod: &Pod, node: NodeId, without: &[PodId]) -> Result<(), Rule> {
         let mut new: Vec<Disk> = Vec::new();
         for claim in self.claims_of(pod) {
@@ -64,8 +64,8 @@ impl World {
         Ok(())
     }
 
-    /// The disk of a claim. One whose volume does not exist counts by its class, and is another
-    /// for each claim.
+    /// Returns the key of a PVC's volume. A PVC without a PV counts as a distinct volume of its
+    /// StorageClass's driver.
     fn disk<'w>(&'w self, id: ClaimId, claim: &'w Claim) -> Option<Disk<'w>> {
         match self.named_volume(claim) {
             Named::Volume(volume) => {

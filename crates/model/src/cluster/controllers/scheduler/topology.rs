@@ -37,7 +37,8 @@ fn domain<'w>(node: &'w Node, key: &'w str) -> Option<Domain<'w>> {
 }
 
 impl World {
-    /// The pods that the scheduler counts on a node, except for the preemption victims in `without`.
+    /// Returns the pods that the scheduler counts on a node, except for the preemption victims in
+    /// `excluded`.
     pub(crate) fn residents<'w>(
         &'w self,
         node: &'w Node,
@@ -75,7 +76,7 @@ impl World {
         state
     }
 
-    /// The number of matching pods in each eligible domain. Terminating pods do not count.
+    /// Returns the number of matching pods in each eligible domain. Terminating pods do not count.
     fn spread_counts<'w>(
         &'w self,
         pod: &PodSpec,

@@ -1,6 +1,6 @@
-//! VolumeRestrictions: ReadWriteOncePod, one pod in the whole cluster.
+//! The VolumeRestrictions plugin, which limits a ReadWriteOncePod PVC to one pod in the cluster.
 //!
-//! Source: kubernetes v1.36 `pkg/scheduler/framework/plugins/volumerestrictions`.
+//! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins/volumerestrictions`.
 
 use crate::cluster::api::id::PodId;
 use crate::cluster::api::object::Pod;
@@ -10,7 +10,7 @@ use crate::place::Name;
 use crate::volume::AccessMode;
 use alloc::vec::Vec;
 
-/// What is known of a pod before any node is looked at: the same for every node.
+/// The plugin's PreFilter state for a pod. It is the same for every node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SinglePods<'w> {
     claims: Vec<&'w Name>,
@@ -18,11 +18,11 @@ pub struct SinglePods<'w> {
 }
 
 impl World {
-    /// Which of a pod's claims may have one pod only, and how many of them have one already. A
-    /// pod that is deleted and not gone still counts; one without a node does not.
+    /// Finds the pod's ReadWriteOncePod PVCs, and counts those that are already in use. Terminating
+    /// pods count as users, but unscheduled pods do not.
     ///
     /// # Errors
-    /// When a claim does not exist.
+    /// Fails if a PVC does not exist.
     pub fn single_pods<'w>(&'w self, pod: &'w Pod) -> Result<SinglePods<'w>, Rule> {
         let mut found = SinglePods::default();
         for (name, claim) in pod.spec.claims.iter().zip(self.claims_of(pod)) {
@@ -35,12 +35,12 @@ impl World {
         Ok(found)
     }
 
-    /// Whether a pod with a node mounts the claim.
+    /// Returns `true` if a scheduled pod uses the PVC.
     pub(crate) fn claim_used(&self, namespace: &Name, name: &Name) -> bool {
         self.users_of(namespace, name).next().is_some()
     }
 
-    /// The pods with a node that mount a claim, and have not ended.
+    /// Returns the scheduled pods that use a PVC and have not finished.
     pub(crate) fn users_of<'w>(
         &'w self,
         namespace: &'w Name,
@@ -55,9 +55,9 @@ impl World {
 }
 
 impl SinglePods<'_> {
-    /// The same with a pod taken away, as preemption asks. Real code compares only the claims'
-    /// names here, not their namespace, and counts each mention, so taking away a namesake's user
-    /// helps as well.
+    /// Returns the state after preempting a pod. The upstream code compares only PVC names, not
+    /// namespaces, and counts every reference. So preempting the user of a PVC with the same name
+    /// in another namespace also helps.
     #[must_use]
     pub fn without(mut self, pod: &Pod) -> Self {
         let named = pod.spec.claims.iter().filter(|name| self.claims.contains(name));
@@ -65,10 +65,10 @@ impl SinglePods<'_> {
         self
     }
 
-    /// Whether some node may take the pod.
+    /// Checks whether the pod can be scheduled to any node.
     ///
     /// # Errors
-    /// When another pod has one of the claims.
+    /// Fails if another pod uses one of the PVCs.
     pub fn free(&self) -> Result<(), Rule> {
         if self.conflicts > 0 { Err(Rule::SinglePodOnly) } else { Ok(()) }
     }

@@ -1,6 +1,6 @@
-//! VolumeZone: the zone and region labels of a volume against those of a node.
+//! The VolumeZone plugin, which compares the zone and region labels of a PV with those of a node.
 //!
-//! Source: kubernetes v1.36 `pkg/scheduler/framework/plugins/volumezone`.
+//! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins/volumezone`.
 
 use crate::cluster::api::object::{Claim, Pod};
 use crate::cluster::api::rule::Rule;
@@ -9,7 +9,8 @@ use crate::cluster::state::world::World;
 use crate::volume::Binding;
 use alloc::vec::Vec;
 
-/// A label, and the one that stands in for it on a node. Only the old names have one.
+/// Each label key, with the key to fall back to on a node. Only the deprecated keys have a
+/// different fallback.
 const LABELS: [(&str, &str); 4] = [
     ("failure-domain.beta.kubernetes.io/zone", ZONE),
     ("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
@@ -17,15 +18,15 @@ const LABELS: [(&str, &str); 4] = [
     ("topology.kubernetes.io/region", "topology.kubernetes.io/region"),
 ];
 
-/// What the volumes of a pod ask of a node: a key of `LABELS` and its values.
+/// The zones that a pod's volumes require, as keys from `TOPOLOGY_LABELS` and their values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VolumeZones<'w>(Vec<((&'static str, &'static str), &'w str)>);
 
 impl World {
-    /// What a pod's volumes ask of every node.
+    /// Returns the zones that the pod's volumes require.
     ///
     /// # Errors
-    /// When a claim or its volume does not exist, or a claim that waits for nothing is not bound.
+    /// Fails if a PVC or its PV does not exist, or if a PVC with immediate binding is unbound.
     pub fn volume_zones(&self, pod: &Pod) -> Result<VolumeZones<'_>, Rule> {
         let mut asked = VolumeZones::default();
         for claim in self.claims_of(pod) {
@@ -35,7 +36,7 @@ impl World {
                     let labels = &self.volumes[volume.index()].spec.labels;
                     for both in LABELS {
                         let value = Label::find(labels, both.0);
-                        // A label with an empty part is no set of zones.
+                        // A label with an empty element is not a valid set of zones.
                         let good = |value: &&str| value.split("__").all(|part| !part.trim().is_empty());
                         asked.0.extend(value.filter(good).map(|value| (both, value)));
                     }
@@ -52,7 +53,7 @@ impl World {
         self.class_of(claim).is_some_and(|class| class.binding == Binding::WaitForFirstConsumer)
     }
 
-    /// What `spec.volumeName` of a claim leads to.
+    /// Looks up the PV that a PVC's `spec.volumeName` refers to.
     pub(crate) fn named_volume(&self, claim: &Claim) -> Named {
         match (claim.volume, &claim.spec.volume) {
             (Some(volume), _) if self.volumes[volume.index()].exists() => Named::Volume(volume),
@@ -63,7 +64,7 @@ impl World {
     }
 }
 
-/// What the name of a volume leads to.
+/// The result of looking up a PVC's `spec.volumeName`.
 pub(crate) enum Named {
     Volume(crate::cluster::VolumeId),
     Gone,
@@ -71,11 +72,11 @@ pub(crate) enum Named {
 }
 
 impl VolumeZones<'_> {
-    /// Whether a node with these labels is in the zone of every volume. One without any of the
-    /// labels is in all.
+    /// Checks that a node with these labels is in the zone of every volume. A node without any
+    /// topology labels always passes.
     ///
     /// # Errors
-    /// When it is not.
+    /// Fails if the node is in a different zone or region.
     pub fn fit(&self, node: &[Label]) -> Result<(), Rule> {
         if LABELS.iter().all(|both| Label::find(node, both.0).is_none()) {
             return Ok(());

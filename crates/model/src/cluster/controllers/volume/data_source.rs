@@ -1,10 +1,10 @@
-//! What a volume is made from: a snapshot, or another claim.
+//! Data sources of a PVC: restoring a snapshot, or cloning another PVC.
 //!
 //! Source: external-provisioner `pkg/controller/controller.go`, `getSnapshotSource` and
 //! `getPVCSource`.
 //!
-//! Left out: sources in other namespaces (alpha) and of other kinds (populators); the annotation
-//! that lets a snapshot change its volume mode.
+//! Not modeled: cross-namespace data sources (alpha); volume populators; the annotation that allows
+//! a snapshot's volume mode to change.
 
 use crate::cluster::api::id::ClaimId;
 use crate::cluster::api::object::Claim;
@@ -16,18 +16,18 @@ use crate::cluster::api::spec::{Driver, Source};
 use crate::cluster::state::world::World;
 use crate::place::Name;
 
-/// What is copied.
+/// The properties of a data source that constrain the copy.
 pub(crate) struct Origin<'w> {
-    /// What the copy has to hold at least.
+    /// The minimum size of the copy.
     size: &'w Quantity,
     block: bool,
     driver: &'w Name,
-    /// Where the copy can be made.
+    /// Where the copy can be provisioned.
     pub(crate) places: Option<&'w [Term]>,
 }
 
 impl World {
-    /// What a claim is made from, if anything, or why that cannot be used.
+    /// Returns the PVC's data source if it has one, or the reason why it cannot be used.
     pub(crate) fn origin(&self, claim: &Claim) -> Result<Option<Origin<'_>>, Rule> {
         let namespace = &claim.spec.namespace;
         match &claim.spec.source {
@@ -51,7 +51,7 @@ impl World {
         Ok(Origin { size: &taken.size, block: taken.block, driver: &taken.driver, places })
     }
 
-    /// A clone is of the claim's request, whatever its volume has.
+    /// The minimum size of a clone is the source PVC's request, not the capacity of its PV.
     fn of_claim<'w>(&'w self, claim: &'w Claim) -> Result<Origin<'w>, Rule> {
         let usable = claim.bound && claim.deleted.is_none();
         let volume = claim.volume.filter(|_| usable).ok_or(Rule::SourceNotReady)?;
@@ -60,7 +60,7 @@ impl World {
         Ok(Origin { size: &claim.spec.size, block: found.block, driver, places })
     }
 
-    /// Why a volume is not made from the claim's source.
+    /// Returns why a volume cannot be provisioned from the PVC's data source.
     pub(crate) fn source_refused(&self, claim: &Claim, driver: &Driver) -> Option<Rule> {
         let able = match claim.spec.source.as_ref()? {
             Source::Snapshot(_) => driver.snapshots,
@@ -86,7 +86,7 @@ impl World {
         (!here.is_none_or(|place| met(origin.places, &[place]))).then_some(Rule::SourceElsewhere)
     }
 
-    /// Whether a claim is being copied, so that it does not go.
+    /// Returns `true` if the PVC is being cloned or snapshotted, which blocks its removal.
     pub(crate) fn is_source(&self, id: ClaimId) -> bool {
         let of = &self.claims[id.index()].spec;
         let snapped = |one: &Snapshot| {

@@ -23,13 +23,13 @@ impl World {
         self.changed();
     }
 
-    /// The class of claims that write none: of several the newest, which is the last.
+    /// Returns the default StorageClass. If there are several, the newest (last) one wins.
     pub(crate) fn default_class(&self) -> Option<ClassId> {
         let at = self.classes.iter().rposition(|class| class.default)?;
         Some(ClassId(at as u32))
     }
 
-    /// The default class of a claim that has none yet and may have one.
+    /// Returns the default StorageClass to assign to a PVC whose `storageClassName` is unset.
     pub(crate) fn late_default(&self, spec: &ClaimSpec) -> Option<ClassId> {
         self.default_class().filter(|_| spec.class.is_none() && !spec.classless)
     }

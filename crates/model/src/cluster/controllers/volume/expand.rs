@@ -1,13 +1,13 @@
-//! Growth: a claim asks for more, the external-resizer has the disk made larger, and the kubelet
-//! the file system on it.
+//! Volume expansion. When a PVC requests more storage, the external-resizer expands the backing
+//! volume and the kubelet expands its filesystem.
 //!
-//! Source: kubernetes v1.36 `pkg/apis/core/validation`, `plugin/pkg/admission/storage/persistentvolume/resize`,
-//! `pkg/controller/volume/expand` and `pkg/volume/util/operationexecutor`; external-resizer
-//! `pkg/controller`.
+//! Source: Kubernetes v1.36 `pkg/apis/core/validation`,
+//! `plugin/pkg/admission/storage/persistentvolume/resize`, `pkg/controller/volume/expand` and
+//! `pkg/volume/util/operationexecutor`; external-resizer `pkg/controller`.
 //!
-//! Left out: a volume whose capacity a person writes by hand, which the resizer then takes for
-//! grown; resource quotas; `allocatedResourceStatuses` beside the conditions. What fails is asked
-//! again after the delays of provisioning.
+//! Not modeled: manually editing a PV's capacity, which makes the resizer treat it as expanded;
+//! resource quotas; `allocatedResourceStatuses`, as opposed to the conditions. Failed calls are
+//! retried with the same backoff as provisioning.
 
 use crate::cluster::api::command::{Actor, Move};
 use crate::cluster::api::event::{About, What};
@@ -21,7 +21,8 @@ use crate::cluster::state::world::{Log, World, refuse};
 use crate::time::Millis;
 
 impl World {
-    /// Lets a class's volumes grow, or no longer. It holds at once, for all of them.
+    /// Sets `allowVolumeExpansion`. It takes effect immediately for all volumes of the
+    /// StorageClass.
     pub(crate) fn allow_expansion(&mut self, id: ClassId, allow: bool, log: &mut Log) -> Result<(), Refusal> {
         let Some(class) = self.classes.get_mut(id.index()) else {
             return refuse(Rule::UnknownClass, About::default());
@@ -37,7 +38,7 @@ impl World {
         Ok(())
     }
 
-    /// Another size in a claim's request.
+    /// Changes the requested size of a PVC.
     pub(crate) fn resize_claim(
         &mut self,
         id: ClaimId,
@@ -77,13 +78,14 @@ impl World {
         }
     }
 
-    /// The volume of a claim that asks for more, and its driver.
+    /// Returns the PV and driver of a PVC that needs expansion.
     pub(crate) fn growing(&self, claim: &Claim) -> Option<(VolumeId, &Volume, &Driver)> {
         let id = claim.volume.filter(|_| claim.wants_more())?;
         Some((id, self.volume(id)?, self.driver_of(id)?))
     }
 
-    /// The external-resizer has something to do while the volume is smaller than asked for.
+    /// Returns when the external-resizer next acts. It has work while the PV is smaller than
+    /// requested.
     pub(crate) fn when_grow(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let (_, volume, driver) = self.growing(claim)?;
@@ -91,7 +93,7 @@ impl World {
         match claim.work.filter(|_| due) {
             None => due.then_some(self.now),
             Some(Work::Asked(at)) => Some(at),
-            // What grows only offline is not asked for again while a pod uses it.
+            // An offline-only expansion is not retried while a pod uses the volume.
             Some(Work::Again(at, _)) => (claim.refused != Some(Rule::OfflineOnly)
                 || !self.claim_used(&claim.spec.namespace, &claim.spec.name))
             .then_some(at),
@@ -129,13 +131,13 @@ impl World {
         (driver.expand == Expand::Offline && self.at_nodes(volume)).then_some(Rule::OfflineOnly)
     }
 
-    /// Whether a volume is attached anywhere, or seen by a pod.
+    /// Returns `true` if the volume is attached to any node or mounted by any pod.
     fn at_nodes(&self, volume: VolumeId) -> bool {
         let seen = |(node, _)| self.published(volume, node, None);
         self.attachments_of(volume).any(|one| one.landed) || self.nodes().any(seen)
     }
 
-    /// The disk is as large as asked for; the file system may not be.
+    /// Records that the backing volume has the requested size. Its filesystem may not have it yet.
     fn grown(&mut self, id: ClaimId, at: VolumeId, size: Quantity, log: &mut Log) {
         let driver = self.driver_of(at);
         let on_node = driver.is_some_and(|driver| driver.node_expand);
@@ -152,8 +154,8 @@ impl World {
         self.tell(log, Actor::Resizer, what, About::claim(id).of(Some(at)));
     }
 
-    /// The pods in which a kubelet could enlarge the file system while it is mounted: since when
-    /// it is, for each.
+    /// Returns the pods through which a kubelet could expand the filesystem online, each with the
+    /// time from which it could.
     pub(crate) fn mounted_by<'w>(&'w self, claim: &'w Claim) -> impl Iterator<Item = (PodId, Millis)> + 'w {
         let users = self.users_of(&claim.spec.namespace, &claim.spec.name);
         users.filter_map(move |id| {
@@ -164,7 +166,8 @@ impl World {
         })
     }
 
-    /// The file system of a mounted volume grows by itself; else with the next mount.
+    /// Returns when the filesystem of a mounted volume is expanded online. Otherwise it is expanded
+    /// at the next mount.
     pub(crate) fn when_expand(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let (pending, volume) = (claim.node_resize?, claim.volume?);
@@ -178,7 +181,7 @@ impl World {
         self.expanded(id, user, log);
     }
 
-    /// NodeExpandVolume did its work.
+    /// Records that `NodeExpandVolume` succeeded.
     fn expanded(&mut self, id: ClaimId, pod: Option<PodId>, log: &mut Log) {
         let claim = &mut self.claims[id.index()];
         claim.node_resize = None;
@@ -188,7 +191,7 @@ impl World {
         self.tell(log, Actor::Kubelet, What::FileSystemGrown, About::claim(id).of(Some(volume)).on(node));
     }
 
-    /// The file systems that grow with the mount of a pod's volumes, before it sees them.
+    /// Completes pending filesystem expansions while a pod's volumes are being mounted.
     pub(crate) fn expand_at_mount(&mut self, pod: PodId, log: &mut Log) {
         for at in self.pods[pod.index()].volumes.clone().unwrap_or_default() {
             let claim = self.volumes[at.index()].claim;

@@ -1,12 +1,12 @@
-//! Which volume a claim takes: the one that it names, one that is reserved for it, or the smallest
-//! that fits.
+//! Matches a PVC to a PV: the one that it names, one that is reserved for it, or the smallest that
+//! fits.
 //!
-//! Source: kubernetes v1.36 component-helpers `storage/volume/pv_helpers.go`
-//! `FindMatchingVolume`; `pkg/controller/volume/persistentvolume/index.go`
-//! `findBestMatchForClaim`, `pv_controller.go` `checkVolumeSatisfyClaim`.
+//! Source: Kubernetes v1.36 component-helpers `storage/volume/pv_helpers.go`
+//! (`FindMatchingVolume`); `pkg/controller/volume/persistentvolume/index.go`
+//! (`findBestMatchForClaim`) and `pv_controller.go` (`checkVolumeSatisfyClaim`).
 //!
-//! Where Kubernetes leaves the choice to the order of a map (volumes of one size, sets of modes of
-//! one length, two that are reserved for one claim), the first volume is taken here.
+//! Where Kubernetes depends on map iteration order (PVs of equal size, access mode sets of equal
+//! length, or two PVs reserved for one PVC), this model takes the first PV.
 
 use crate::cluster::api::access_modes::Modes;
 use crate::cluster::api::id::{ClaimId, VolumeId};
@@ -16,19 +16,19 @@ use crate::cluster::api::spec::{ClaimSpec, Label};
 use crate::cluster::sorted_set::add;
 use alloc::vec::Vec;
 
-/// A claim that looks for a volume.
+/// Finds a PV for a PVC.
 #[derive(Clone, Copy, Debug)]
 pub struct Seeker<'w> {
-    /// Its uid.
+    /// The PVC's UID.
     pub id: ClaimId,
-    /// What it wants.
+    /// The PVC's spec.
     pub spec: &'w ClaimSpec,
 }
 
 impl Seeker<'_> {
-    /// The volume that the persistent volume controller binds to a claim that names none. It
-    /// takes a volume with few modes before a small one and looks at no node. Of a class that
-    /// waits for a pod (`delayed`) it takes reserved volumes only.
+    /// Returns the PV that the PV controller binds to a PVC without a `volumeName`. It prefers
+    /// fewer access modes over a smaller size, and ignores nodes. With delayed binding (`delayed`),
+    /// it considers only reserved PVs.
     #[must_use]
     pub fn immediate<'v>(
         self,
@@ -47,8 +47,8 @@ impl Seeker<'_> {
         })
     }
 
-    /// The volume that the scheduler takes for a claim on a node with these labels. A volume
-    /// that is reserved for the claim and cannot be used there is not passed over for another.
+    /// Returns the PV that the scheduler picks for the PVC on a node with these labels. If a PV is
+    /// reserved for the PVC but unusable on that node, no other PV is considered.
     #[must_use]
     pub fn on_node<'v>(
         self,
@@ -64,7 +64,7 @@ impl Seeker<'_> {
         volume.spec.reaches(labels).then_some(id)
     }
 
-    /// The first that is reserved for the claim, or the smallest that fits.
+    /// Returns the first PV that is reserved for the PVC, or else the smallest that fits.
     fn best<'v>(
         self,
         candidates: impl Iterator<Item = (VolumeId, &'v Volume)>,
@@ -82,7 +82,7 @@ impl Seeker<'_> {
         best
     }
 
-    /// What no volume is let off, be it reserved or free.
+    /// The checks that apply to both reserved and unclaimed PVs.
     pub(crate) fn may_take(self, volume: &Volume) -> bool {
         let (spec, wanted) = (&volume.spec, self.spec);
         (volume.free() || volume.reserved_for(self))
@@ -92,7 +92,7 @@ impl Seeker<'_> {
             && volume.deleted.is_none()
     }
 
-    /// What is asked of a free volume besides.
+    /// The additional checks for an unclaimed PV.
     fn takes(self, volume: &Volume) -> bool {
         let selected = || self.spec.selector.iter().all(|one| one.holds(&volume.spec.labels));
         volume.free()
@@ -101,15 +101,16 @@ impl Seeker<'_> {
             && selected()
     }
 
-    /// What keeps the claim from a volume while it names none: the first of the checks that fails.
-    /// With the labels of a node, as the scheduler looks; without, as the persistent volume
-    /// controller does, which looks at no node.
+    /// Checks whether a PVC without a `volumeName` can bind to the PV. With node labels, it applies
+    /// the scheduler's checks. Without them, it applies those of the PV controller, which ignores
+    /// nodes.
     ///
     /// # Errors
-    /// The rule.
+    /// Returns the rule of the first check that fails.
     pub fn by_search(self, volume: &Volume, node: Option<&[Label]>) -> Result<(), Rule> {
         let (spec, wanted) = (&volume.spec, self.spec);
-        // What is reserved for the claim is asked less, and by each of the two something else.
+        // A PV reserved for the PVC skips some checks, and the scheduler and the PV controller skip
+        // different ones.
         let (mine, scheduler) = (volume.reserved_for(self), node.is_some());
         let free = volume.free() && volume.phase == VolumePhase::Available;
         let selected = wanted.selector.iter().all(|one| one.holds(&spec.labels));
@@ -127,11 +128,11 @@ impl Seeker<'_> {
         first(&checks)
     }
 
-    /// What keeps the claim from a free volume that it names: the first of the checks that fails.
-    /// Phase, selector and node are not among them.
+    /// Checks whether the PVC can bind to the unclaimed PV that it names. The phase, selector and
+    /// node affinity are not checked.
     ///
     /// # Errors
-    /// The rule.
+    /// Returns the rule of the first check that fails.
     pub fn by_name(self, volume: &Volume) -> Result<(), Rule> {
         let (spec, wanted) = (&volume.spec, self.spec);
         // Here Kubernetes compares whole bytes.
@@ -148,19 +149,20 @@ impl Seeker<'_> {
     }
 }
 
-/// The first rule that is broken.
+/// Returns the first rule whose check failed.
 fn first(checks: &[(bool, Rule)]) -> Result<(), Rule> {
     checks.iter().find(|(broken, _)| *broken).map_or(Ok(()), |(_, rule)| Err(*rule))
 }
 
 impl Volume {
-    /// Whether it has no `claimRef`.
+    /// Returns `true` if the PV has no `claimRef`.
     #[must_use]
     pub fn free(&self) -> bool {
         self.claim.is_none() && self.spec.claim_ref.is_none()
     }
 
-    /// Whether its `claimRef` is this claim: by uid, or without one by namespace and name.
+    /// Returns `true` if the `claimRef` refers to this PVC: by UID if it has one, otherwise by
+    /// namespace and name.
     #[must_use]
     pub fn reserved_for(&self, claim: Seeker<'_>) -> bool {
         match (self.claim, &self.spec.claim_ref) {

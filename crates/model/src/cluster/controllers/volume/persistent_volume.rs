@@ -1,10 +1,9 @@
-//! The persistent volume controller and the external-provisioner: claims find volumes, drivers
-//! make them.
+//! The PV controller, which binds PVCs to PVs, and the external-provisioner, which creates PVs.
 //!
-//! Source: kubernetes v1.36 `pkg/controller/volume/persistentvolume`; external-provisioner
+//! Source: Kubernetes v1.36 `pkg/controller/volume/persistentvolume`; external-provisioner
 //! `pkg/controller`.
 //!
-//! Left out: a volume that is made although the claim has found another meanwhile.
+//! Not modeled: a volume that is still provisioned after its PVC has bound to another PV.
 
 use super::matching::Seeker;
 use crate::cluster::api::command::{Actor, Move};
@@ -23,7 +22,7 @@ use crate::place::Name;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// Why the external-provisioner does not ask the driver.
+/// The errors that the external-provisioner reports without calling the driver.
 const REFUSALS: [Rule; 8] = [
     Rule::SelectorUnsupported,
     Rule::SourceUnsupported,
@@ -51,8 +50,8 @@ impl World {
         }
     }
 
-    /// A claim that is deleted goes with its last user; one that is not bound is bound if a
-    /// volume fits, and else told once why not.
+    /// Returns when a PVC is next synced. A Terminating PVC is removed after its last user. An
+    /// unbound PVC is bound if a PV matches, and otherwise the reason is reported once.
     pub(crate) fn when_claim(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
         let untold = || claim.refused != self.claim_waits(id);
@@ -74,8 +73,8 @@ impl World {
             self.end_claim(id, log);
             return;
         }
-        // What others changed it finds when it comes round; what the scheduler writes into the claim
-        // itself it is told.
+        // The controller notices changes to other objects only at its periodic resync, but is
+        // notified when the scheduler updates the PVC itself.
         let told = claim.refused.is_none_or(|rule| rule == Rule::WaitsForFirstConsumer);
         let mut looks = self.now;
         if !told {
@@ -110,7 +109,7 @@ impl World {
         }
     }
 
-    /// The volume that a claim takes as things stand.
+    /// Returns the PV that a PVC would bind to now.
     fn match_for(&self, id: ClaimId) -> Option<VolumeId> {
         let claim = &self.claims[id.index()];
         match self.named_volume(claim) {
@@ -120,8 +119,8 @@ impl World {
         }
     }
 
-    /// What keeps a claim that waits, and names no volume, from each volume that there is. As the
-    /// persistent volume controller looks, which looks at no node.
+    /// Returns why each existing PV does not match a Pending PVC without a `volumeName`. This
+    /// applies the checks of the PV controller, which ignores nodes.
     pub fn passed_over(&self, id: ClaimId) -> impl Iterator<Item = (&Volume, Rule)> {
         let searches = |claim: &&Claim| !claim.bound && !claim.gone && claim.spec.volume.is_none();
         let seeker = self.claim(id).filter(searches).map(|claim| Seeker { id, spec: &claim.spec });
@@ -133,8 +132,8 @@ impl World {
         Seeker { id, spec: &self.claims[id.index()].spec }
     }
 
-    /// What keeps a claim from the volume that it names. One that is reserved for it is not
-    /// asked whether it fits.
+    /// Returns why a PVC cannot bind to the PV that it names. A PV that is reserved for the PVC is
+    /// not checked.
     fn keeps_from(&self, id: ClaimId, volume: VolumeId) -> Option<Rule> {
         let volume = &self.volumes[volume.index()];
         if volume.free() {
@@ -143,7 +142,7 @@ impl World {
         (!volume.reserved_for(self.seeker(id))).then_some(Rule::VolumeTaken)
     }
 
-    /// Why a claim stays Pending; `None` while its driver is asked.
+    /// Returns why a PVC stays Pending, or `None` while it is being provisioned.
     pub(crate) fn claim_waits(&self, id: ClaimId) -> Option<Rule> {
         let claim = &self.claims[id.index()];
         if claim.bound {
@@ -158,7 +157,7 @@ impl World {
                 Some(Rule::NoProvisioner)
             }
             (Named::None, Some(_)) => {
-                // The driver's own refusal, once it gave one.
+                // The last provisioning error, if there is one.
                 let refusal = claim.refused.filter(|rule| REFUSALS.contains(rule) || rule.code().is_some());
                 let waits = self.waits_for_consumer(claim) && claim.selected.is_none();
                 refusal.or(waits.then_some(Rule::WaitsForFirstConsumer))
@@ -176,7 +175,7 @@ impl World {
             && (claim.selected.is_some() || !self.waits_for_consumer(claim));
         match claim.work {
             _ if !wants => None,
-            // Not before the volume binder asked for it.
+            // Wait until the PV controller has requested provisioning.
             None => (claim.looks.is_none() && self.match_for(id).is_none()).then_some(self.now),
             Some(Work::Again(..)) if self.refusal_lifted(claim) || self.selection_abandoned(id) => {
                 Some(self.now)
@@ -185,7 +184,7 @@ impl World {
         }
     }
 
-    /// Asks the driver, or takes its answer.
+    /// Calls the driver, or handles its response.
     pub(crate) fn provision(&mut self, id: ClaimId, log: &mut Log) {
         let gone = |selected: crate::place::NodeId| self.nodes[selected.index()].gone.is_some();
         let claim = &self.claims[id.index()];
@@ -224,7 +223,7 @@ impl World {
         }
     }
 
-    /// Where there is no room for a disk, the scheduler may choose another node.
+    /// If there is no capacity for the volume, lets the scheduler select another node.
     ///
     /// Source: external-provisioner `pkg/controller/controller.go`, `checkError`.
     fn reschedule(&mut self, id: ClaimId, rule: Rule, log: &mut Log) {
@@ -236,12 +235,13 @@ impl World {
         }
     }
 
-    /// Whether the reason for which provisioning last failed no longer applies.
+    /// Returns `true` if the reason for the last provisioning failure no longer applies.
     fn refusal_lifted(&self, claim: &Claim) -> bool {
         claim.refused.is_some() && self.refuses_to_make(claim).is_none()
     }
 
-    /// Whether a rescheduled PVC still has the node that was selected for a pod that is now gone.
+    /// Returns `true` if a rescheduled PVC still has the node that was selected for a pod that is
+    /// now gone.
     fn selection_abandoned(&self, id: ClaimId) -> bool {
         let mut waiting =
             self.live.iter().map(|pod| &self.pods[pod.index()]).filter(|pod| pod.chosen.is_some());
@@ -258,7 +258,7 @@ impl World {
         (claim.work, claim.refused) = (Some(Work::Again(at, failures)), None);
     }
 
-    /// Whether somebody makes volumes of a class.
+    /// Returns `true` if the StorageClass has a provisioner.
     pub(crate) fn makes(&self, class: &Class) -> bool {
         self.driver_named(&class.driver).is_some_and(|driver| driver.provisions)
     }
@@ -275,13 +275,13 @@ impl World {
         if let Some(rule) = driver.refuses(&claim.spec) {
             return Some(rule);
         }
-        // Where nodes have not the driver's label, it has no say in the place.
+        // The allowed topologies do not apply if the driver has no topology key.
         let here = driver.topology.is_none() || class.allowed.is_empty() || self.place_for(claim).is_some();
         (!here).then_some(Rule::TopologyNotAllowed)
     }
 
-    /// Where a disk is made: where the chosen node is, or one of all places, picked by the
-    /// claim's name. No pod is looked at.
+    /// Chooses the topology of a new volume: that of the selected node, or else one picked by
+    /// hashing the PVC's name. Pods are not considered.
     pub(crate) fn place_for(&self, claim: &Claim) -> Option<Label> {
         let class = self.class_of(claim)?;
         let key = self.driver_named(&class.driver)?.topology.clone()?;
@@ -296,7 +296,7 @@ impl World {
                 add(&mut values, value);
             }
         }
-        // Where the driver may choose, it chooses the place of what it copies.
+        // If the driver is free to choose, it prefers the topology of the data source.
         let origin = self.origin(claim).ok().flatten().filter(|_| claim.selected.is_none());
         let places = origin.and_then(|origin| origin.places);
         let near = |value: &&str| {
@@ -344,7 +344,7 @@ impl World {
         claim.capacity.get_or_insert_with(|| found.spec.size.clone());
         (found.claim, found.phase, found.refused) = (Some(id), VolumePhase::Bound, None);
         self.tell(log, actor, What::Bound, About::claim(id).of(Some(volume)));
-        // Pods that were assigned before their claim was bound.
+        // Update the pods that were bound to a node before their PVC was bound.
         for pod in self.live.clone() {
             if self.pods[pod.index()].node.is_some() && self.pods[pod.index()].volumes.is_none() {
                 self.find_volumes_of(pod);
@@ -353,7 +353,7 @@ impl World {
         self.changed();
     }
 
-    /// Notes the volumes of a pod with a node, once all its claims are bound.
+    /// Records the PVs of a scheduled pod once all its PVCs are bound.
     pub(crate) fn find_volumes_of(&mut self, id: crate::cluster::PodId) {
         let pod = &self.pods[id.index()];
         let mut volumes: Vec<VolumeId> = Vec::new();
@@ -372,15 +372,15 @@ impl World {
     }
 }
 
-/// Whether the provisioner handed a PVC back to the scheduler, which selected a node again. That resets the
-/// backoff (`errStopProvision` in sig-storage-lib-external-provisioner). The model spaces out only those
-/// retries that change nothing.
+/// Returns `true` if the provisioner handed a PVC back to the scheduler, which selected a node
+/// again. That resets the backoff (`errStopProvision` in sig-storage-lib-external-provisioner). The
+/// model delays only those retries that change nothing.
 fn is_rescheduled(claim: &Claim) -> bool {
     claim.selected.is_some() && claim.refused.and_then(Rule::code) == Some(Code::ResourceExhausted)
 }
 
-/// A number for a claim's name: a hash, and the ordinal of a StatefulSet's claim added, so that
-/// replicas are spread. Source: external-provisioner `pkg/controller/topology.go`.
+/// Hashes a PVC's name and adds its StatefulSet ordinal, so that replicas are spread across zones.
+/// Source: external-provisioner `pkg/controller/topology.go`.
 fn spread(name: &Name) -> u32 {
     let text = name.as_str();
     let (mut stem, mut ordinal) = (text, 0);

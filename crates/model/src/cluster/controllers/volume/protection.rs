@@ -1,11 +1,11 @@
-//! What is to be deleted and stays until nobody needs it: claims that pods use, volumes that claims
-//! have, disks that are attached; and what becomes of a volume when its claim is gone.
+//! Deletion protection for PVCs that pods use, PVs that are bound, and volumes that are attached.
+//! Also reclaims a PV after its PVC is deleted.
 //!
-//! Source: kubernetes v1.36 `pkg/controller/volume/pvcprotection`, `pvprotection`;
-//! sig-storage-lib-external-provisioner `controller/controller.go` (`shouldDelete`, its
-//! finalizer); external-attacher (its finalizer on volumes).
+//! Source: Kubernetes v1.36 `pkg/controller/volume/pvcprotection` and `pvprotection`;
+//! sig-storage-lib-external-provisioner `controller/controller.go` (`shouldDelete` and its
+//! finalizer); external-attacher (its finalizer on PVs).
 //!
-//! Left out: finalizers as texts, which people can strike out; the policy Recycle.
+//! Not modeled: finalizers as strings that users can remove; the Recycle reclaim policy.
 
 use crate::cluster::api::command::Actor;
 use crate::cluster::api::event::{About, What};
@@ -19,8 +19,8 @@ use crate::time::Millis;
 use crate::volume::Reclaim;
 
 impl World {
-    /// The pods for which pvc-protection keeps a claim: those with a node, one that has finished
-    /// included.
+    /// Returns the pods for which pvc-protection keeps a PVC: all scheduled pods that use it,
+    /// including finished ones.
     pub(crate) fn holders_of<'w>(
         &'w self,
         namespace: &'w Name,
@@ -33,8 +33,8 @@ impl World {
         })
     }
 
-    /// Whether a claim is Lost: its volume is gone, or another's. A volume that only lost its
-    /// `claimRef` is bound to it again.
+    /// Returns `true` if the PVC is Lost, because its PV is gone or bound to another PVC. A PV that
+    /// has only lost its `claimRef` is bound again instead.
     #[must_use]
     pub fn lost(&self, id: ClaimId) -> bool {
         self.claim(id).is_some_and(|claim| claim.astray && !claim.gone) && self.to_rebind(id).is_none()
@@ -47,7 +47,7 @@ impl World {
         (found.exists() && found.free()).then_some(volume)
     }
 
-    /// A claim that nobody uses goes, and its volume is released.
+    /// Removes an unused PVC and releases its PV.
     pub(crate) fn end_claim(&mut self, id: ClaimId, log: &mut Log) {
         let claim = &mut self.claims[id.index()];
         claim.gone = true;
@@ -63,7 +63,8 @@ impl World {
         self.changed();
     }
 
-    /// A volume that is to go does when nothing keeps it; else it is told once what does.
+    /// Returns when a PV that should be deleted is next processed: to delete it, or to report a new
+    /// blocker once.
     pub(crate) fn when_reclaim(&self, id: VolumeId) -> Option<Millis> {
         let volume = &self.volumes[id.index()];
         let due = volume.exists() && (volume.deleted.is_some() || volume.disk_goes());
@@ -72,7 +73,7 @@ impl World {
             .then_some(volume.delete_retry.unwrap_or(self.now))
     }
 
-    /// What keeps a volume that is to go.
+    /// Returns what blocks the deletion of a PV.
     pub(crate) fn volume_stays(&self, id: VolumeId) -> Option<Rule> {
         let volume = &self.volumes[id.index()];
         if volume.phase == VolumePhase::Bound {
@@ -96,7 +97,7 @@ impl World {
         missing.then_some(Rule::NodeMissing)
     }
 
-    /// Whether somebody makes and deletes the disks of a volume's driver.
+    /// Returns `true` if the volume's driver has a provisioner that creates and deletes volumes.
     fn provisions(&self, id: VolumeId) -> bool {
         self.driver_of(id).is_some_and(|driver| driver.provisions)
     }
@@ -105,7 +106,8 @@ impl World {
         let stays = self.volume_stays(id);
         let disk_goes = self.volumes[id.index()].disk_goes() && self.provisions(id);
         let failing_since = self.volumes[id.index()].delete_failing_since.filter(|_| disk_goes);
-        // An interval that doubles is about as long as all earlier ones together.
+        // With exponential backoff, the current interval is about as long as all earlier ones
+        // together.
         let retry = failing_since.filter(|_| stays.is_none()).map(|since| self.next_retry(self.now - since));
         let volume = &mut self.volumes[id.index()];
         (volume.refused, volume.delete_retry) = (stays, retry);
@@ -135,7 +137,7 @@ impl World {
 }
 
 impl Rule {
-    /// The finalizer that stays on an object for it.
+    /// Returns the finalizer that remains on an object blocked by this rule.
     #[must_use]
     pub const fn finalizer(self) -> Option<&'static str> {
         Some(match self {
@@ -150,7 +152,7 @@ impl Rule {
 }
 
 impl Volume {
-    /// Whether its disk is to be deleted: it is Released, and not to be kept.
+    /// Returns `true` if the PV is Released and its reclaim policy is Delete.
     pub(crate) fn disk_goes(&self) -> bool {
         self.phase == VolumePhase::Released && self.spec.reclaim == Reclaim::Delete
     }

@@ -1,9 +1,9 @@
-//! Snapshots: the snapshot-controller and the csi-snapshotter beside the driver.
+//! Volume snapshots: the snapshot-controller and the csi-snapshotter sidecar.
 //!
 //! Source: external-snapshotter `pkg/common-controller` and `pkg/sidecar-controller`.
 //!
-//! Left out: VolumeSnapshotContents as objects of their own, and so a content that is kept
-//! (deletionPolicy Retain) and given to another VolumeSnapshot by hand; groups of snapshots.
+//! Not modeled: VolumeSnapshotContents as separate objects, so a retained content
+//! (`deletionPolicy: Retain`) cannot be bound to another VolumeSnapshot manually; group snapshots.
 
 use crate::cluster::api::command::{Actor, Move};
 use crate::cluster::api::event::{About, What};
@@ -57,7 +57,8 @@ impl World {
         }
     }
 
-    /// A snapshot is taken, then complete; one that is deleted goes when nothing is made from it.
+    /// Returns when a snapshot is next synced: to cut it, to mark it ready, or to remove it once no
+    /// PVC is being restored from it.
     pub(crate) fn when_snap(&self, id: SnapshotId) -> Option<Millis> {
         let snapshot = self.snapshots.get(id.index()).filter(|snapshot| !snapshot.gone)?;
         match snapshot.work {
@@ -101,14 +102,14 @@ impl World {
         }
     }
 
-    /// The volume of a snapshot's claim, once that is bound.
+    /// Returns the PV of the snapshot's source PVC, once that is bound.
     fn snapped(&self, spec: &SnapshotSpec) -> Result<VolumeId, Rule> {
         let claim = self.claim_named(&spec.namespace, &spec.claim).ok_or(Rule::SourceMissing)?;
         let claim = &self.claims[claim.index()];
         claim.volume.filter(|_| claim.bound).ok_or(Rule::SourceNotReady)
     }
 
-    /// The class that a snapshot names, or the one default of a driver.
+    /// Returns the class that the snapshot names, or else the driver's only default class.
     fn snapshot_class(&self, spec: &SnapshotSpec, driver: &Name) -> Option<&SnapshotClass> {
         let mut classes = self.snapshot_classes.iter();
         if let Some(name) = &spec.class {
@@ -118,7 +119,7 @@ impl World {
         defaults.next().filter(|_| defaults.next().is_none())
     }
 
-    /// Why a snapshot is not taken.
+    /// Returns why a snapshot cannot be taken.
     fn snapshot_waits(&self, id: SnapshotId) -> Option<Rule> {
         let spec = &self.snapshots[id.index()].spec;
         let volume = match self.snapped(spec) {
@@ -169,7 +170,7 @@ impl World {
         self.tell(log, Actor::Snapshotter, what, About::snapshot(id));
     }
 
-    /// A claim that is still to be filled from a snapshot.
+    /// Returns a PVC that is still waiting to be restored from the snapshot.
     pub(crate) fn restored_from(&self, id: SnapshotId) -> Option<ClaimId> {
         let spec = &self.snapshots[id.index()].spec;
         let takes = |claim: &ClaimSpec| {
@@ -180,7 +181,7 @@ impl World {
         waiting.find(|(_, claim)| takes(&claim.spec)).map(|(id, _)| id)
     }
 
-    /// Whether the driver still keeps a snapshot of a volume.
+    /// Returns `true` if the driver still has a snapshot of the volume.
     pub(crate) fn has_snapshots(&self, volume: VolumeId) -> bool {
         let of = |taken: &Taken| taken.volume == volume;
         self.snapshots.iter().any(|snapshot| !snapshot.erased && snapshot.taken.as_ref().is_some_and(of))

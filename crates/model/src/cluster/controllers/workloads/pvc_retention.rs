@@ -1,12 +1,12 @@
-//! What becomes of the claims of a StatefulSet when it shrinks or goes
-//! (`persistentVolumeClaimRetentionPolicy`), and of a workload's pods when it is deleted.
+//! Applies a StatefulSet's `persistentVolumeClaimRetentionPolicy` on scale-down and deletion, and
+//! cascades the deletion of a workload to its pods.
 //!
-//! Source: kubernetes v1.36 `pkg/controller/statefulset/stateful_set_utils.go` and
-//! `stateful_pod_control.go` (`PodClaimIsStale`). What the garbage collector does by
-//! `ownerReferences` is done here in the same moment.
+//! Source: Kubernetes v1.36 `pkg/controller/statefulset/stateful_set_utils.go` and
+//! `stateful_pod_control.go` (`PodClaimIsStale`). Garbage collection through `ownerReferences`
+//! happens immediately here.
 //!
-//! Left out: changing the policy; foreground deletion; orphans of a Deployment, which are taken by a
-//! ReplicaSet.
+//! Not modeled: changing the policy; foreground deletion; adoption of a Deployment's orphaned pods
+//! by a ReplicaSet.
 
 use super::own_claim;
 use crate::cluster::api::command::Actor;
@@ -21,7 +21,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 impl World {
-    /// The claims that the templates of a workload have for a pod of that name.
+    /// Returns the PVCs created from the workload's templates for the pod with this name.
     fn claims_from<'w>(
         &'w self,
         workload: &'w Workload,
@@ -32,7 +32,7 @@ impl World {
         templates.filter_map(|template| self.claim_named(namespace, &own_claim(template, pod)))
     }
 
-    /// A pod of a StatefulSet is surplus: by its policy the pod's claims go with it.
+    /// Makes a scaled-down pod the owner of its PVCs if `whenScaled` is Delete.
     pub(crate) fn condemn(&mut self, id: WorkloadId, pod: PodId) {
         let workload = &self.workloads[id.index()];
         if workload.spec.when_scaled == Reclaim::Delete {
@@ -41,7 +41,7 @@ impl World {
         }
     }
 
-    /// A claim of a pod of that name that still has to go before the pod is made anew.
+    /// Returns a stale PVC that must be removed before the pod with this name is recreated.
     pub(crate) fn stale_claim(&self, workload: &Workload, pod: &Name) -> Option<ClaimId> {
         let stale =
             self.claims_from(workload, pod).find(|claim| self.claims[claim.index()].goes_with.is_some());
@@ -60,7 +60,7 @@ impl World {
         }
     }
 
-    /// Whether anything has triggered a sync since a StatefulSet missed a deletion.
+    /// Returns `true` if anything has triggered a sync since the StatefulSet missed a deletion.
     pub(crate) fn is_woken(&self, id: WorkloadId) -> bool {
         let workload = &self.workloads[id.index()];
         workload.missed_deletion.as_ref().is_some_and(|missed| missed.watched != self.watched(workload))
@@ -75,7 +75,7 @@ impl World {
         }
     }
 
-    /// A pod is gone, and with it the claims that go with it.
+    /// Deletes the PVCs that are owned by a removed pod.
     pub(crate) fn end_claims_of(&mut self, pod: PodId, log: &mut Log) {
         for at in 0..self.claims.len() {
             if self.claims[at].goes_with == Some(pod) && !self.claims[at].gone {
@@ -84,9 +84,9 @@ impl World {
         }
     }
 
-    /// A workload is deleted: its pods are asked to end, and by its policy all claims of its
-    /// templates go, those of pods that are long gone included. As orphans they are left to
-    /// themselves.
+    /// Terminates the pods of a deleted workload. If `whenDeleted` is Delete, also deletes all PVCs
+    /// from its templates, including those of pods that no longer exist. With `orphan`, deletes
+    /// neither.
     pub(crate) fn end_workload(&mut self, id: WorkloadId, orphan: bool, log: &mut Log) {
         let workload = &mut self.workloads[id.index()];
         workload.gone = true;
@@ -128,7 +128,7 @@ impl World {
         }
     }
 
-    /// The pod of a number that a StatefulSet of the same name left behind.
+    /// Returns the pod with this ordinal that an earlier StatefulSet with the same name orphaned.
     pub(crate) fn orphan(&self, workload: &Workload, ordinal: u32) -> Option<PodId> {
         let name = Name::numbered(&(String::from(workload.name().as_str()) + "-"), ordinal as usize);
         let pod = self.pod_named(&workload.spec.template.namespace, &name)?;
@@ -137,8 +137,8 @@ impl World {
         (left && found.active() && found.owner.is_none()).then_some(pod)
     }
 
-    /// A StatefulSet takes such a pod, as it is: its version is that of the pods' template, in
-    /// which the claims have no part.
+    /// Adopts an orphaned pod unchanged. It counts as up to date, because the revision covers only
+    /// the pod template and not the PVC templates.
     pub(crate) fn adopt(&mut self, id: WorkloadId, pod: PodId, ordinal: u32, log: &mut Log) {
         let revision = self.workloads[id.index()].revision;
         let found = &mut self.pods[pod.index()];

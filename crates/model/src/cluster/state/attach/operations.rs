@@ -1,4 +1,4 @@
-//! Operations under way, and the back-off of those that failed.
+//! Pending attach and detach operations, and the exponential backoff of failed ones.
 
 use crate::cluster::api::call::Kind;
 use crate::cluster::api::id::VolumeId;
@@ -6,16 +6,16 @@ use crate::place::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// The first delay after a failure. It doubles with each further one.
+/// The delay after the first failure. It doubles with each further failure.
 const FIRST: Millis = Millis(500);
 
-/// The longest.
+/// The maximum delay.
 const LONGEST: Millis = Millis(122_000);
 
-/// After so many failures it is that long.
+/// The number of failures after which the delay reaches its maximum.
 const DOUBLINGS: u32 = 9;
 
-/// In order of volume, then node. One that succeeded is forgotten.
+/// The tracked operations, sorted by volume and then node. Successful operations are removed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Operations(Vec<Operation>);
 
@@ -23,8 +23,8 @@ pub(crate) struct Operations(Vec<Operation>);
 struct Operation {
     volume: VolumeId,
     node: Option<NodeId>,
-    /// What began it. When another kind starts after the delay has run out, the name stays: a
-    /// quirk of the real code, and it decides who is held back next.
+    /// The kind that created this entry. It is kept when another kind starts after the backoff has
+    /// expired. This quirk of the upstream code determines which kind is delayed next.
     kind: Kind,
     pending: bool,
     failed_at: Millis,
@@ -32,7 +32,7 @@ struct Operation {
 }
 
 impl Operation {
-    /// Until when the same kind is held back: `elapsed <= delay` still is.
+    /// Returns the last instant at which the same kind is still blocked (`elapsed <= delay`).
     fn held_until(&self) -> Millis {
         self.failed_at + self.delay
     }
@@ -43,7 +43,7 @@ impl Operations {
         self.find(volume, node).is_ok_and(|at| self.0[at].pending)
     }
 
-    /// Whether this kind may start now.
+    /// Returns `true` if an operation of this kind may start now.
     pub(crate) fn free(&self, now: Millis, volume: VolumeId, node: Option<NodeId>, kind: Kind) -> bool {
         self.find(volume, node).map_or(true, |at| {
             let operation = &self.0[at];
@@ -51,7 +51,7 @@ impl Operations {
         })
     }
 
-    /// Starts one; `false` if it may not.
+    /// Starts an operation. Returns `false` if it may not start yet.
     pub(crate) fn start(&mut self, now: Millis, volume: VolumeId, node: Option<NodeId>, kind: Kind) -> bool {
         if !self.free(now, volume, node, kind) {
             return false;
@@ -79,7 +79,8 @@ impl Operations {
         operation.pending = false;
     }
 
-    /// One that was begun before: under way, or failed so many times in a row, last at a moment.
+    /// Restores an earlier operation: whether it is pending, and the time and consecutive count of
+    /// its failures.
     pub(crate) fn resume(
         &mut self,
         volume: VolumeId,
@@ -98,14 +99,14 @@ impl Operations {
         }
     }
 
-    /// The failures of a volume: when the last was, and how many there were in a row.
+    /// Returns the time of the last failure and the number of consecutive failures.
     pub(crate) fn failures(&self, volume: VolumeId, node: Option<NodeId>) -> Option<(Millis, u32)> {
         let operation = self.find(volume, node).ok().map(|at| &self.0[at])?;
         let times = (1..=DOUBLINGS).find(|times| FIRST.0 << (times - 1) >= operation.delay.0)?;
         (operation.delay > Millis::ZERO).then_some((operation.failed_at, times))
     }
 
-    /// The moments after which something that was held back no longer is.
+    /// Returns the times at which the current backoffs expire.
     pub(crate) fn releases(&self, now: Millis) -> impl Iterator<Item = Millis> {
         let held = self.0.iter().filter(|operation| !operation.pending).map(Operation::held_until);
         held.filter(move |&until| until >= now)

@@ -1,4 +1,4 @@
-//! One turn of the controller's loop.
+//! One iteration of the attach/detach reconciler.
 
 use super::{AttachDetach, LOOP, MAX_WAIT_FOR_UNMOUNT, key};
 use crate::cluster::api::call::{Call, Forced, Kind};
@@ -8,50 +8,51 @@ use crate::place::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
-/// What a pass started and told.
+/// The result of one reconciliation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Pass {
-    /// The calls that it starts: detaches before attaches.
+    /// The calls that were started, with detaches before attaches.
     pub calls: Vec<Call>,
-    /// What it tells the pods that wait.
+    /// The Multi-Attach errors reported to waiting pods.
     pub told: Vec<MultiAttach>,
-    /// What `status.volumesAttached` of these nodes says from now on.
+    /// The new `status.volumesAttached` of each node whose status changed.
     pub status: Vec<(NodeId, Vec<VolumeId>)>,
-    /// When a pass will find something else to do, if nothing happens before.
+    /// When the reconciler next has work to do, unless something changes earlier.
     pub wake: Option<Millis>,
 }
 
-/// `FailedAttachVolume`, "Multi-Attach error": told once to each pod that waits at that moment.
+/// A `FailedAttachVolume` event with a "Multi-Attach error". It is reported once, to each pod that
+/// is waiting at that time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MultiAttach {
     /// The volume.
     pub volume: VolumeId,
-    /// The node that wants it.
+    /// The node that needs the volume.
     pub node: NodeId,
-    /// The pod that is told.
+    /// The pod that receives the event.
     pub pod: PodId,
-    /// What keeps it there.
+    /// What keeps the volume on the other node.
     pub by: Blocker,
 }
 
-/// Who keeps a volume from being attached.
+/// The cause of a Multi-Attach error.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Blocker {
-    /// It is attached to another node, where no pod wants it any more.
+    /// The volume is attached to another node, where no pod needs it any more.
     Attached,
-    /// Pods want it there.
+    /// Pods on another node use the volume.
     Pods {
-        /// Those of the told pod's namespace, in the order of the pods.
+        /// The pods in the same namespace as the waiting pod, sorted by ID.
         named: Vec<PodId>,
-        /// How many others there are, whose names are kept from it.
+        /// The number of pods in other namespaces, whose names are not disclosed.
         others: u32,
     },
 }
 
 impl AttachDetach {
-    /// One turn of the loop. `order` is the order in which nodes are walked when volumes are
-    /// attached; the real one walks a map, so any order may come, and of two nodes that want one
-    /// volume the first wins.
+    /// Runs one iteration of the reconciler. `order` is the order in which nodes are visited for
+    /// attaching. The real controller iterates over a map, so any order is possible, and the first
+    /// of two nodes that need the same volume wins.
     pub fn pass(&mut self, now: Millis, order: impl IntoIterator<Item = NodeId>) -> Pass {
         let mut pass = Pass::default();
         for at in 0..self.actual.len() {
@@ -96,7 +97,7 @@ impl AttachDetach {
             }
             return;
         }
-        // The node learns first that the volume is no longer safe to mount.
+        // First update the node's status, so that the kubelet no longer mounts the volume.
         seen.to_write |= take(&mut seen.report, &volume);
         if self.operations.start(now, volume, key, Kind::Detach) {
             let forced = match in_use {
@@ -124,7 +125,8 @@ impl AttachDetach {
             self.actual[at].unwanted_since = None;
             return;
         }
-        // An uncertain attachment blocks nobody: whoever has the disk must refuse.
+        // An uncertain attachment does not block other nodes, so the storage backend has to reject
+        // the attach.
         let held = !many_nodes && self.entries(volume).any(|entry| entry.confirmed);
         if held {
             if !self.wanted[at].told {
@@ -139,8 +141,7 @@ impl AttachDetach {
         }
     }
 
-    /// Tells each pod that waits what keeps the volume, and of the others only those names that
-    /// its namespace may read.
+    /// Reports a Multi-Attach error to each waiting pod, naming only the pods in its own namespace.
     fn tell(&self, at: usize, pass: &mut Pass) {
         let waiting = &self.wanted[at];
         let (volume, node) = (waiting.volume, waiting.node);
@@ -161,7 +162,7 @@ impl AttachDetach {
     }
 }
 
-/// The first turn of the loop that is not before a moment.
+/// Rounds a time up to the next iteration of the reconciler loop.
 #[must_use]
 pub(crate) const fn on_the_loop(moment: Millis) -> Millis {
     Millis(moment.0.div_ceil(LOOP.0) * LOOP.0)

@@ -1,4 +1,4 @@
-//! What holds in every world and of every move, said once more from the outside.
+//! Independent checks of the invariants of every state and every transition.
 
 use super::state_space::existing;
 use std::collections::BTreeSet;
@@ -12,31 +12,32 @@ use tsunagu_model::volume::{
 pub(crate) fn world(world: &World, moves: &[Command], seen: &mut BTreeSet<&'static str>) {
     let offers = world.offers();
     for (at, offer) in offers.iter().enumerate() {
-        assert!(!offers[..at].contains(offer), "{offer:?} is offered twice");
-        // The pod that is offered is the next of its node, while ours have names of their own.
+        assert!(!offers[..at].contains(offer), "duplicate candidate {offer:?}");
+        // A candidate mount uses the next pod name on its node, while this search has its own pod
+        // names.
         let mount = matches!(offer, Command::Mount { .. });
         let known = |refusal: Refusal| !matches!(refusal.rule(), Rule::UnknownClaim | Rule::UnknownNode);
-        assert!(world.decide(offer).err().is_none_or(known), "{offer:?} is offered and leads nowhere");
-        assert!(mount || moves.contains(offer), "{offer:?} is offered and was not tried");
+        assert!(world.decide(offer).err().is_none_or(known), "candidate {offer:?} refers to an unknown object");
+        assert!(mount || moves.contains(offer), "candidate {offer:?} was not explored");
     }
     for (_, volume) in existing(world) {
         let nodes = volume.attachments.len();
         let single = !volume.mode.many_nodes();
-        assert!(nodes <= 1 || !single, "one node at most: {volume:?}");
+        assert!(nodes <= 1 || !single, "attached to more than one node: {volume:?}");
         for held in &volume.attachments {
             let node = world.node(held.node).unwrap();
-            assert!(volume.zone.is_none() || volume.zone == node.zone, "in its zone only: {volume:?}");
+            assert!(volume.zone.is_none() || volume.zone == node.zone, "attached outside its zone: {volume:?}");
             let pods = held.pods.len();
-            assert!(pods <= 1 || volume.mode != AccessMode::ReadWriteOncePod, "one pod at most: {volume:?}");
+            assert!(pods <= 1 || volume.mode != AccessMode::ReadWriteOncePod, "mounted by more than one pod: {volume:?}");
             note(seen, pods > 1, "two pods share a volume on one node");
         }
-        note(seen, nodes > 1, "a volume is on two nodes");
+        note(seen, nodes > 1, "a volume is attached to two nodes");
         let released = matches!(volume.phase, VolumePhase::Released { .. });
-        note(seen, released && nodes > 0, "a volume outlives its claim on a node");
+        note(seen, released && nodes > 0, "a Released volume is still attached");
         let free = matches!(volume.phase, VolumePhase::Available { .. });
-        note(seen, free && nodes > 0, "a free volume is still on a node");
-        note(seen, !volume.unconfirmed.is_empty(), "a pod was never seen to stop");
-        note(seen, volume.two_may_write(), "two may be writing");
+        note(seen, free && nodes > 0, "an Available volume is still attached");
+        note(seen, !volume.unconfirmed.is_empty(), "a pod's termination is unconfirmed");
+        note(seen, volume.two_may_write(), "two pods may be writing");
     }
 }
 
@@ -47,8 +48,8 @@ pub(crate) fn step(
     after: &World,
     seen: &mut BTreeSet<&'static str>,
 ) {
-    assert!(!events.is_empty(), "{command:?} was accepted and tells nothing");
-    // Also of worlds whose living part is known already: what is gone can be wrong as well.
+    assert!(!events.is_empty(), "{command:?} was accepted without an event");
+    // Check this even if the state's key is already known: deleted objects can be invalid too.
     assert_eq!(after.broken(), None, "{command:?} led to {after:?}");
     for event in events {
         let (claim, volume, node) = ids(event);
@@ -58,9 +59,9 @@ pub(crate) fn step(
     }
     for id in before.volume_ids() {
         let (was, is) = (before.volume(id).unwrap(), after.volume(id).unwrap());
-        assert_eq!(was.zone, is.zone, "{command:?} moved a volume");
+        assert_eq!(was.zone, is.zone, "{command:?} changed the zone of a volume");
         let lost = is.phase == VolumePhase::Deleted && is.reclaim == Reclaim::Retain;
-        assert!(!lost, "{command:?} lost a Retain volume");
+        assert!(!lost, "{command:?} deleted a Retain volume");
     }
     let nothing = |event: &Event| {
         matches!(
@@ -72,16 +73,16 @@ pub(crate) fn step(
         )
     };
     if events.iter().all(nothing) {
-        note(seen, true, "nothing was to do");
-        assert_eq!(before, after, "{command:?} had nothing to do and changed the world");
+        note(seen, true, "a command is a no-op");
+        assert_eq!(before, after, "{command:?} was a no-op but changed the state");
     }
     if let Command::Mount { claim, node, .. } = command {
         let attached = |world: &World| world.volume_of(*claim).is_ok_and(|volume| volume.at(*node).is_some());
-        assert!(attached(before) && attached(after), "{command:?} where the volume is not attached");
+        assert!(attached(before) && attached(after), "{command:?} succeeded although the volume is not attached");
         let told = events.iter().any(|event| matches!(event, Event::TwoMayWrite { .. }));
         let repeated = events.iter().any(nothing);
         let so = after.volume_of(*claim).is_ok_and(|volume| volume.rivals(*node).next().is_some());
-        assert!(told == so || repeated, "{command:?} told of two writers: {told}, there are: {so}");
+        assert!(told == so || repeated, "{command:?}: two writers reported: {told}, actual: {so}");
     }
     let any = |wanted: fn(&Event) -> bool| events.iter().any(wanted);
     let claim_ended = any(|event| matches!(event, Event::ClaimDeleted { .. }));
@@ -89,22 +90,22 @@ pub(crate) fn step(
     let by_force = any(|event| matches!(event, Event::ForceDetached { .. }));
     let by_node = any(|event| matches!(event, Event::Detached { .. }));
     let volume_gone = any(|event| matches!(event, Event::VolumeDeleted { .. }));
-    note(seen, claim_ended && by_pod, "a claim ends with its last pod");
-    note(seen, claim_ended && by_force, "a claim ends by force");
-    note(seen, volume_gone && by_node, "a volume goes with its last node");
-    note(seen, any(|event| matches!(event, Event::Bound { .. })), "a retained volume serves again");
-    note(seen, any(|event| matches!(event, Event::Answered { .. })), "a node answers after all");
+    note(seen, claim_ended && by_pod, "a PVC is deleted after its last unmount");
+    note(seen, claim_ended && by_force, "a PVC is deleted after a force detach");
+    note(seen, volume_gone && by_node, "a volume is deleted after its last detach");
+    note(seen, any(|event| matches!(event, Event::Bound { .. })), "a retained volume is bound again");
+    note(seen, any(|event| matches!(event, Event::Answered { .. })), "a node confirms termination late");
     if let Command::Request(spec) = command {
         let namesake = existing(after).any(|(_, volume)| match volume.phase {
             VolumePhase::Released { from } => after.claim(from).unwrap().spec.name == spec.name,
             _ => false,
         });
-        note(seen, namesake, "a claim passes by the volume of its namesake");
+        note(seen, namesake, "a PVC reuses the name of a Released volume's PVC");
     }
     for id in after.claim_ids() {
         if let (Some(was), Some(is)) = (before.claim(id), after.claim(id)) {
             let gone = |phase| matches!(phase, ClaimPhase::Deleted { .. });
-            assert!(!gone(was.phase) || gone(is.phase), "{command:?} brought a claim back");
+            assert!(!gone(was.phase) || gone(is.phase), "{command:?} restored a deleted PVC");
         }
     }
 }
@@ -115,7 +116,8 @@ fn note(seen: &mut BTreeSet<&'static str>, is: bool, what: &'static str) {
     }
 }
 
-/// The ids that an event names. No wildcard: a new event has to say its own.
+/// Returns the IDs that an event refers to. There is no wildcard arm, so every new event must be
+/// listed.
 fn ids(event: &Event) -> (Option<ClaimId>, Option<VolumeId>, Option<NodeId>) {
     match *event {
         Event::ClaimCreated { claim, .. }

@@ -1,4 +1,4 @@
-//! The small world: its settings, its moves, and what tells two of its worlds apart.
+//! A small model instance: its settings, its commands, and the key that identifies its states.
 
 use std::collections::BTreeSet;
 use std::fmt;
@@ -8,11 +8,11 @@ use tsunagu_model::volume::{
     World,
 };
 
-/// Most volumes that exist at a time.
+/// The maximum number of volumes that exist at a time.
 pub(crate) const VOLUMES: usize = 2;
-/// The claims. Either may take a volume that the other gave back.
+/// The PVC names. Either PVC may bind to a volume that the other released.
 const CLAIMS: [&str; 2] = ["data", "logs"];
-/// The pods, each with the node that it runs on. All may use either claim, and both.
+/// The pods, each with the index of its node. Any pod may use either or both PVCs.
 const PODS: [(usize, &str); 3] = [(0, "web-1"), (0, "web-2"), (1, "web-3")];
 
 #[derive(Clone, Copy, Debug)]
@@ -41,25 +41,25 @@ impl Setting {
         World::new([class], [node("node-a", zone("zone-a")), node("node-b", zone("zone-b"))]).unwrap()
     }
 
-    /// `data` asks for a zone, `logs` leaves it open: an `Immediate` class then provisions a
-    /// volume without one, which every node reaches.
+    /// `data` requests a zone and `logs` does not. For `logs`, an `Immediate` StorageClass
+    /// provisions a volume without a zone, which every node can attach.
     fn spec(self, text: &str) -> ClaimSpec {
         let zone = (self.zones && text == CLAIMS[0]).then(|| Zone::new("zone-a").unwrap());
         ClaimSpec { zone, ..ClaimSpec::new(name(text), name("disk"), 20, self.mode) }
     }
 
-    /// Whether a volume can exist that both nodes can have.
+    /// Returns whether a volume can exist that both nodes can attach.
     fn reaches_both(self) -> bool {
         !self.zones || self.binding == Binding::Immediate
     }
 
-    /// Exactly what is seen somewhere; everything else never is.
+    /// Returns exactly the conditions that the search must cover; no others may occur.
     pub(crate) fn expected(self, force: bool) -> BTreeSet<&'static str> {
         let many = self.mode.many_nodes();
         let pod = self.mode == AccessMode::ReadWriteOncePod;
         let retain = self.reclaim == Reclaim::Retain;
         let rows = [
-            // Refusals.
+            // Rejections.
             ("claim-exists", true),
             ("unknown-claim", retain),
             ("claim-terminating", true),
@@ -70,21 +70,21 @@ impl Setting {
             ("single-pod-only", pod),
             ("still-mounted", true),
             ("not-released", true),
-            // Worlds.
+            // States.
             ("two pods share a volume on one node", !pod),
-            ("a volume is on two nodes", many && self.reaches_both()),
-            ("a volume outlives its claim on a node", true),
-            ("a free volume is still on a node", retain),
-            ("a pod was never seen to stop", force),
-            ("two may be writing", force && !many && (pod || self.reaches_both())),
-            // Moves.
-            ("a claim ends with its last pod", true),
-            ("a claim ends by force", force),
-            ("a claim passes by the volume of its namesake", true),
-            ("a retained volume serves again", retain),
-            ("a volume goes with its last node", !retain),
-            ("a node answers after all", force),
-            ("nothing was to do", true),
+            ("a volume is attached to two nodes", many && self.reaches_both()),
+            ("a Released volume is still attached", true),
+            ("an Available volume is still attached", retain),
+            ("a pod's termination is unconfirmed", force),
+            ("two pods may be writing", force && !many && (pod || self.reaches_both())),
+            // Transitions.
+            ("a PVC is deleted after its last unmount", true),
+            ("a PVC is deleted after a force detach", force),
+            ("a PVC reuses the name of a Released volume's PVC", true),
+            ("a retained volume is bound again", retain),
+            ("a volume is deleted after its last detach", !retain),
+            ("a node confirms termination late", force),
+            ("a command is a no-op", true),
         ];
         rows.into_iter().filter(|row| row.1).map(|row| row.0).collect()
     }
@@ -101,7 +101,7 @@ pub(crate) fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-/// Every move, in an order that depends on nothing that is gone.
+/// Returns every command, in an order that does not depend on deleted objects.
 pub(crate) fn moves(setting: Setting, world: &World) -> Vec<Command> {
     let nodes: Vec<NodeId> = world.node_ids().collect();
     let each = || [None, Some(nodes[0]), Some(nodes[1])];
@@ -128,8 +128,8 @@ pub(crate) fn moves(setting: Setting, world: &World) -> Vec<Command> {
     moves
 }
 
-/// What lives in a world, as one number. Claims and volumes that are gone are left out, and
-/// those that exist are numbered afresh, in the order of their making.
+/// Encodes the live objects of a state as one number. Deleted PVCs and volumes are omitted, and the
+/// rest are renumbered in creation order.
 pub(crate) fn key(world: &World) -> u64 {
     let volumes: Vec<(VolumeId, &Volume)> = existing(world).collect();
     let slot = |id| volumes.iter().position(|volume| volume.0 == id).unwrap() as u64;
@@ -139,7 +139,7 @@ pub(crate) fn key(world: &World) -> u64 {
         key = key * base + value;
     };
     for text in CLAIMS {
-        // The newest of the name; an older one is gone.
+        // Take the newest PVC with this name; older ones are deleted.
         let claims = world.claim_ids().map(|id| world.claim(id).unwrap());
         let newest = claims.filter(|claim| claim.spec.name.as_str() == text).last();
         let value = match newest.map(|claim| claim.phase) {
@@ -157,7 +157,7 @@ pub(crate) fn key(world: &World) -> u64 {
                 VolumePhase::Available { .. } => 0,
                 VolumePhase::Bound { .. } => 1,
                 VolumePhase::Released { .. } => 2,
-                VolumePhase::Deleted => unreachable!("not among those that exist"),
+                VolumePhase::Deleted => unreachable!("deleted volumes are filtered out"),
             },
             3,
         );
