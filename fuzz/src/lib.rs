@@ -1,11 +1,11 @@
 //! Properties that must hold for any input. cargo-fuzz calls these functions with inputs from
-//! libFuzzer; `tests/fuzz.rs` calls them with the seeds and a fixed number of mutations, on any
+//! libFuzzer; `tests/workspace/fuzz.rs` calls them with the seeds and a fixed number of mutations, on any
 //! toolchain.
 
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_lessons::volumes::script::Script;
-use tsunagu_lessons::volumes::{LESSON, Press, Settings};
+use tsunagu_lessons::volumes::{LESSON, UserAction, Settings};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, volume};
 use tsunagu_words::Lang;
@@ -23,7 +23,7 @@ pub fn permalink(bytes: &[u8]) {
     let link = permalink::encode(LESSON, text);
     match permalink::decode(&link) {
         Ok(parts) => assert_eq!(parts, (LESSON, text), "a link round-trips"),
-        Err(bad) => assert!(link.len() > permalink::MAX_LEN, "{bad:?} for {link}"),
+        Err(error) => assert!(link.len() > permalink::MAX_LEN, "{error:?} for {link}"),
     }
     chapter(text);
     script(text);
@@ -33,52 +33,52 @@ pub fn permalink(bytes: &[u8]) {
 /// Treats `body` as the chapter's settings and clicks. If it parses, it must replay without
 /// violating an invariant and round-trip through its link.
 fn chapter(body: &str) {
-    let Ok((settings, presses)) = Settings::read(body) else { return };
-    let link = settings.link(presses.iter().copied());
-    if let Ok((_, again)) = permalink::decode(&link) {
-        assert_eq!(Settings::read(again), Ok((settings, presses.clone())), "{link}");
-        assert_eq!(again, body, "each state has one link");
+    let Ok((settings, actions)) = Settings::parse_permalink(body) else { return };
+    let link = settings.permalink(actions.iter().copied());
+    if let Ok((_, decoded)) = permalink::decode(&link) {
+        assert_eq!(Settings::parse_permalink(decoded), Ok((settings, actions.clone())), "{link}");
+        assert_eq!(decoded, body, "each state has one link");
     }
-    assert_eq!(Press::replay(settings, presses).now().broken(), None, "{link}");
+    assert_eq!(UserAction::replay(settings, actions).now().violated_invariant(), None, "{link}");
 }
 
 /// Treats `body` as a story.
 fn script(body: &str) {
     let Ok(script) = Script::read(body) else { return };
-    comes_back(&script);
-    let mut timeline = Timeline::of(script.given);
+    assert_round_trip(&script);
+    let mut timeline = Timeline::from_start(script.initial_state);
     for command in script.steps {
         timeline.apply(command);
     }
-    assert_eq!(timeline.now().broken(), None, "{body}");
+    assert_eq!(timeline.now().violated_invariant(), None, "{body}");
 }
 
 /// Replays a body that decodes as a `quorum` link.
 fn quorum(body: &str) {
     let Ok((plan, commands)) = Plan::read(body) else { return };
-    assert_eq!(plan.replay(commands).now().broken(), None, "{body}");
+    assert_eq!(plan.replay(commands).now().violated_invariant(), None, "{body}");
 }
 
-fn comes_back(script: &Script) {
-    let link = script.link();
+fn assert_round_trip(script: &Script) {
+    let link = script.permalink();
     match permalink::decode(&link).and_then(|(_, body)| Script::read(body)) {
-        Ok(again) => assert_eq!(&again, script, "{link}"),
+        Ok(decoded) => assert_eq!(&decoded, script, "{link}"),
         Err(LinkError::TooLong) => assert!(link.len() > permalink::MAX_LEN),
         // The story has more nodes or StorageClasses than the page can show.
-        Err(bad) => assert_eq!(bad, LinkError::InvalidState, "{link}"),
+        Err(error) => assert_eq!(error, LinkError::InvalidState, "{link}"),
     }
 }
 
 /// Treats the input as a story file. It must either be rejected with a position inside the file, or
 /// run with the same results in both languages.
 pub fn story(bytes: &[u8]) {
-    let most = 1 + bytes.iter().filter(|byte| matches!(byte, b'\n' | b'\r')).count();
+    let line_count = 1 + bytes.iter().filter(|byte| matches!(byte, b'\n' | b'\r')).count();
     let story = match Story::read("-", bytes) {
         Ok(story) => story,
-        Err(bad) => {
+        Err(error) => {
             assert!(
-                (1..=most).contains(&bad.location.line) && bad.location.column > 0,
-                "{bad}: the input has {most} lines"
+                (1..=line_count).contains(&error.location.line) && error.location.column > 0,
+                "{error}: the input has {line_count} lines"
             );
             return;
         }
@@ -88,7 +88,7 @@ pub fn story(bytes: &[u8]) {
             assert!(en.checks().eq(ja.checks()), "the results depend on the language");
             assert_eq!(en.failures().count() == 0, en.passed());
             if let Some(script) = volume::script(&story) {
-                comes_back(&script.expect("a story that runs can be encoded"));
+                assert_round_trip(&script.expect("a story that runs can be encoded"));
             }
         }
         (Err(en), Err(ja)) => assert_eq!(en, ja),

@@ -9,30 +9,30 @@ use std::collections::BTreeMap;
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
-    AccessMode, Binding, ClaimId, ClaimSpec, Class, Command, Node, Reclaim, Refusal, Volume, VolumePhase,
+    AccessMode, VolumeBindingMode, ClaimId, ClaimSpec, StorageClass, Command, Node, ReclaimPolicy, Rejection, Volume, VolumePhase,
     World,
 };
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/chapter.jsonl");
 
 #[test]
-fn every_step_of_the_chapter_is_answered_as_the_chapter_answers() {
-    let given = std::env::var("TSUNAGU_VECTORS").ok();
-    let path = given.as_deref().unwrap_or(BUILT_IN);
+fn every_trace_matches_the_chapter() {
+    let override_path = std::env::var("TSUNAGU_VECTORS").ok();
+    let path = override_path.as_deref().unwrap_or(BUILT_IN);
     let text = std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}"));
-    let (mut traces, mut steps, mut faults) = (0, 0, Vec::new());
+    let (mut traces, mut steps, mut failures) = (0, 0, Vec::new());
     for (line, text) in text.lines().enumerate().filter(|(_, text)| !text.trim().is_empty()) {
         let trace: Value =
             serde_json::from_str(text).unwrap_or_else(|error| panic!("{path}:{}: {error}", line + 1));
         traces += 1;
         match replay(&trace) {
             Ok(count) => steps += count,
-            Err(fault) => faults.push(format!("{path}:{}: {fault}", line + 1)),
+            Err(failure) => failures.push(format!("{path}:{}: {failure}", line + 1)),
         }
     }
-    println!("{steps} steps of {traces} traces match; {} traces differ", faults.len());
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-    match given {
+    println!("{steps} steps of {traces} traces match; {} traces differ", failures.len());
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+    match override_path {
         None => assert_eq!((traces, steps), (120, 3690), "the built-in file is incomplete"),
         Some(_) => assert!(steps > 0, "{path} contains no steps"),
     }
@@ -44,30 +44,30 @@ fn replay(trace: &Value) -> Result<usize, String> {
     let steps = trace["steps"].as_array().unwrap();
     for (number, step) in steps.iter().enumerate() {
         let outcome = command(&world, step).and_then(|command| world.apply(&command));
-        let seen = outcome.as_ref().map_or_else(|refusal| refusal.rule().as_str(), |_| "ok");
-        let fault = |what: &str, expected: &dyn std::fmt::Display, seen: &dyn std::fmt::Display| {
+        let actual = outcome.as_ref().map_or_else(|rejection| rejection.rule().as_str(), |_| "ok");
+        let mismatch = |label: &str, expected: &dyn std::fmt::Display, actual: &dyn std::fmt::Display| {
             let (id, number, op) = (&trace["id"], number + 1, &step["op"]);
-            format!("trace {id}, step {number} ({op}): {what} expected {expected}, got {seen}")
+            format!("trace {id}, step {number} ({op}): {label} expected {expected}, got {actual}")
         };
-        if step["outcome"] != seen {
-            return Err(fault("outcome", &step["outcome"], &seen));
+        if step["outcome"] != actual {
+            return Err(mismatch("outcome", &step["outcome"], &actual));
         }
         let (expected, state) = (expected(step), state(&world));
         if expected != state {
-            return Err(fault("state", &json!(expected), &json!(state)));
+            return Err(mismatch("state", &json!(expected), &json!(state)));
         }
-        if let Some(broken) = world.broken() {
-            return Err(fault("invariants", &"none violated", &broken));
+        if let Some(invariant) = world.violated_invariant() {
+            return Err(mismatch("invariants", &"none violated", &invariant));
         }
     }
     Ok(steps.len())
 }
 
 fn world(trace: &Value) -> World {
-    let classes = trace["classes"].as_array().unwrap().iter().map(|class| Class {
+    let classes = trace["classes"].as_array().unwrap().iter().map(|class| StorageClass {
         name: name(&class["name"]),
-        binding: one_of(&Binding::ALL, Binding::as_str, &class["binding"]),
-        reclaim: one_of(&Reclaim::ALL, Reclaim::as_str, &class["reclaim"]),
+        binding_mode: one_of(&VolumeBindingMode::ALL, VolumeBindingMode::as_str, &class["binding"]),
+        reclaim_policy: one_of(&ReclaimPolicy::ALL, ReclaimPolicy::as_str, &class["reclaim"]),
     });
     let nodes = trace["nodes"].as_array().unwrap().iter();
     let nodes = nodes.map(|node| Node { name: name(&node["name"]), zone: zone(&node["zone"]) });
@@ -75,12 +75,12 @@ fn world(trace: &Value) -> World {
 }
 
 /// Resolves the names in a step to IDs. An unknown name is itself the outcome of the step.
-fn command(world: &World, step: &Value) -> Result<Command, Refusal> {
+fn command(world: &World, step: &Value) -> Result<Command, Rejection> {
     let claim = || world.claim_named(&name(&step["claim"]));
     let node = || world.node_named(&name(&step["node"]));
     let maybe_node = || if step["node"].is_null() { Ok(None) } else { node().map(Some) };
     Ok(match step["op"].as_str().unwrap() {
-        "request" => Command::Request(ClaimSpec {
+        "request" => Command::CreateClaim(ClaimSpec {
             name: name(&step["claim"]),
             class: name(&step["class"]),
             size_gib: u32::try_from(step["size_gib"].as_u64().unwrap()).unwrap(),
@@ -89,15 +89,15 @@ fn command(world: &World, step: &Value) -> Result<Command, Refusal> {
         }),
         "attach" => {
             let (claim, node) = (claim()?, node()?);
-            if let Some(told) = zone(&step["zone"]) {
-                assert_eq!(world.node(node).unwrap().zone, Some(told), "zone of the node at {step}");
+            if let Some(recorded) = zone(&step["zone"]) {
+                assert_eq!(world.node(node).unwrap().zone, Some(recorded), "zone of the node at {step}");
             }
             Command::Attach { claim, node }
         }
         "mount" => Command::Mount { claim: claim()?, node: node()?, pod: name(&step["pod"]) },
         "unmount" => {
             let (claim, pod) = (claim()?, name(&step["pod"]));
-            Command::Unmount { claim, node: seat(world, claim, &pod), pod }
+            Command::Unmount { claim, node: mount_node(world, claim, &pod), pod }
         }
         "detach" => Command::Detach { claim: claim()?, node: maybe_node()? },
         "force-detach" => Command::ForceDetach { claim: claim()?, node: maybe_node()? },
@@ -108,10 +108,10 @@ fn command(world: &World, step: &Value) -> Result<Command, Refusal> {
 
 /// Returns the node on which `pod` mounts the PVC's volume, which the traces omit, or any node if
 /// the pod has no mount.
-fn seat(world: &World, claim: ClaimId, pod: &Name) -> NodeId {
+fn mount_node(world: &World, claim: ClaimId, pod: &Name) -> NodeId {
     let attachments = world.volume_of(claim).map_or(&[][..], |volume| &volume.attachments);
-    let held = attachments.iter().find(|held| held.pods.contains(pod)).map(|held| held.node);
-    held.or_else(|| world.node_ids().next()).unwrap()
+    let attachment = attachments.iter().find(|attachment| attachment.pods.contains(pod)).map(|attachment| attachment.node);
+    attachment.or_else(|| world.node_ids().next()).unwrap()
 }
 
 fn expected(step: &Value) -> BTreeMap<String, Value> {
@@ -120,11 +120,11 @@ fn expected(step: &Value) -> BTreeMap<String, Value> {
 }
 
 fn state(world: &World) -> BTreeMap<String, Value> {
-    world.volumes().map(|volume| (volume.name.to_string(), sets_sorted(written(world, volume)))).collect()
+    world.volumes().map(|volume| (volume.name.to_string(), sets_sorted(volume_json(world, volume)))).collect()
 }
 
 /// Converts a volume to the JSON format of the traces.
-fn written(world: &World, volume: &Volume) -> Value {
+fn volume_json(world: &World, volume: &Volume) -> Value {
     let (claim, released) = match volume.phase {
         VolumePhase::Bound { claim } => (claim, false),
         VolumePhase::Released { from } => (from, true),
@@ -132,14 +132,14 @@ fn written(world: &World, volume: &Volume) -> Value {
     };
     let attached = volume.attachments.iter();
     let node = |node| world.node(node).unwrap().name.as_str();
-    let pods = volume.attachments.iter().flat_map(|held| &held.pods).map(Name::as_str);
+    let pods = volume.attachments.iter().flat_map(|attachment| &attachment.pods).map(Name::as_str);
     let mut value = json!({
         "name": volume.name.as_str(),
         "claim": world.claim(claim).unwrap().spec.name.as_str(),
         "size_gib": volume.size_gib,
         "mode": volume.mode.as_str(),
         "reclaim": volume.reclaim.as_str(),
-        "attached_to": attached.map(|held| node(held.node)).collect::<Vec<_>>(),
+        "attached_to": attached.map(|attachment| node(attachment.node)).collect::<Vec<_>>(),
         "mounted_by": pods.collect::<Vec<_>>(),
         "released": released,
     });
@@ -157,13 +157,13 @@ fn sets_sorted(mut volume: Value) -> Value {
 }
 
 fn one_of<T: Copy>(all: &[T], text: fn(T) -> &'static str, value: &Value) -> T {
-    *all.iter().find(|&&one| *value == text(one)).unwrap_or_else(|| panic!("unknown value {value}"))
+    *all.iter().find(|&&item| *value == text(item)).unwrap_or_else(|| panic!("unknown value {value}"))
 }
 
 fn name(value: &Value) -> Name {
-    Name::new(value.as_str().unwrap()).unwrap_or_else(|bad| panic!("invalid name {value}: {bad:?}"))
+    Name::new(value.as_str().unwrap()).unwrap_or_else(|error| panic!("invalid name {value}: {error:?}"))
 }
 
 fn zone(value: &Value) -> Option<Zone> {
-    value.as_str().map(|text| Zone::new(text).unwrap_or_else(|bad| panic!("invalid zone {value}: {bad:?}")))
+    value.as_str().map(|text| Zone::new(text).unwrap_or_else(|error| panic!("invalid zone {value}: {error:?}")))
 }

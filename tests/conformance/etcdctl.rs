@@ -13,14 +13,14 @@ use std::path::Path;
 use tsunagu_kubectl::etcdctl::output::{self, MemberRow, Output, ParseError, StatusRow};
 
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/etcdctl");
-const FORMS: [&str; 6] = ["default", "fields", "json-hex", "json", "simple", "table"];
+const FORMATS: [&str; 6] = ["default", "fields", "json-hex", "json", "simple", "table"];
 
 /// The standard output and standard error of one command in one scenario, by output format.
 type Group = BTreeMap<String, (Option<String>, String)>;
 
 fn groups() -> BTreeMap<(String, String), Group> {
-    let given = std::env::var("TSUNAGU_ETCDCTL").ok();
-    let root = given.as_deref().unwrap_or(BUILT_IN);
+    let override_dir = std::env::var("TSUNAGU_ETCDCTL").ok();
+    let root = override_dir.as_deref().unwrap_or(BUILT_IN);
     let list = |path: &Path| {
         let entries = std::fs::read_dir(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         let mut paths: Vec<_> = entries.map(|entry| entry.unwrap().path()).collect();
@@ -31,13 +31,13 @@ fn groups() -> BTreeMap<(String, String), Group> {
     for version in list(Path::new(root)).iter().filter(|path| path.is_dir()) {
         for path in list(version) {
             let name = path.file_stem().unwrap().to_str().unwrap();
-            let form = FORMS.iter().find(|form| name.ends_with(&format!("-{form}")));
-            let form = form.unwrap_or_else(|| panic!("{name}: unknown output format"));
-            let group = name.strip_suffix(&format!("-{form}")).unwrap().to_owned();
+            let format = FORMATS.iter().find(|format| name.ends_with(&format!("-{format}")));
+            let format = format.unwrap_or_else(|| panic!("{name}: unknown output format"));
+            let group = name.strip_suffix(&format!("-{format}")).unwrap().to_owned();
             let version = version.file_name().unwrap().to_str().unwrap().to_owned();
             let text = std::fs::read_to_string(&path).unwrap();
-            let entry = groups.entry((version, group)).or_default().entry((*form).to_owned()).or_default();
-            match path.extension().and_then(|end| end.to_str()) {
+            let entry = groups.entry((version, group)).or_default().entry((*format).to_owned()).or_default();
+            match path.extension().and_then(|extension| extension.to_str()) {
                 Some("out") => entry.0 = Some(text),
                 Some("err") => entry.1 = text,
                 _ => panic!("{}", path.display()),
@@ -63,12 +63,12 @@ fn texts(value: &Value) -> Vec<String> {
 }
 
 fn members(json: &Value) -> Vec<MemberRow> {
-    let member = |one: &Value| MemberRow {
-        id: one["ID"].as_u64().unwrap(),
-        name: one["name"].as_str().unwrap_or_default().to_owned(),
-        peer_urls: texts(&one["peerURLs"]),
-        client_urls: texts(&one["clientURLs"]),
-        is_learner: Some(one["isLearner"] == true),
+    let member = |entry: &Value| MemberRow {
+        id: entry["ID"].as_u64().unwrap(),
+        name: entry["name"].as_str().unwrap_or_default().to_owned(),
+        peer_urls: texts(&entry["peerURLs"]),
+        client_urls: texts(&entry["clientURLs"]),
+        is_learner: Some(entry["isLearner"] == true),
         line: 0,
     };
     json["members"].as_array().unwrap().iter().map(member).collect()
@@ -76,15 +76,15 @@ fn members(json: &Value) -> Vec<MemberRow> {
 
 fn statuses(json: &Value) -> Vec<StatusRow> {
     let status = |row: &Value| {
-        let of = &row["Status"];
+        let fields = &row["Status"];
         StatusRow {
             endpoint: row["Endpoint"].as_str().unwrap().to_owned(),
-            id: of["header"]["member_id"].as_u64().unwrap(),
-            version: of["version"].as_str().unwrap().to_owned(),
-            is_leader: of["leader"] == of["header"]["member_id"],
-            is_learner: of["isLearner"] == true,
-            term: of["raftTerm"].as_u64().unwrap(),
-            errors: texts(&of["errors"]).join(", "),
+            id: fields["header"]["member_id"].as_u64().unwrap(),
+            version: fields["version"].as_str().unwrap().to_owned(),
+            is_leader: fields["leader"] == fields["header"]["member_id"],
+            is_learner: fields["isLearner"] == true,
+            term: fields["raftTerm"].as_u64().unwrap(),
+            errors: texts(&fields["errors"]).join(", "),
             line: 0,
         }
     };
@@ -92,75 +92,75 @@ fn statuses(json: &Value) -> Vec<StatusRow> {
 }
 
 /// Returns the endpoints that standard error reports as unreachable.
-fn silent(err: &str) -> Vec<String> {
-    let said = err.lines().filter(|line| line.starts_with("Failed to get the status"));
-    said.map(|line| line.split_whitespace().nth(7).unwrap().to_owned()).collect()
+fn unreachable_endpoints(err: &str) -> Vec<String> {
+    let failures = err.lines().filter(|line| line.starts_with("Failed to get the status"));
+    failures.map(|line| line.split_whitespace().nth(7).unwrap().to_owned()).collect()
 }
 
 #[test]
-fn every_output_is_read_rightly_or_refused_with_the_right_reason() {
-    let (mut read, mut refused) = (0, 0);
+fn every_output_parses_or_is_rejected_with_the_right_error() {
+    let (mut read, mut rejected) = (0, 0);
     for ((version, name), group) in groups() {
         let json = group.get("json").and_then(|(out, _)| out.as_ref());
         let json: Option<Value> = json.map(|text| serde_json::from_str(text).unwrap());
-        for (form, (out, err)) in &group {
-            let what = format!("{version}/{name}-{form}");
+        for (format, (out, err)) in &group {
+            let case = format!("{version}/{name}-{format}");
             if !err.is_empty() {
                 let error = err.lines().find_map(|line| line.strip_prefix("Error: "));
                 let other = error.filter(|error| !error.contains("deadline exceeded"));
-                let bad = other.map_or(ParseError::TimedOut, |error| ParseError::CommandFailed(error.into()));
-                assert_eq!(parse(err), Err(bad), "{what}: standard error alone");
-                refused += 1;
+                let expected_error = other.map_or(ParseError::TimedOut, |error| ParseError::CommandFailed(error.into()));
+                assert_eq!(parse(err), Err(expected_error), "{case}: standard error alone");
+                rejected += 1;
             }
             let Some(out) = out else { continue };
-            let json = json.as_ref().unwrap_or_else(|| panic!("{what}: no JSON to compare with"));
+            let json = json.as_ref().unwrap_or_else(|| panic!("{case}: no JSON to compare with"));
             // Also try it with standard error before and after it, and with CRLF line endings.
             for text in [out.clone(), format!("{err}{out}"), format!("{out}{err}"), out.replace('\n', "\r\n")]
             {
-                let seen = parse(&text).unwrap_or_else(|bad| panic!("{what}: {bad:?}"));
-                match seen {
-                    Output::Members(seen) => {
+                let parsed = parse(&text).unwrap_or_else(|expected_error| panic!("{case}: {expected_error:?}"));
+                match parsed {
+                    Output::Members(parsed) => {
                         let mut expected = members(json);
-                        if form == "json-hex" && out.contains("clientURLS") {
+                        if format == "json-hex" && out.contains("clientURLS") {
                             for member in &mut expected {
                                 member.is_learner = None;
                             }
                         }
-                        assert_eq!(seen, expected, "{what}");
+                        assert_eq!(parsed, expected, "{case}");
                     }
                     Output::Status { rows, unreachable } => {
-                        assert_eq!(rows, statuses(json), "{what}");
-                        let told = text.len() > out.len() && text.contains(err.as_str());
+                        assert_eq!(rows, statuses(json), "{case}");
+                        let includes_stderr = text.len() > out.len() && text.contains(err.as_str());
                         let endpoints = Vec::from_iter(unreachable.into_iter().map(|row| row.endpoint));
-                        assert_eq!(endpoints, if told { silent(err) } else { Vec::new() }, "{what}");
+                        assert_eq!(endpoints, if includes_stderr { unreachable_endpoints(err) } else { Vec::new() }, "{case}");
                     }
-                    other => panic!("{what}: {other:?}"),
+                    other => panic!("{case}: {other:?}"),
                 }
             }
             read += 1;
         }
     }
-    println!("{read} outputs parsed, {refused} rejected");
+    println!("{read} outputs parsed, {rejected} rejected");
     match std::env::var("TSUNAGU_ETCDCTL") {
-        Err(_) => assert_eq!((read, refused), (113, 23), "the built-in directory is incomplete"),
+        Err(_) => assert_eq!((read, rejected), (113, 23), "the built-in directory is incomplete"),
         Ok(path) => assert!(read > 0, "{path} contains no outputs"),
     }
 }
 
 #[test]
-fn every_cut_is_read_or_refused_and_never_more() {
+fn truncated_output_never_yields_extra_rows() {
     for ((version, name), group) in groups() {
-        for (form, (out, _)) in group {
+        for (format, (out, _)) in group {
             let Some(out) = out else { continue };
-            let Ok(whole) = parse(&out) else { panic!("{version}/{name}-{form}") };
-            for at in (0..out.len()).filter(|&at| out.is_char_boundary(at)) {
+            let Ok(full) = parse(&out) else { panic!("{version}/{name}-{format}") };
+            for end_index in (0..out.len()).filter(|&end_index| out.is_char_boundary(end_index)) {
                 let count = |pasted: &Output| match pasted {
                     Output::Members(members) => members.len(),
                     Output::Status { rows, .. } => rows.len(),
                     other => panic!("{other:?}"),
                 };
-                if let Ok(part) = parse(&out[..at]) {
-                    assert!(count(&part) <= count(&whole), "{version}/{name}-{form}, truncated at {at}");
+                if let Ok(part) = parse(&out[..end_index]) {
+                    assert!(count(&part) <= count(&full), "{version}/{name}-{format}, truncated at {end_index}");
                 }
             }
         }
@@ -168,7 +168,7 @@ fn every_cut_is_read_or_refused_and_never_more() {
 }
 
 #[test]
-fn what_is_not_an_output_gets_its_reason() {
+fn invalid_input_is_rejected_with_the_right_error() {
     let cases = [
         ("", ParseError::Empty),
         ("  \n\n", ParseError::Empty),
@@ -191,8 +191,8 @@ fn what_is_not_an_output_gets_its_reason() {
         ("11112222333344445, started, m1, http://a, http://a, false", ParseError::Malformed { line: 1 }),
         ("ab, started, , http://a, , false", ParseError::Malformed { line: 1 }),
     ];
-    for (text, bad) in cases {
-        assert_eq!(parse(text), Err(bad), "{text:?}");
+    for (text, expected_error) in cases {
+        assert_eq!(parse(text), Err(expected_error), "{text:?}");
     }
     assert_eq!(parse(&"x".repeat(output::MAX_BYTES + 1)), Err(ParseError::TooLong));
     let deep = "[".repeat(1000);
@@ -217,13 +217,13 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn no_text_makes_the_reader_fall(text in any::<String>()) {
+    fn arbitrary_text_does_not_panic(text in any::<String>()) {
         let _ = parse(&text);
     }
 
     /// Concatenates fragments of real outputs in any order.
     #[test]
-    fn no_mixture_makes_the_reader_fall(
+    fn mixed_fragments_do_not_panic(
         pieces in prop::collection::vec(
             "\\{\"(header|members|items|ID)\":|[\\[\\]{},|+:]|\"[a-zA-Z]{0,9}\"|[0-9a-f]{1,20}|, (started|unstarted), |true|false|NAME   |ZONE|items:|- |  name: |\n| {1,4}|http://\\[::1\\]:2380",
             0..40,
@@ -236,8 +236,8 @@ proptest! {
 /// etcd 3.6 prints more columns, taken here from its documentation. People also tend to paste the
 /// command line.
 #[test]
-fn the_columns_of_3_6_and_the_command_above_them_are_read() {
-    let of = |id, leads| StatusRow {
+fn parses_3_6_columns_and_skips_the_command_line() {
+    let status = |id, leads| StatusRow {
         endpoint: format!("https://10.0.0.{id}:2379"),
         id,
         version: "3.6.5".into(),
@@ -261,7 +261,7 @@ https://10.0.0.1:2379, 1, 3.6.5, 3.6.0, 20 kB, 16 kB, 20%, 0 B, true, false, 2, 
 https://10.0.0.2:2379, 2, 3.6.5, 3.6.0, 20 kB, 16 kB, 20%, 0 B, false, false, 2, 10, 10, , , false
 ";
     for text in [table, simple] {
-        let rows = vec![of(1, true), of(2, false)];
+        let rows = vec![status(1, true), status(2, false)];
         assert_eq!(parse(text), Ok(Output::Status { rows, unreachable: Vec::new() }), "{text}");
     }
 }

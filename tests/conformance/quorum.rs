@@ -13,25 +13,25 @@ use tsunagu_tests::placements::{case, member, named, numbers, set};
 const BUILT_IN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/quorum.json");
 
 fn cases() -> (Vec<Value>, bool) {
-    let given = std::env::var("TSUNAGU_QUORUM_CASES").ok();
-    let path = given.as_deref().unwrap_or(BUILT_IN);
+    let override_path = std::env::var("TSUNAGU_QUORUM_CASES").ok();
+    let path = override_path.as_deref().unwrap_or(BUILT_IN);
     let text = std::fs::read_to_string(path).unwrap_or_else(|error| panic!("{path}: {error}"));
     let cases = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{path}: {error}"));
-    (cases, given.is_none())
+    (cases, override_path.is_none())
 }
 
 #[test]
-fn every_case_is_answered_exactly() {
+fn every_case_matches() {
     let (cases, built_in) = cases();
     for row in &cases {
         let (id, expect) = (&row["id"], &row["expect"]);
         let placement = case(row);
         let failed = named(&placement, &row["fail"]);
-        let reach = placement.reach(failed);
+        let reach = placement.reachability(failed);
         let possible = reach.possible_leaders();
         assert_eq!(placement.voters().len() as u64, row["voters"].as_u64().unwrap(), "{id}");
         assert_eq!(quorum(placement.voters().len()) as u64, row["quorum"].as_u64().unwrap(), "{id}");
-        let up = reach.up.within(placement.voters()).len() as u64;
+        let up = reach.up.intersection(placement.voters()).len() as u64;
         assert_eq!(up, expect["voters_up"].as_u64().unwrap(), "{id}: voters up");
         assert_eq!(set(possible), numbers(&expect["possible_leaders"]), "{id}: leaders");
         assert_eq!(!possible.is_empty(), expect["writes_commit"].as_bool().unwrap(), "{id}: writes");
@@ -39,15 +39,15 @@ fn every_case_is_answered_exactly() {
         assert_eq!(served.len(), possible.len(), "{id}");
         for (leader, endpoints) in served {
             let leader = member(leader.parse().unwrap());
-            assert_eq!(set(reach.of(leader).within(placement.voters())), numbers(endpoints), "{id}: served");
+            assert_eq!(set(reach.reachable_from(leader).intersection(placement.voters())), numbers(endpoints), "{id}: served");
         }
         let cuts = |cuts: &Value| {
             let sets = cuts.as_array().unwrap().iter();
             sets.map(|cut| named(&placement, cut)).collect::<BTreeSet<Domains>>()
         };
-        let seen = placement.minimal_cuts(Domains::EMPTY, 2);
-        assert!(seen.is_sorted_by_key(|cut| cut.len()), "{id}: single points of failure come first");
-        assert_eq!(seen.into_iter().collect::<BTreeSet<_>>(), cuts(&expect["min_cut_sets"]), "{id}: cuts");
+        let actual = placement.minimal_cuts(Domains::EMPTY, 2);
+        assert!(actual.is_sorted_by_key(|cut| cut.len()), "{id}: single points of failure come first");
+        assert_eq!(actual.into_iter().collect::<BTreeSet<_>>(), cuts(&expect["min_cut_sets"]), "{id}: cuts");
     }
     match built_in {
         true => assert_eq!(cases.len(), 15, "the built-in file is incomplete"),
@@ -58,7 +58,7 @@ fn every_case_is_answered_exactly() {
 /// The simulation agrees with the static analysis of the placement, whichever member leads when the
 /// domains fail.
 #[test]
-fn the_world_serves_what_the_case_says_and_is_whole_again_after_the_repair() {
+fn simulation_matches_each_case_and_recovers_after_repair() {
     for row in cases().0 {
         let (id, expect) = (&row["id"], &row["expect"]);
         let placement = case(&row);
@@ -69,7 +69,7 @@ fn the_world_serves_what_the_case_says_and_is_whole_again_after_the_repair() {
             let mut timeline = Timeline::new(world);
             timeline.apply(Command::Fail(failed));
             let now = timeline.now();
-            assert_eq!(now.broken(), None, "{id}");
+            assert_eq!(now.violated_invariant(), None, "{id}");
             let leader = now.leader().map(|leader| leader.index() as u64 + 1);
             let expected = if possible.contains(&(start.index() as u64 + 1)) {
                 Some(start.index() as u64 + 1)
@@ -77,19 +77,19 @@ fn the_world_serves_what_the_case_says_and_is_whole_again_after_the_repair() {
                 possible.first().copied()
             };
             assert_eq!(leader, expected, "{id}: the leader stays if it can, otherwise the first eligible member leads");
-            for one in placement.present().iter() {
-                let seen = now.endpoint(one);
-                let number = one.index() as u64 + 1;
+            for member_id in placement.current_members().iter() {
+                let endpoint = now.endpoint(member_id);
+                let number = member_id.index() as u64 + 1;
                 let served = leader.is_some_and(|leader| {
                     numbers(&expect["endpoints_served_by_leader"][leader.to_string()]).contains(&number)
                 });
-                assert_eq!((seen.writes, seen.linearizable), (served, served), "{id}: endpoint {number}");
-                assert_eq!(seen.serializable, now.reach().up.has(one), "{id}: endpoint {number}");
-                assert_eq!(now.decide(&Command::Write { via: one, reaches: None }).is_ok(), served, "{id}");
+                assert_eq!((endpoint.writes, endpoint.linearizable), (served, served), "{id}: endpoint {number}");
+                assert_eq!(endpoint.serializable, now.reachability().up.contains(member_id), "{id}: endpoint {number}");
+                assert_eq!(now.decide(&Command::Write { via: member_id, replicate_to: None }).is_ok(), served, "{id}");
             }
             timeline.apply(Command::Repair(failed));
             assert!(timeline.now().leader().is_some(), "{id}: has a leader after the repair");
-            assert!(placement.voters().iter().all(|one| timeline.now().endpoint(one).writes), "{id}");
+            assert!(placement.voters().iter().all(|member_id| timeline.now().endpoint(member_id).writes), "{id}");
         }
     }
 }

@@ -7,7 +7,7 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
-    Command, Domains, Event, MemberId, Members, Pause, Placement, Settings, Timers, World,
+    Command, Domains, Event, MemberId, Members, WritePause, Placement, Settings, Timers, World,
 };
 use tsunagu_model::time::{Millis, Timing};
 use tsunagu_model::{Model, Timeline};
@@ -22,14 +22,14 @@ fn rows(path: &str) -> Vec<Value> {
     lines.map(|line| serde_json::from_str(line).unwrap_or_else(|error| panic!("{path}: {error}"))).collect()
 }
 
-fn own(file: &str) -> Vec<Value> {
+fn built_in_rows(file: &str) -> Vec<Value> {
     rows(&format!("{VECTORS}{file}"))
 }
 
-fn situations() -> Vec<Value> {
-    let given = std::env::var("TSUNAGU_RAFT_VECTORS").ok();
-    let rows = given.as_deref().map_or_else(|| own("raft.jsonl"), rows);
-    match given {
+fn scenarios() -> Vec<Value> {
+    let override_path = std::env::var("TSUNAGU_RAFT_VECTORS").ok();
+    let rows = override_path.as_deref().map_or_else(|| built_in_rows("raft.jsonl"), rows);
+    match override_path {
         None => assert_eq!(rows.len(), 420, "the built-in file is incomplete"),
         Some(path) => assert!(!rows.is_empty(), "{path} contains no scenarios"),
     }
@@ -44,9 +44,9 @@ fn placed(row: &Value) -> (Placement, Domains) {
 }
 
 #[track_caller]
-fn inside(value: &Value, range: Timing, what: &str) {
-    let at = |key: &str| Millis((value[key].as_f64().unwrap()) as u64);
-    assert!(range.earliest <= at("min") && at("max") <= range.latest, "{what}: {value} outside {range:?}");
+fn assert_range_within(value: &Value, range: Timing, label: &str) {
+    let bound = |key: &str| Millis((value[key].as_f64().unwrap()) as u64);
+    assert!(range.earliest <= bound("min") && bound("max") <= range.latest, "{label}: {value} outside {range:?}");
 }
 
 fn seconds(value: &Value) -> Millis {
@@ -54,40 +54,40 @@ fn seconds(value: &Value) -> Millis {
 }
 
 #[track_caller]
-fn within(value: Millis, range: Timing, what: &str) {
-    assert!(range.earliest <= value && value <= range.latest, "{what}: {value:?} outside {range:?}");
+fn assert_within(value: Millis, range: Timing, label: &str) {
+    assert!(range.earliest <= value && value <= range.latest, "{label}: {value:?} outside {range:?}");
 }
 
 #[test]
-fn verdicts_leaders_endpoints_and_classes_agree_exactly_and_times_are_in_range() {
+fn placement_analysis_matches_etcd_raft() {
     let timers = Timers::default();
-    for row in situations() {
+    for row in scenarios() {
         let (id, expect) = (&row["id"], &row["expect"]);
         let (placement, failed) = placed(&row);
-        let reach = placement.reach(failed);
+        let reach = placement.reachability(failed);
         let possible = reach.possible_leaders();
         assert_eq!(!possible.is_empty(), expect["commits"].as_bool().unwrap(), "{id}");
         assert_eq!(set(possible), numbers(&expect["leaders_seen"]), "{id}");
         assert_eq!(set(possible), numbers(&expect["rule_leaders"]), "{id}");
         for (leader, endpoints) in expect["endpoints_served_by_leader"].as_object().unwrap() {
-            let served = reach.of(member(leader.parse().unwrap())).within(placement.voters());
+            let served = reach.reachable_from(member(leader.parse().unwrap())).intersection(placement.voters());
             assert_eq!(set(served), numbers(endpoints), "{id}: served by {leader}");
         }
         if !expect["stepdown_ms"].is_null() {
-            inside(&expect["stepdown_ms"], timers.step_down(), &format!("{id}: step-down"));
+            assert_range_within(&expect["stepdown_ms"], timers.step_down(), &format!("{id}: step-down"));
         }
-        for (start, answer) in expect["by_start_leader"].as_object().unwrap() {
+        for (start, outcome) in expect["by_start_leader"].as_object().unwrap() {
             let start = member(start.parse().unwrap());
-            let pause = placement.pause(start, failed);
+            let pause = placement.write_pause(start, failed);
             let class = pause.map_or("never", |pause| match pause {
-                Pause::LeaseBlocked => "lease_blocked",
+                WritePause::LeaseBlocked => "lease_blocked",
                 pause => pause.as_str(),
             });
-            assert_eq!(class, answer["class"].as_str().unwrap(), "{id}: from {start:?}");
-            let ends = numbers(&answer["end_leaders"]);
-            assert!(ends.is_subset(&set(possible)), "{id}");
+            assert_eq!(class, outcome["class"].as_str().unwrap(), "{id}: from {start:?}");
+            let final_leaders = numbers(&outcome["end_leaders"]);
+            assert!(final_leaders.is_subset(&set(possible)), "{id}");
             if let Some(pause) = pause {
-                inside(&answer["outage_ms"], pause.lasts(timers), &format!("{id}: from {start:?}"));
+                assert_range_within(&outcome["outage_ms"], pause.duration(timers), &format!("{id}: from {start:?}"));
             }
         }
     }
@@ -95,25 +95,25 @@ fn verdicts_leaders_endpoints_and_classes_agree_exactly_and_times_are_in_range()
 
 /// The simulation, which tracks logs, agrees with the static analysis of the placement.
 #[test]
-fn the_world_is_led_as_etcd_is_with_traffic_and_without() {
-    for row in situations() {
+fn simulation_matches_etcd_with_and_without_traffic() {
+    for row in scenarios() {
         let id = &row["id"];
         let (placement, failed) = placed(&row);
         let (mut stuck, mut led) = (false, false);
         let mut electable = BTreeSet::new();
         for start in placement.voters().iter() {
             for traffic in [false, true] {
-                let settings = Settings { traffic, ..Settings::default() };
+                let settings = Settings { continuous_writes: traffic, ..Settings::default() };
                 let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
                 if !failed.is_empty() {
                     world.apply(&Command::Fail(failed)).unwrap();
                 }
-                assert_eq!(world.broken(), None, "{id}");
+                assert_eq!(world.violated_invariant(), None, "{id}");
                 if traffic {
-                    let reach = world.reach();
+                    let reach = world.reachability();
                     let newest = world.electable(&reach);
                     electable.extend(set(if world.leader() == Some(start) {
-                        Members::one(start)
+                        Members::singleton(start)
                     } else {
                         newest
                     }));
@@ -123,7 +123,7 @@ fn the_world_is_led_as_etcd_is_with_traffic_and_without() {
                     assert_eq!(world.leader().is_some(), commits, "{id}");
                     assert_eq!(
                         Some(world.pause()).filter(|_| commits),
-                        placement.pause(start, failed),
+                        placement.write_pause(start, failed),
                         "{id}"
                     );
                 }
@@ -135,11 +135,11 @@ fn the_world_is_led_as_etcd_is_with_traffic_and_without() {
         // R564 of the measurements: an entry was in flight at the partition, and only some members
         // have it.
         let unequal = traffic["unequal_logs_at_cut_runs"].as_u64().unwrap() > 0;
-        let on_its_way =
+        let in_flight =
             || unequal && placement.voters().iter().any(|start| entry_blocks(&placement, start, failed));
-        assert!(commits == runs || stuck || on_its_way(), "{id}: etcd was stuck under traffic");
-        let ends = numbers(&traffic["end_leaders"]);
-        assert!(ends.is_subset(&electable), "{id}: {ends:?} led under traffic, not in {electable:?}");
+        assert!(commits == runs || stuck || in_flight(), "{id}: etcd was stuck under traffic");
+        let final_leaders = numbers(&traffic["end_leaders"]);
+        assert!(final_leaders.is_subset(&electable), "{id}: {final_leaders:?} led under traffic, not in {electable:?}");
     }
 }
 
@@ -149,8 +149,8 @@ fn entry_blocks(placement: &Placement, start: MemberId, failed: Domains) -> bool
     let world = World::new(placement.clone(), Settings::default(), Some(start)).unwrap();
     (0..1_u64 << placement.voters().len()).any(|holders| {
         let mut world = world.clone();
-        let some = placement.voters().iter().filter(|id| holders >> id.index() & 1 == 1).collect();
-        world.apply(&Command::Write { via: start, reaches: Some(some) }).unwrap();
+        let subset = placement.voters().iter().filter(|id| holders >> id.index() & 1 == 1).collect();
+        world.apply(&Command::Write { via: start, replicate_to: Some(subset) }).unwrap();
         world.apply(&Command::Fail(failed)).unwrap();
         world.leader().is_none()
     })
@@ -160,12 +160,12 @@ fn entry_blocks(placement: &Placement, start: MemberId, failed: Domains) -> bool
 /// assumes equal logs.
 #[test]
 fn unequal_logs_explain_both_disagreements() {
-    let rows = own("disagreements.jsonl");
+    let rows = built_in_rows("disagreements.jsonl");
     assert_eq!(rows.len(), 2);
     for row in rows {
         let (placement, failed) = placed(&row["situation"]);
         let start = member(row["bad_runs"][0]["start"].as_u64().unwrap() as usize);
-        let settings = Settings { traffic: true, ..Settings::default() };
+        let settings = Settings { continuous_writes: true, ..Settings::default() };
         let mut world = World::new(placement.clone(), settings, Some(start)).unwrap();
         assert_eq!(set(placement.possible_leaders(failed)), numbers(&row["rule_leaders"]));
         match row["id"].as_str().unwrap() {
@@ -188,16 +188,16 @@ fn unequal_logs_explain_both_disagreements() {
 /// The leader of four members replicates an entry to one follower and fails, one link is cut, and
 /// the hub lacks the entry. This cannot happen with three voting members.
 #[test]
-fn log_recency_bites_from_four_voters_on() {
+fn log_recency_blocks_elections_only_with_four_or_more_voters() {
     let placement = mesh(4, &BTreeSet::new(), 0);
     let mut timeline =
         Timeline::new(World::new(placement.clone(), Settings::default(), Some(member(4))).unwrap());
-    timeline.apply(Command::Write { via: member(4), reaches: Some(Members::one(member(1))) });
+    timeline.apply(Command::Write { via: member(4), replicate_to: Some(Members::singleton(member(1))) });
     let named = |names: &[&str]| names.iter().map(|name| placement.domain_named(name).unwrap()).collect();
     let gone: Domains = named(&["m4", "1-3"]);
     let step = timeline.apply(Command::Fail(gone));
     let events = step.outcome.as_ref().unwrap();
-    assert!(matches!(events.last(), Some(Event::LogsBlock { possible }) if set(*possible) == [2].into()));
+    assert!(matches!(events.last(), Some(Event::ElectionBlockedByLogs { candidates: possible }) if set(*possible) == [2].into()));
     timeline.apply(Command::Repair(named(&["1-3"])));
     assert_eq!(timeline.now().leader(), Some(member(1)), "only a member with the entry can lead");
 
@@ -205,12 +205,12 @@ fn log_recency_bites_from_four_voters_on() {
     for start in three.voters().iter() {
         for holders in 0..8_u64 {
             for failed in 0..64_u64 {
-                let some = |bits: u64| move |at: &u8| bits >> at & 1 == 1;
-                let holders = (0..3).filter(some(holders)).map(|at| member(at as usize + 1)).collect();
+                let subset = |bits: u64| move |at: &u8| bits >> at & 1 == 1;
+                let holders = (0..3).filter(subset(holders)).map(|at| member(at as usize + 1)).collect();
                 let failed: Domains =
-                    (0..6).filter(some(failed)).map(|at| placements::domain(at as usize)).collect();
+                    (0..6).filter(subset(failed)).map(|at| placements::domain(at as usize)).collect();
                 let mut world = World::new(three.clone(), Settings::default(), Some(start)).unwrap();
-                world.apply(&Command::Write { via: start, reaches: Some(holders) }).unwrap();
+                world.apply(&Command::Write { via: start, replicate_to: Some(holders) }).unwrap();
                 if !failed.is_empty() {
                     world.apply(&Command::Fail(failed)).unwrap();
                     assert_eq!(world.leader().is_some(), !three.possible_leaders(failed).is_empty());
@@ -237,13 +237,13 @@ fn cases() -> Vec<Value> {
 
 #[test]
 fn real_etcd_agrees_in_every_fault() {
-    let (rows, cases, timers) = (own("real.jsonl"), cases(), Timers::default());
+    let (rows, cases, timers) = (built_in_rows("real.jsonl"), cases(), Timers::default());
     assert_eq!(rows.len(), 180);
-    for (at, row) in rows.iter().enumerate() {
-        let what = format!("row {} ({})", at + 1, row["case"]);
-        let of = cases.iter().find(|case| case["id"] == row["case"]).unwrap();
-        let placement = case(of);
-        let failed = named(&placement, &of["fail"]);
+    for (index, row) in rows.iter().enumerate() {
+        let label = format!("row {} ({})", index + 1, row["case"]);
+        let definition = cases.iter().find(|case| case["id"] == row["case"]).unwrap();
+        let placement = case(definition);
+        let failed = named(&placement, &definition["fail"]);
         let start = member(row["start_leader"].as_u64().unwrap() as usize);
         let pre_vote = row["pre_vote"].as_bool().unwrap();
         let settings = Settings { pre_vote, ..Settings::default() };
@@ -253,54 +253,54 @@ fn real_etcd_agrees_in_every_fault() {
         let kept = world.leader() == Some(start);
         // The election winner is random, so move the leader to the member that actually won.
         if let Some(new) = row["new_leader"].as_u64() {
-            assert!(!kept && possible.contains(&new), "{what}");
-            within(seconds(&row["new_leader_s"]), world.pause().lasts(timers), &what);
+            assert!(!kept && possible.contains(&new), "{label}");
+            assert_within(seconds(&row["new_leader_s"]), world.pause().duration(timers), &label);
             world.apply(&Command::MoveLeader(member(new as usize))).unwrap();
         } else {
-            assert!(kept || world.leader().is_none(), "{what}");
+            assert!(kept || world.leader().is_none(), "{label}");
         }
         if !row["stepdown_s"].is_null() {
-            assert!(!kept, "{what}");
-            within(seconds(&row["stepdown_s"]), timers.step_down(), &what);
+            assert!(!kept, "{label}");
+            assert_within(seconds(&row["stepdown_s"]), timers.step_down(), &label);
         }
-        let those = |answer: fn(tsunagu_model::quorum::Endpoint) -> bool| {
-            let voters = placement.voters().iter().filter(|&id| answer(world.endpoint(id)));
+        let members_where = |outcome: fn(tsunagu_model::quorum::EndpointStatus) -> bool| {
+            let voters = placement.voters().iter().filter(|&id| outcome(world.endpoint(id)));
             set(voters.collect())
         };
-        assert_eq!(those(|seen| seen.writes), numbers(&row["put_ok"]), "{what}: writes");
-        assert_eq!(those(|seen| seen.linearizable), numbers(&row["linearizable_get_ok"]), "{what}: reads");
-        assert_eq!(those(|seen| seen.serializable), numbers(&row["serializable_get_ok"]), "{what}: local");
-        assert_eq!(those(|seen| seen.stale && seen.up), numbers(&row["serializable_stale"]), "{what}: stale");
+        assert_eq!(members_where(|endpoint| endpoint.writes), numbers(&row["put_ok"]), "{label}: writes");
+        assert_eq!(members_where(|endpoint| endpoint.linearizable), numbers(&row["linearizable_get_ok"]), "{label}: reads");
+        assert_eq!(members_where(|endpoint| endpoint.serializable), numbers(&row["serializable_get_ok"]), "{label}: local");
+        assert_eq!(members_where(|endpoint| endpoint.stale && endpoint.up), numbers(&row["serializable_stale"]), "{label}: stale");
         let led = world.leader();
         let events = world.apply(&Command::Repair(failed)).unwrap();
         let changed = events.iter().any(|event| matches!(event, Event::Elected { .. })) && led.is_some()
             || led.is_none();
         // A member that was down did not campaign, so its return causes no disruption.
-        assert_eq!(changed, row["leader_change_within_8s_of_heal"].as_bool().unwrap(), "{what}: after healing");
+        assert_eq!(changed, row["leader_change_within_8s_of_heal"].as_bool().unwrap(), "{label}: after healing");
         if changed {
             let value = seconds(&row["first_new_leader_after_heal_s"]);
-            within(value, world.pause().lasts(timers), &format!("{what}: after healing"));
+            assert_within(value, world.pause().duration(timers), &format!("{label}: after healing"));
         }
     }
 }
 
 #[test]
-fn real_etcd_heals_as_the_model_says() {
-    let (rows, cases, timers) = (own("heal.jsonl"), cases(), Timers::default());
+fn real_etcd_recovers_as_the_model_predicts() {
+    let (rows, cases, timers) = (built_in_rows("heal.jsonl"), cases(), Timers::default());
     assert_eq!(rows.len(), 15);
     for row in rows {
-        let of = cases.iter().find(|case| case["id"] == row["case"]).unwrap();
-        let placement = case(of);
-        let failed = named(&placement, &of["fail"]);
+        let definition = cases.iter().find(|case| case["id"] == row["case"]).unwrap();
+        let placement = case(definition);
+        let failed = named(&placement, &definition["fail"]);
         let settings = Settings { pre_vote: row["pre_vote"].as_bool().unwrap(), ..Settings::default() };
         let start = member(row["start_leader"].as_u64().unwrap() as usize);
         let mut world = World::new(placement, settings, Some(start)).unwrap();
         world.apply(&Command::Fail(failed)).unwrap();
         let events = world.apply(&Command::Repair(failed)).unwrap();
-        let disturbed = events.iter().any(|event| matches!(event, Event::Disturbed { .. }));
+        let disturbed = events.iter().any(|event| matches!(event, Event::LeaderDisrupted { .. }));
         assert_eq!(disturbed, !row["new_leader_after_heal_s"].is_null(), "{row}");
         if disturbed {
-            within(seconds(&row["new_leader_after_heal_s"]), world.pause().lasts(timers), &row.to_string());
+            assert_within(seconds(&row["new_leader_after_heal_s"]), world.pause().duration(timers), &row.to_string());
         }
         assert!(world.endpoint(member(3)).writes, "the partitioned endpoint serves again");
     }

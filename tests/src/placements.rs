@@ -3,7 +3,7 @@
 use serde_json::Value;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
-    Domain, DomainId, Domains, Ends, Kind, Link, Member, MemberId, Members, Needs, Numbered, Placement,
+    Domain, DomainId, Domains, LinkEnds, DomainKind, Link, Member, MemberId, Members, Dependencies, Numbered, Placement,
 };
 use tsunagu_model::time::Millis;
 
@@ -12,27 +12,27 @@ pub fn case(case: &Value) -> Placement {
     let mut domains = Vec::new();
     let mut id = |name: &Value| {
         let name = name.as_str().unwrap();
-        let at = domains.iter().position(|domain: &Domain| &*domain.name == name).unwrap_or_else(|| {
-            domains.push(Domain { name: name.into(), kind: Kind::Site });
+        let index = domains.iter().position(|domain: &Domain| &*domain.name == name).unwrap_or_else(|| {
+            domains.push(Domain { name: name.into(), kind: DomainKind::Site });
             domains.len() - 1
         });
-        domain(at)
+        domain(index)
     };
     let needs = case["needs"].as_object().unwrap();
     let learners: BTreeSet<u64> = numbers(&case["learners"]);
-    let mut members: Vec<(u64, Needs)> = Vec::new();
+    let mut members: Vec<(u64, Dependencies)> = Vec::new();
     for (number, groups) in needs {
         let mut group = |group: &Value| group.as_array().unwrap().iter().map(&mut id).collect::<Domains>();
-        let needs = Needs(groups.as_array().unwrap().iter().map(&mut group).collect());
+        let needs = Dependencies(groups.as_array().unwrap().iter().map(&mut group).collect());
         members.push((number.parse().unwrap(), needs));
     }
     members.sort_by_key(|(number, _)| *number);
     let links = case["links"].as_array().unwrap().iter().map(|link| Link {
-        ends: Ends::Members(
+        ends: LinkEnds::Members(
             member(link["a"].as_u64().unwrap() as usize),
             member(link["b"].as_u64().unwrap() as usize),
         ),
-        needs: Needs::all(link["via"].as_array().unwrap().iter().map(&mut id)),
+        dependencies: Dependencies::all(link["via"].as_array().unwrap().iter().map(&mut id)),
         round_trip: Millis::ZERO,
     });
     let links = links.collect();
@@ -49,19 +49,19 @@ pub fn case(case: &Value) -> Placement {
 pub fn mesh(voters: usize, learners: &BTreeSet<u64>, round_trip: u64) -> Placement {
     let count = voters + learners.len();
     let mut domains: Vec<Domain> =
-        (1..=count).map(|n| Domain { name: format!("m{n}").into(), kind: Kind::Host }).collect();
-    let members = (0..count).map(|at| {
-        let (name, needs) = (format!("m{}", at + 1), Needs::all([domain(at)]));
-        if at < voters { Member::voter(&name, needs) } else { Member::learner(&name, needs) }
+        (1..=count).map(|n| Domain { name: format!("m{n}").into(), kind: DomainKind::Host }).collect();
+    let members = (0..count).map(|index| {
+        let (name, needs) = (format!("m{}", index + 1), Dependencies::all([domain(index)]));
+        if index < voters { Member::voter(&name, needs) } else { Member::learner(&name, needs) }
     });
     let members = members.collect();
     let mut links = Vec::new();
     for a in 1..=count {
         for b in a + 1..=count {
-            let needs = Needs::all([domain(domains.len())]);
-            domains.push(Domain { name: format!("{a}-{b}").into(), kind: Kind::Link });
-            let ends = Ends::Members(member(a), member(b));
-            links.push(Link { ends, needs, round_trip: Millis(round_trip) });
+            let needs = Dependencies::all([domain(domains.len())]);
+            domains.push(Domain { name: format!("{a}-{b}").into(), kind: DomainKind::Link });
+            let ends = LinkEnds::Members(member(a), member(b));
+            links.push(Link { ends, dependencies: needs, round_trip: Millis(round_trip) });
         }
     }
     Placement::new(domains, members, links).unwrap()
@@ -81,8 +81,8 @@ pub fn named(placement: &Placement, names: &Value) -> Domains {
 }
 
 /// Returns the failure domain with this zero-based index.
-pub fn domain(at: usize) -> DomainId {
-    DomainId::numbered(at as u8)
+pub fn domain(index: usize) -> DomainId {
+    DomainId::numbered(index as u8)
 }
 
 /// Returns the member with a 1-based number.

@@ -6,10 +6,10 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 use tsunagu_model::Model;
-use tsunagu_model::cluster::small::{self, Failure, Outage, Remedy, Workload};
+use tsunagu_model::cluster::small::{self, Failure, Outage, Fix, Workload};
 use tsunagu_model::cluster::{
     Actor, Command, Event, HostPort, Operation, PodAffinityTerm, PodId, PodSelector, ResourceQuota, Rule,
-    Scheduling, SpreadConstraint, What, World,
+    Scheduling, SpreadConstraint, EventKind, World,
 };
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::Story;
@@ -17,10 +17,10 @@ use tsunagu_words::{Lang, cluster as words};
 
 /// Returns the rule slugs that the stories in `tests/stories/cluster` expect. Their `because` lines
 /// are not expectations and are skipped.
-fn told_by_stories() -> BTreeSet<&'static str> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster");
+fn rules_expected_by_stories() -> BTreeSet<&'static str> {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster");
     let mut found = BTreeSet::new();
-    for entry in fs::read_dir(folder).unwrap() {
+    for entry in fs::read_dir(dir).unwrap() {
         let text = fs::read_to_string(entry.unwrap().path()).unwrap();
         let lines = text.lines().filter(|line| !line.trim_start().starts_with(['#', 'b']));
         let words = lines.flat_map(|line| line.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
@@ -31,10 +31,10 @@ fn told_by_stories() -> BTreeSet<&'static str> {
 }
 
 /// Advances the world by `length`, calling `observe` every 100 ms.
-fn watch(world: &mut World, length: Millis, see: &mut impl FnMut(&World, &[Event])) {
+fn advance_and_observe(world: &mut World, length: Millis, observe: &mut impl FnMut(&World, &[Event])) {
     for _ in 0..length.0 / 100 {
         let events = world.apply(&Command::Advance(Millis(100))).unwrap();
-        see(world, &events);
+        observe(world, &events);
     }
 }
 
@@ -57,7 +57,7 @@ fn constrained_worlds() -> Vec<World> {
         Scheduling { host_ports: vec![port], ..Scheduling::default() },
     ];
     let build = |scheduling: Scheduling| {
-        let mut state = small::written(Workload::Deployment, Pace::Usual, false).seen();
+        let mut state = small::unsettled_world(Workload::Deployment, Pace::Typical, false).observe();
         let spec = &mut state.workloads[0].spec;
         spec.replicas = 9;
         spec.template.scheduling = scheduling.into();
@@ -69,78 +69,78 @@ fn constrained_worlds() -> Vec<World> {
             hard: [("pods", 8)].into_iter().collect(),
             background: Default::default(),
         });
-        World::resume(state).unwrap()
+        World::from_snapshot(state).unwrap()
     };
     constraints.map(build).into()
 }
 
 /// Visits every workload, failure and fix from the start, as well as failing calls and scheduling
 /// constraints.
-fn walk(mut see: impl FnMut(&World, &[Event])) {
+fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
     for mut world in constrained_worlds() {
-        watch(&mut world, Millis::secs(20), &mut see);
+        advance_and_observe(&mut world, Millis::secs(20), &mut observe);
     }
     for workload in Workload::ALL {
-        let mut world = small::written(workload, Pace::Usual, false);
-        watch(&mut world, Millis::secs(20), &mut see);
+        let mut world = small::unsettled_world(workload, Pace::Typical, false);
+        advance_and_observe(&mut world, Millis::secs(20), &mut observe);
         for failure in Failure::ALL {
-            for way in Remedy::ALL {
-                let mut world = small::world(workload, Pace::Usual);
-                for command in Outage::new(workload, failure, way).commands(&world) {
+            for fix in Fix::ALL {
+                let mut world = small::world(workload, Pace::Typical);
+                for command in Outage::new(workload, failure, fix).commands(&world) {
                     let events = world.apply(&command).unwrap();
-                    see(&world, &events);
+                    observe(&world, &events);
                 }
-                watch(&mut world, Millis::minutes(8), &mut see);
+                advance_and_observe(&mut world, Millis::minutes(8), &mut observe);
             }
         }
     }
-    let mut world = small::written(Workload::Pod, Pace::Usual, false);
+    let mut world = small::unsettled_world(Workload::Pod, Pace::Typical, false);
     let mut stalled = world.clone();
-    let mount = Operation::Mount(PodId::nth(0));
+    let mount = Operation::Mount(PodId::from_index(0));
     for command in [Command::Stall(mount), Command::Advance(Millis::minutes(1)), Command::Repair(mount)] {
         let events = stalled.apply(&command).unwrap();
-        see(&stalled, &events);
+        observe(&stalled, &events);
     }
     for _ in 0..20 {
-        watch(&mut world, Millis::secs(1), &mut see);
-        if let Some(flight) = world.flights().first() {
+        advance_and_observe(&mut world, Millis::secs(1), &mut observe);
+        if let Some(flight) = world.in_flight_calls().first() {
             let (volume, node) = (flight.call.volume, flight.call.node);
             let events = world.apply(&Command::FailCall(volume, node)).unwrap();
-            see(&world, &events);
+            observe(&world, &events);
         }
     }
 }
 
 #[test]
-fn each_rule_is_provoked() {
-    let mut seen = told_by_stories();
-    let stories = seen.len();
-    walk(|world, _| {
-        seen.extend(
-            world.workloads().flat_map(|(id, _)| world.why_workload(id)).map(|link| link.rule.as_str()),
+fn every_rule_is_triggered() {
+    let mut covered = rules_expected_by_stories();
+    let stories = covered.len();
+    visit_scenarios(|world, _| {
+        covered.extend(
+            world.workloads().flat_map(|(id, _)| world.workload_blockers(id)).map(|blocker| blocker.rule.as_str()),
         );
         for (id, _) in world.pods() {
-            seen.extend(world.why(id).iter().map(|link| link.rule.as_str()));
+            covered.extend(world.pod_blockers(id).iter().map(|blocker| blocker.rule.as_str()));
         }
     });
     println!("{stories} of {} rules are expected by stories", Rule::ALL.len());
     let missing: Vec<_> =
-        Rule::ALL.iter().map(|rule| rule.as_str()).filter(|slug| !seen.contains(slug)).collect();
+        Rule::ALL.iter().map(|rule| rule.as_str()).filter(|slug| !covered.contains(slug)).collect();
     assert!(missing.is_empty(), "rules not covered: {missing:?}");
 }
 
 #[test]
-fn slugs_are_stable_and_differ() {
+fn rules_have_unique_slugs_and_sources() {
     let slugs: BTreeSet<_> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
     assert_eq!(slugs.len(), Rule::ALL.len());
     for rule in Rule::ALL {
         let source = rule.source();
-        assert!(!source.document.is_empty() && !source.place.is_empty(), "{rule:?} has no source");
+        assert!(!source.document.is_empty() && !source.location.is_empty(), "{rule:?} has no source");
     }
     assert!(Rule::ALL.is_sorted(), "the list must be in order of precedence");
 }
 
-fn says_something(text: &str, lang: Lang) {
+fn assert_well_formed(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
     assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
     assert!(!text.contains(['{', '}', '?']), "a name is missing: {text}");
@@ -148,21 +148,21 @@ fn says_something(text: &str, lang: Lang) {
 }
 
 #[test]
-fn what_happens_and_what_waits_is_told_with_names() {
-    let mut told: BTreeSet<What> = BTreeSet::new();
-    walk(|world, events| {
-        told.extend(events.iter().map(|event| event.what));
+fn events_and_blockers_render_with_names() {
+    let mut kinds: BTreeSet<EventKind> = BTreeSet::new();
+    visit_scenarios(|world, events| {
+        kinds.extend(events.iter().map(|event| event.kind));
         for lang in Lang::ALL {
-            events.iter().for_each(|event| says_something(&words::event(world, event, lang), lang));
+            events.iter().for_each(|event| assert_well_formed(&words::event(world, event, lang), lang));
             for (id, _) in world.pods() {
-                world.why(id).iter().for_each(|link| says_something(&words::link(world, link, lang), lang));
+                world.pod_blockers(id).iter().for_each(|blocker| assert_well_formed(&words::blocker(world, blocker, lang), lang));
             }
         }
     });
-    println!("{} of {} event kinds rendered", told.len(), What::ALL.len());
-    assert!(told.len() > 35);
+    println!("{} of {} event kinds rendered", kinds.len(), EventKind::ALL.len());
+    assert!(kinds.len() > 35);
     for lang in Lang::ALL {
-        Rule::ALL.iter().for_each(|&rule| says_something(words::rule(rule, lang), lang));
+        Rule::ALL.iter().for_each(|&rule| assert_well_formed(words::rule(rule, lang), lang));
         Actor::ALL.iter().for_each(|&actor| assert!(!words::actor(actor, lang).is_empty()));
     }
 }
@@ -170,14 +170,14 @@ fn what_happens_and_what_waits_is_told_with_names() {
 /// Events that only stories trigger also render with names: expansion, snapshots, disk contents and
 /// rejections.
 #[test]
-fn stories_are_told_with_names() {
+fn stories_render_with_names() {
     let files = tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories/cluster")).unwrap();
     for (file, lang) in files.iter().flat_map(|file| Lang::ALL.map(|lang| (file, lang))) {
         let text = fs::read_to_string(file).unwrap();
         let report = Story::read("story.yaml", text.as_bytes()).unwrap().run(lang).unwrap();
         for step in report.setup.iter().chain(&report.steps) {
-            step.events.iter().chain(&step.state).for_each(|told| says_something(told, lang));
-            step.rejection.iter().for_each(|refused| says_something(&refused.message, lang));
+            step.events.iter().chain(&step.state).for_each(|text| assert_well_formed(text, lang));
+            step.rejection.iter().for_each(|rejection| assert_well_formed(&rejection.message, lang));
         }
     }
 }

@@ -8,12 +8,12 @@ fn root() -> PathBuf {
 }
 
 /// Collects the project's Markdown files, skipping built, installed and copied ones.
-fn documents(folder: &Path, found: &mut Vec<PathBuf>) {
-    const NOT_OURS: [&str; 6] = [".git", "dist", "node_modules", "public", "target", "tsunagu"];
-    for entry in fs::read_dir(folder).unwrap() {
+fn documents(dir: &Path, found: &mut Vec<PathBuf>) {
+    const SKIPPED_DIRS: [&str; 6] = [".git", "dist", "node_modules", "public", "target", "tsunagu"];
+    for entry in fs::read_dir(dir).unwrap() {
         let path = entry.unwrap().path();
         let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
-        if path.is_dir() && !NOT_OURS.contains(&name) {
+        if path.is_dir() && !SKIPPED_DIRS.contains(&name) {
             documents(&path, found);
         } else if name.ends_with(".md") {
             found.push(path);
@@ -35,11 +35,11 @@ fn links_are_found_in_prose_and_not_in_code() {
 }
 
 #[test]
-fn every_relative_link_and_image_leads_to_a_file() {
-    let mut all = Vec::new();
-    documents(&root(), &mut all);
-    let (mut walked, mut broken) = (0, Vec::new());
-    for document in &all {
+fn relative_links_and_images_resolve() {
+    let mut paths = Vec::new();
+    documents(&root(), &mut paths);
+    let (mut checked, mut broken) = (0, Vec::new());
+    for document in &paths {
         let text = fs::read_to_string(document).unwrap();
         for link in links(&text).into_iter().filter(|link| !link.contains("://") && !link.starts_with('#')) {
             let path = document.parent().unwrap().join(link.split('#').next().unwrap());
@@ -47,15 +47,15 @@ fn every_relative_link_and_image_leads_to_a_file() {
             if !path.exists() && !path.with_extension("md").exists() {
                 broken.push(format!("{}: {link}", document.display()));
             }
-            walked += 1;
+            checked += 1;
         }
     }
-    assert!(all.len() > 5 && walked > 5, "{walked} links in {} documents", all.len());
+    assert!(paths.len() > 5 && checked > 5, "{checked} links in {} documents", paths.len());
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }
 
 #[test]
-fn what_is_published_has_the_version_of_the_workspace() {
+fn npm_package_has_the_workspace_version() {
     let text = fs::read_to_string(root().join("web/embed/package.json")).unwrap();
     let package: serde_json::Value = serde_json::from_str(&text).unwrap();
     assert_eq!(package["version"], env!("CARGO_PKG_VERSION"));

@@ -1,7 +1,7 @@
 //! Checks that the fixes the model finds are the ones that worked on a real control plane
 //! (Kubernetes 1.34), where each of them was tried.
 
-use tsunagu_model::cluster::{Command, Forecast, When, World};
+use tsunagu_model::cluster::{Command, Forecast, Eta, World};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
 use tsunagu_tests::fix_search;
@@ -13,34 +13,34 @@ const DATA: &str = "
   claims: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]";
 
 /// Runs a story and returns the forecast from its final state.
-fn asked(given: &str, steps: &str) -> Forecast {
+fn forecast_after(given: &str, steps: &str) -> Forecast {
     let text = format!("title: asked\nmodel: cluster\ngiven:{DISK}{given}\nsteps:{steps}\n");
-    let story = Story::read("asked", text.as_bytes()).unwrap_or_else(|bad| panic!("{bad}\n{text}"));
-    let timeline = cluster::timeline(&story, Pace::Usual).unwrap().unwrap();
-    assert!(timeline.past().iter().all(|step| step.refusal().is_none()), "{text}");
+    let story = Story::read("asked", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let timeline = cluster::timeline(&story, Pace::Typical).unwrap().unwrap();
+    assert!(timeline.past().iter().all(|step| step.rejection().is_none()), "{text}");
     Forecast::from(timeline.now())
 }
 
 /// Formats the fixes for a pod, each with the time range in which it takes effect.
-fn ways(forecast: &Forecast, pod: &str) -> Vec<String> {
+fn fixes(forecast: &Forecast, pod: &str) -> Vec<String> {
     let world = forecast.world();
-    let (id, _) = world.pods().filter(|(_, one)| !one.gone && one.name.as_str() == pod).last().unwrap();
-    let told = |way: &fix_search::WayOut| {
-        let commands: Vec<String> = way.commands.iter().map(|command| said(world, command)).collect();
+    let (id, _) = world.pods().filter(|(_, candidate)| !candidate.removed && candidate.name.as_str() == pod).last().unwrap();
+    let describe = |fix: &fix_search::CandidateFix| {
+        let commands: Vec<String> = fix.commands.iter().map(|command| format_command(world, command)).collect();
         let seconds = |time: Millis| time.0.div_ceil(1000);
-        let ready = match way.ready {
-            When::Within(from, to) => format!("{}..{} s", seconds(from), seconds(to)),
-            When::Perhaps(..) => "perhaps".to_owned(),
-            When::Never => "never".to_owned(),
+        let ready = match fix.ready {
+            Eta::Within(from, to) => format!("{}..{} s", seconds(from), seconds(to)),
+            Eta::Uncertain(..) => "perhaps".to_owned(),
+            Eta::Never => "never".to_owned(),
         };
-        let damage = way.damage.map_or(String::new(), |damage| format!(", {}", damage.as_str()));
-        let stopped = way.stops.iter().map(|&pod| format!(", stops {}", world.pod(pod).unwrap().name));
+        let damage = fix.damage.map_or(String::new(), |damage| format!(", {}", damage.as_str()));
+        let stopped = fix.stopped_pods.iter().map(|&pod| format!(", stops {}", world.pod(pod).unwrap().name));
         format!("{}: {ready}{damage}{}", commands.join(" + "), stopped.collect::<String>())
     };
-    fix_search::ways_out(forecast, id).iter().map(told).collect()
+    fix_search::search_fixes(forecast, id).iter().map(describe).collect()
 }
 
-fn said(world: &World, command: &Command) -> String {
+fn format_command(world: &World, command: &Command) -> String {
     let pod = |id| &world.pod(id).unwrap().name;
     let node = |id| &world.node(id).unwrap().spec.name;
     let volume = |id| &world.volume(id).unwrap().spec.name;
@@ -49,14 +49,14 @@ fn said(world: &World, command: &Command) -> String {
         Command::DeletePod(id) => format!("delete pod {}", pod(id)),
         Command::ForceDeletePod(id) => format!("delete pod {} --force", pod(id)),
         Command::Scale(id, replicas) => format!("scale {} --replicas={replicas}", workload(id)),
-        Command::Undo(id) => format!("rollout undo {}", workload(id)),
+        Command::RolloutUndo(id) => format!("rollout undo {}", workload(id)),
         Command::SetStrategy(id, kind) => format!("{} {kind:?}", workload(id)),
         Command::Uncordon(id) => format!("uncordon {}", node(id)),
         Command::TaintOutOfService(id, _) => format!("taint {}", node(id)),
         Command::DeleteNode(id) => format!("delete node {}", node(id)),
         Command::PowerOn(id) => format!("power on {}", node(id)),
         Command::Connect(id) => format!("connect {}", node(id)),
-        Command::RemoveAttachment(id, on) => format!("remove attachment {} {}", volume(id), node(on)),
+        Command::RemoveAttachment(id, node_id) => format!("remove attachment {} {}", volume(id), node(node_id)),
         Command::ClearClaimRef(id, _) => format!("clear claimRef {}", volume(id)),
         _ => format!("{command:?}"),
     }
@@ -64,15 +64,15 @@ fn said(world: &World, command: &Command) -> String {
 
 #[track_caller]
 fn check(given: &str, steps: &str, pod: &str, expected: &[&str]) {
-    let found = ways(&asked(given, steps), pod);
-    assert_eq!(found, expected, "\n{}", found.join("\n"));
+    let actual = fixes(&forecast_after(given, steps), pod);
+    assert_eq!(actual, expected, "\n{}", actual.join("\n"));
 }
 
 /// Measured: `rollout undo` worked after 3 s and Recreate after 5 s. Deleting the old pod worked in
 /// 6 of 9 attempts, because its ReplicaSet recreates it and the replacement may get the volume
 /// again.
 #[test]
-fn a_rollout_that_waits_for_the_pod_that_it_replaces() {
+fn rollout_deadlock() {
     let app = format!(
         "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: web, claims: [data]}}]"
     );
@@ -91,7 +91,7 @@ fn a_rollout_that_waits_for_the_pod_that_it_replaces() {
 
 /// Measured: scaling down the other Deployment worked after 13 s.
 #[test]
-fn a_disk_that_another_deployment_keeps() {
+fn volume_held_by_another_deployment() {
     let app = format!(
         "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: db, claims: [data]}}]"
     );
@@ -110,7 +110,7 @@ fn a_disk_that_another_deployment_keeps() {
 
 /// Measured: scaling down by one replica worked after 2 s.
 #[test]
-fn two_replicas_and_one_disk() {
+fn two_replicas_share_one_volume() {
     let app = format!(
         "{DATA}\n  nodes: [{{name: node-a}}, {{name: node-b}}]\n  deployments: [{{name: web, replicas: 2, apart: true, claims: [data]}}]"
     );
@@ -129,7 +129,7 @@ fn the_only_node_of_the_zone_is_cordoned() {
 
 /// Measured: the out-of-service taint worked after 15 s, and `--force` after 363 s.
 #[test]
-fn a_stateful_set_on_a_dead_node() {
+fn stateful_set_on_a_shut_down_node() {
     let app = "\n  nodes: [{name: node-a}, {name: node-b}]\n  statefulSets: [{name: db, volumeClaimTemplates: [{name: data, storageClassName: disk, storage: 1Gi, accessModes: [ReadWriteOnce]}]}]";
     check(
         app,

@@ -5,23 +5,23 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use tsunagu_model::Model;
-use tsunagu_model::cluster::seen::{self, BadSeen, Claim, Node, Pod, Seen, Wrong};
-use tsunagu_model::cluster::{Attachment, Command, Driver, Flight, Link, PodSpec, Volume, World};
+use tsunagu_model::cluster::seen::{self, InvalidSnapshot, Claim, Node, Pod, ClusterSnapshot, SnapshotProblem};
+use tsunagu_model::cluster::{VolumeAttachment, Command, CsiDriver, InFlightCall, Blocker, PodSpec, Volume, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
 
 /// Returns the state after each step of each cluster story, with the story name and the step index.
-fn moments(pace: Pace) -> Vec<(String, usize, World)> {
+fn story_states(pace: Pace) -> Vec<(String, usize, World)> {
     let mut all = Vec::new();
     for file in tsunagu_story::files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("stories")).unwrap() {
         let name = file.file_stem().unwrap().to_str().unwrap().to_owned();
         let story = Story::read(&name, &fs::read(&file).unwrap()).unwrap();
         let Some(timeline) = cluster::timeline(&story, pace).unwrap() else { continue };
         let mut world = timeline.start().clone();
-        for (at, step) in timeline.past().iter().enumerate() {
+        for (index, step) in timeline.past().iter().enumerate() {
             let _ = world.apply(&step.command);
-            all.push((name.clone(), at, world.clone()));
+            all.push((name.clone(), index, world.clone()));
         }
     }
     assert!(all.len() > 400);
@@ -29,142 +29,142 @@ fn moments(pace: Pace) -> Vec<(String, usize, World)> {
 }
 
 /// Summarizes what `kubectl` would show a day later.
-fn fate(start: &World) -> BTreeMap<String, String> {
+fn final_state(start: &World) -> BTreeMap<String, String> {
     let mut world = start.clone();
     let _ = world.apply(&Command::Settle(Millis::hours(24)));
-    let binder = start.claims().any(|(_, claim)| !claim.gone && !claim.bound);
+    let binder = start.claims().any(|(_, claim)| !claim.removed && !claim.bound);
     // Volumes provisioned from now on may get different names.
-    let called = |volume: &Volume| {
+    let display_name = |volume: &Volume| {
         let name = &volume.spec.name;
         start.volume_named(name).map_or("new".to_owned(), |_| name.to_string())
     };
-    let pods = world.pods().filter(|(_, pod)| !pod.gone).map(|(id, pod)| {
-        let on = pod.on().and_then(|id| world.node(id)).map(|node| node.spec.name.to_string());
-        let rules: Vec<_> = world.why(id).iter().map(|link| link.rule).collect();
+    let pods = world.pods().filter(|(_, pod)| !pod.removed).map(|(id, pod)| {
+        let on = pod.node_id().and_then(|id| world.node(id)).map(|node| node.spec.name.to_string());
+        let rules: Vec<_> = world.pod_blockers(id).iter().map(|blocker| blocker.rule).collect();
         // The phases of the controller loops and of the volume binder's sync period are not
         // observable.
         let since = pod.running_since.filter(|_| !binder).map(|since| since.0 / 1000);
-        let fate = format!("{:?} {:?} {on:?} since {since:?} {rules:?}", pod.phase, pod.ready);
-        (format!("pod {}/{}", pod.spec.namespace, pod.name), fate)
+        let summary = format!("{:?} {:?} {on:?} since {since:?} {rules:?}", pod.phase, pod.ready);
+        (format!("pod {}/{}", pod.spec.namespace, pod.name), summary)
     });
-    let claims = world.claims().filter(|(_, claim)| !claim.gone).map(|(id, claim)| {
-        let rules: Vec<_> = world.why_claim(id).iter().map(|link| link.rule).collect();
-        let at = |one: &Attachment| (world.node(one.node).unwrap().spec.name.to_string(), one.attached);
+    let claims = world.claims().filter(|(_, claim)| !claim.removed).map(|(id, claim)| {
+        let rules: Vec<_> = world.claim_blockers(id).iter().map(|blocker| blocker.rule).collect();
+        let describe_attachment = |attachment: &VolumeAttachment| (world.node(attachment.node).unwrap().spec.name.to_string(), attachment.attached);
         let volume = claim.volume.and_then(|id| Some((id, world.volume(id)?)));
         let volume = volume.map(|(id, volume)| {
-            let nodes: Vec<_> = world.attachments_of(id).map(at).collect();
-            (called(volume), volume.phase, nodes)
+            let nodes: Vec<_> = world.attachments_of(id).map(describe_attachment).collect();
+            (display_name(volume), volume.phase, nodes)
         });
         (format!("claim {}/{}", claim.spec.namespace, claim.spec.name), format!("{volume:?} {rules:?}"))
     });
     let volumes = world.volumes().filter(|(_, volume)| volume.exists());
     let volumes =
-        volumes.map(|(_, volume)| (format!("volume {}", called(volume)), format!("{:?}", volume.phase)));
+        volumes.map(|(_, volume)| (format!("volume {}", display_name(volume)), format!("{:?}", volume.phase)));
     pods.chain(claims).chain(volumes).collect()
 }
 
 /// Returns the current blockers of each pod.
-fn why(world: &World) -> BTreeMap<String, String> {
-    let link = |link: &Link| format!("{:?} {:?}", link.rule, link.ends);
-    let pods = world.pods().filter(|(_, pod)| !pod.gone);
-    let told = pods.map(|(id, pod)| {
+fn blockers(world: &World) -> BTreeMap<String, String> {
+    let blocker = |blocker: &Blocker| format!("{:?} {:?}", blocker.rule, blocker.resolution);
+    let pods = world.pods().filter(|(_, pod)| !pod.removed);
+    let entries = pods.map(|(id, pod)| {
         (
             format!("{}/{}", pod.spec.namespace, pod.name),
-            world.why(id).iter().map(link).collect::<Vec<_>>().join(", "),
+            world.pod_blockers(id).iter().map(blocker).collect::<Vec<_>>().join(", "),
         )
     });
-    told.collect()
+    entries.collect()
 }
 
 /// Shows both texts around their first difference.
-fn parting(a: &str, b: &str) -> String {
-    let at = a.bytes().zip(b.bytes()).take_while(|(a, b)| a == b).count();
-    let around = |text: &str| text.chars().skip(at.saturating_sub(60)).take(160).collect::<String>();
+fn first_difference(a: &str, b: &str) -> String {
+    let offset = a.bytes().zip(b.bytes()).take_while(|(a, b)| a == b).count();
+    let around = |text: &str| text.chars().skip(offset.saturating_sub(60)).take(160).collect::<String>();
     format!("{}\n      {}", around(a), around(b))
 }
 
-fn differences(what: &str, a: &BTreeMap<String, String>, b: &BTreeMap<String, String>) -> Vec<String> {
-    let differs = a.iter().filter(|(name, said)| b.get(*name) != Some(*said));
-    differs.map(|(name, said)| format!("{what} {name}: {said}\n      {:?}", b.get(name))).collect()
+fn differences(label: &str, a: &BTreeMap<String, String>, b: &BTreeMap<String, String>) -> Vec<String> {
+    let differs = a.iter().filter(|(name, value)| b.get(*name) != Some(*value));
+    differs.map(|(name, value)| format!("{label} {name}: {value}\n      {:?}", b.get(name))).collect()
 }
 
 #[test]
-fn what_is_seen_is_enough_to_go_on_from() {
+fn resumed_state_behaves_like_the_original() {
     for pace in Pace::ALL {
-        let (mut wrong, mut all) = (Vec::new(), 0);
-        for (story, step, mut world) in moments(pace) {
+        let (mut mismatches, mut all) = (Vec::new(), 0);
+        for (story, step, mut world) in story_states(pace) {
             // First run everything that is due at this instant.
             let _ = world.apply(&Command::Settle(Millis::ZERO));
             // Skip what is not observable: a fault injected into an in-flight call, and a call
             // whose VolumeAttachment is gone.
-            let hidden = |flight: &Flight| {
-                let mut there = world.attachments_of(flight.call.volume);
-                flight.fault.is_some() || !there.any(|one| one.node == flight.call.node)
+            let hidden = |flight: &InFlightCall| {
+                let mut attachments = world.attachments_of(flight.call.volume);
+                flight.fault.is_some() || !attachments.any(|attachment| attachment.node == flight.call.node)
             };
-            if world.flights().iter().any(hidden) {
+            if world.in_flight_calls().iter().any(hidden) {
                 continue;
             }
             all += 1;
-            let again = match World::resume(world.seen()) {
-                Ok(again) => again,
-                Err(bad) => {
-                    wrong.push(format!("{story} {step}: {bad:?}"));
+            let resumed = match World::from_snapshot(world.observe()) {
+                Ok(resumed) => resumed,
+                Err(error) => {
+                    mismatches.push(format!("{story} {step}: {error:?}"));
                     continue;
                 }
             };
-            let mut differs = differences("fate", &fate(&world), &fate(&again));
-            differs.extend(differences("why", &why(&world), &why(&again)));
-            let (a, b) = (format!("{:?}", world.seen()), format!("{:?}", again.seen()));
+            let mut differs = differences("fate", &final_state(&world), &final_state(&resumed));
+            differs.extend(differences("why", &blockers(&world), &blockers(&resumed)));
+            let (a, b) = (format!("{:?}", world.observe()), format!("{:?}", resumed.observe()));
             if a != b {
-                differs.push(parting(&a, &b));
+                differs.push(first_difference(&a, &b));
             }
             if !differs.is_empty() {
-                wrong.push(format!("{story} {step}: {}", differs.join("\n   ")));
+                mismatches.push(format!("{story} {step}: {}", differs.join("\n   ")));
             }
         }
-        assert!(wrong.is_empty(), "{pace:?}: {} of {all} states\n{}", wrong.len(), wrong.join("\n"));
+        assert!(mismatches.is_empty(), "{pace:?}: {} of {all} states\n{}", mismatches.len(), mismatches.join("\n"));
     }
 }
 
 /// An inconsistent snapshot is rejected with the offending object and the reason.
 #[test]
-fn what_cannot_be_so_says_what_is_wrong() {
+fn invalid_snapshot_is_rejected_with_the_reason() {
     let name = |text: &str| Name::new(text).unwrap();
-    let good = || {
-        let mut seen = Seen::at(Millis::hours(1));
-        seen.drivers = vec![Driver::disk(name("disk"))];
-        seen.nodes = vec![Node::ready(name("node-a")), Node::ready(name("node-b"))];
-        seen.volumes = vec![seen::Volume::bound(name("pv"), name("disk"), name("default"), name("data"))];
-        seen.claims = vec![Claim::bound(name("default"), name("data"), name("pv"))];
+    let valid = || {
+        let mut snapshot = ClusterSnapshot::empty_at(Millis::hours(1));
+        snapshot.drivers = vec![CsiDriver::disk(name("disk"))];
+        snapshot.nodes = vec![Node::ready(name("node-a")), Node::ready(name("node-b"))];
+        snapshot.volumes = vec![seen::Volume::bound(name("pv"), name("disk"), name("default"), name("data"))];
+        snapshot.claims = vec![Claim::bound(name("default"), name("data"), name("pv"))];
         let spec = PodSpec::new(name("web"), vec![name("data")]);
-        seen.pods = vec![Pod::running(spec, name("node-a"), Millis::ZERO)];
-        seen.attachments = vec![seen::Attachment::attached(name("pv"), name("node-a"))];
-        seen
+        snapshot.pods = vec![Pod::running(spec, name("node-a"), Millis::ZERO)];
+        snapshot.attachments = vec![seen::Attachment::attached(name("pv"), name("node-a"))];
+        snapshot
     };
-    assert!(World::resume(good()).is_ok());
-    type Spoil = fn(&mut Seen);
-    let cases: [(Spoil, &str, &str, Wrong); 8] = [
-        (|seen| seen.nodes.push(seen.nodes[0].clone()), "node", "node-a", Wrong::Twice),
-        (|seen| seen.pods.push(seen.pods[0].clone()), "pod", "web", Wrong::Twice),
-        (|seen| seen.drivers.clear(), "pv", "pv", Wrong::Unknown("csidriver", name("disk"))),
-        (|seen| seen.volumes.clear(), "pvc", "data", Wrong::Unknown("pv", name("pv"))),
-        (|seen| drop(seen.nodes.remove(0)), "pod", "web", Wrong::Unknown("node", name("node-a"))),
-        (|seen| seen.pods[0].node = None, "pod", "web", Wrong::Nowhere),
-        (|seen| seen.claims[0].spec.volume = None, "pvc", "data", Wrong::Nowhere),
+    assert!(World::from_snapshot(valid()).is_ok());
+    type Mutation = fn(&mut ClusterSnapshot);
+    let cases: [(Mutation, &str, &str, SnapshotProblem); 8] = [
+        (|snapshot| snapshot.nodes.push(snapshot.nodes[0].clone()), "node", "node-a", SnapshotProblem::Duplicate),
+        (|snapshot| snapshot.pods.push(snapshot.pods[0].clone()), "pod", "web", SnapshotProblem::Duplicate),
+        (|snapshot| snapshot.drivers.clear(), "pv", "pv", SnapshotProblem::MissingReference("csidriver", name("disk"))),
+        (|snapshot| snapshot.volumes.clear(), "pvc", "data", SnapshotProblem::MissingReference("pv", name("pv"))),
+        (|snapshot| drop(snapshot.nodes.remove(0)), "pod", "web", SnapshotProblem::MissingReference("node", name("node-a"))),
+        (|snapshot| snapshot.pods[0].node = None, "pod", "web", SnapshotProblem::MissingBinding),
+        (|snapshot| snapshot.claims[0].spec.volume_name = None, "pvc", "data", SnapshotProblem::MissingBinding),
         (
-            |seen| {
+            |snapshot| {
                 let second =
-                    seen::Attachment { node: Name::new("node-b").unwrap(), ..seen.attachments[0].clone() };
-                seen.attachments.push(second);
+                    seen::Attachment { node: Name::new("node-b").unwrap(), ..snapshot.attachments[0].clone() };
+                snapshot.attachments.push(second);
             },
             "volumeattachment",
             "pv",
-            Wrong::TwoNodes(name("node-a")),
+            SnapshotProblem::MultiAttached(name("node-a")),
         ),
     ];
-    for (spoil, kind, of, wrong) in cases {
-        let mut seen = good();
-        spoil(&mut seen);
-        assert_eq!(World::resume(seen), Err(BadSeen { kind, name: name(of), wrong }));
+    for (mutate, kind, object, problem) in cases {
+        let mut snapshot = valid();
+        mutate(&mut snapshot);
+        assert_eq!(World::from_snapshot(snapshot), Err(InvalidSnapshot { kind, name: name(object), problem }));
     }
 }

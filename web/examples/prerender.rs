@@ -15,25 +15,25 @@ use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
 
 fn main() -> Result<(), Box<dyn Error>> {
     match env::args().nth(1) {
-        Some(folder) => embed(Path::new(&folder)),
+        Some(dir) => embed(Path::new(&dir)),
         None => page(Path::new(&env::var("TRUNK_STAGING_DIR")?)),
     }
 }
 
 /// Prerenders the front page in both languages. The style sheet shows one of them.
-fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
-    let index = folder.join("index.html");
+fn page(dir: &Path) -> Result<(), Box<dyn Error>> {
+    let index = dir.join("index.html");
     let html = fs::read_to_string(&index)?;
-    let place = r#"<div id="tsunagu">"#;
-    let (before, after) = html.split_once(place).ok_or("index.html has no mount point for the page")?;
-    let (mut notices, mut both) = (String::new(), String::new());
+    let mount_point = r#"<div id="tsunagu">"#;
+    let (before, after) = html.split_once(mount_point).ok_or("index.html has no mount point for the page")?;
+    let (mut notices, mut pages) = (String::new(), String::new());
     for lang in Lang::ALL {
-        let page = draw::<Page>(move || PageProps { lang, theme: "auto", route: Default::default() });
+        let page = render::<Page>(move || PageProps { lang, theme: "auto", route: Default::default() });
         let (tag, no_script, loading) = (lang.tag(), Label::NoScript.text(lang), Label::Loading.text(lang));
         notices += &format!(r#"<noscript><p class="notice" lang="{tag}">{no_script}</p></noscript>"#);
-        both += &format!(r#"<div lang="{tag}">{page}<p class="page loading">{loading}</p></div>"#);
+        pages += &format!(r#"<div lang="{tag}">{page}<p class="page loading">{loading}</p></div>"#);
     }
-    let html = [before, place, &notices, &both, after].concat();
+    let html = [before, mount_point, &notices, &pages, after].concat();
     fs::write(
         &index,
         html.replace("</head>", &format!("<style>{}{PAGE_STYLE}</style></head>", stylesheet())),
@@ -42,14 +42,14 @@ fn page(folder: &Path) -> Result<(), Box<dyn Error>> {
 }
 
 /// Writes the `pictures.js` module, and an HTML snippet for each lesson in `snippets/`.
-fn embed(folder: &Path) -> Result<(), Box<dyn Error>> {
-    let snippets = folder.join("snippets");
+fn embed(dir: &Path) -> Result<(), Box<dyn Error>> {
+    let snippets = dir.join("snippets");
     fs::create_dir_all(&snippets)?;
-    fs::write(folder.join("tsunagu.css"), stylesheet())?;
+    fs::write(dir.join("tsunagu.css"), stylesheet())?;
     let mut pictures = serde_json::Map::new();
     for lesson in LESSONS {
         for lang in Lang::ALL {
-            let picture = draw::<LessonView>(move || LessonViewProps {
+            let picture = render::<LessonView>(move || LessonViewProps {
                 lesson: lesson.slug.into(),
                 state: AttrValue::default(),
                 lang,
@@ -61,10 +61,10 @@ fn embed(folder: &Path) -> Result<(), Box<dyn Error>> {
             pictures.insert(format!("{slug}.{lang}"), picture.into());
         }
     }
-    let style = serde_json::to_string(&bare(&stylesheet()))?;
+    let style = serde_json::to_string(&minify_css(&stylesheet()))?;
     let pictures = serde_json::to_string_pretty(&pictures)?;
     let module = format!("export const style = {style};\n\nexport const pictures = {pictures};\n");
-    fs::write(folder.join("pictures.js"), module)?;
+    fs::write(dir.join("pictures.js"), module)?;
     Ok(())
 }
 
@@ -79,7 +79,7 @@ fn snippet(slug: &str, lang: &str, picture: &str) -> String {
     )
 }
 
-fn draw<C>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String
+fn render<C>(props: impl FnOnce() -> C::Properties + Send + 'static) -> String
 where
     C: BaseComponent,
 {
@@ -87,7 +87,7 @@ where
 }
 
 /// Strips comments, indentation and blank lines from a style sheet.
-fn bare(style: &str) -> String {
+fn minify_css(style: &str) -> String {
     let code = style.split("/*").map(|piece| piece.split_once("*/").map_or(piece, |(_, code)| code));
     let lines: Vec<&str> = code.flat_map(str::lines).map(str::trim).filter(|line| !line.is_empty()).collect();
     lines.join("\n")

@@ -55,7 +55,7 @@ pub fn article(article: &Article, lang: Lang) -> Html {
             <tr key={slug}>
                 <td><code>{ slug }</code></td>
                 <td>{ meaning }</td>
-                <td>{ source.document }{ ", " }{ source.place }</td>
+                <td>{ source.document }{ ", " }{ source.location }</td>
             </tr>
         }
     };
@@ -83,15 +83,15 @@ pub(crate) fn list(heading: &'static str, sentences: impl IntoIterator<Item = &'
     html! {
         <>
             <h2>{ heading }</h2>
-            <ul>{ for sentences.into_iter().map(|one| html! { <li>{ one }</li> }) }</ul>
+            <ul>{ for sentences.into_iter().map(|sentence| html! { <li>{ sentence }</li> }) }</ul>
         </>
     }
 }
 
 /// Renders text, formatting the spans between backticks as code.
 pub(crate) fn code(text: &str) -> Html {
-    let piece = |(at, piece): (usize, &str)| {
-        if at % 2 == 1 {
+    let piece = |(index, piece): (usize, &str)| {
+        if index % 2 == 1 {
             html! { <code>{ piece }</code> }
         } else {
             html! { { piece } }

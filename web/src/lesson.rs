@@ -68,15 +68,15 @@ pub enum LessonEvent {
 
 /// Runs an effect whenever `value` changes, but not on the first render, which is not a step.
 #[hook]
-pub fn use_change<T, F>(value: T, changed: F)
+pub fn use_change<T, F>(value: T, on_change: F)
 where
     T: PartialEq + 'static,
     F: FnOnce(&T) + 'static,
 {
-    let untouched = use_mut_ref(|| true);
+    let is_first_render = use_mut_ref(|| true);
     use_effect_with(value, move |value| {
-        if !untouched.replace(false) {
-            changed(value);
+        if !is_first_render.replace(false) {
+            on_change(value);
         }
     });
 }

@@ -13,7 +13,7 @@ pub mod volumes;
 use crate::article::Article;
 use crate::lesson::{Lesson, LessonEvent, LessonProps};
 use tsunagu_lessons::permalink::{self, LinkError};
-use tsunagu_words::{Lang, bad_link, unknown_lesson};
+use tsunagu_words::{Lang, invalid_link, unknown_lesson};
 use yew::prelude::*;
 
 /// All lessons, in reading order.
@@ -61,18 +61,18 @@ pub struct LessonViewProps {
 #[component]
 pub fn LessonView(props: &LessonViewProps) -> Html {
     let LessonViewProps { lesson, state, lang, full, on_event } = props.clone();
-    let opened = use_memo((lesson, state), |(lesson, state)| Opened::new(lesson, state));
-    let notice = opened.fault.as_ref().map(|fault| fault.sentence(lang));
-    use_effect_with(opened.clone(), {
+    let resolved = use_memo((lesson, state), |(lesson, state)| ResolvedLesson::new(lesson, state));
+    let notice = resolved.error.as_ref().map(|error| error.message(lang));
+    use_effect_with(resolved.clone(), {
         let (on_event, notice) = (on_event.clone(), notice.clone());
-        move |opened| {
-            on_event.emit(LessonEvent::Ready { lesson: opened.lesson.slug });
+        move |resolved| {
+            on_event.emit(LessonEvent::Ready { lesson: resolved.lesson.slug });
             if let Some(reason) = notice {
-                on_event.emit(LessonEvent::Error { lesson: opened.lesson.slug.to_owned(), reason });
+                on_event.emit(LessonEvent::Error { lesson: resolved.lesson.slug.to_owned(), reason });
             }
         }
     });
-    let lesson = (opened.lesson.view)(LessonProps { lang, state: opened.body.clone(), full, on_event });
+    let lesson = (resolved.lesson.view)(LessonProps { lang, state: resolved.body.clone(), full, on_event });
     html! {
         <div class="shown" lang={lang.tag()}>
             if let Some(notice) = notice {
@@ -80,56 +80,56 @@ pub fn LessonView(props: &LessonViewProps) -> Html {
             }
             // The key remounts the component for a different lesson or state, instead of updating
             // its properties.
-            <key={format!("{} {}", opened.lesson.slug, opened.body)}>{ lesson }</>
+            <key={format!("{} {}", resolved.lesson.slug, resolved.body)}>{ lesson }</>
         </div>
     }
 }
 
 /// The lesson to render, and the state that it starts from.
-struct Opened {
+struct ResolvedLesson {
     lesson: Lesson,
     body: AttrValue,
-    fault: Option<Fault>,
+    error: Option<OpenError>,
 }
 
-impl PartialEq for Opened {
-    fn eq(&self, other: &Opened) -> bool {
-        (self.lesson.slug, &self.body, &self.fault) == (other.lesson.slug, &other.body, &other.fault)
+impl PartialEq for ResolvedLesson {
+    fn eq(&self, other: &ResolvedLesson) -> bool {
+        (self.lesson.slug, &self.body, &self.error) == (other.lesson.slug, &other.body, &other.error)
     }
 }
 
 /// The reason that the requested lesson or state could not be opened.
 #[derive(Clone, Debug, PartialEq)]
-enum Fault {
+enum OpenError {
     Link(LinkError),
     Lesson(String),
 }
 
-impl Fault {
-    fn sentence(&self, lang: Lang) -> String {
+impl OpenError {
+    fn message(&self, lang: Lang) -> String {
         match self {
-            Fault::Link(bad) => bad_link(bad, lang),
-            Fault::Lesson(name) => unknown_lesson(name, lang),
+            OpenError::Link(link_error) => invalid_link(link_error, lang),
+            OpenError::Lesson(name) => unknown_lesson(name, lang),
         }
     }
 }
 
-impl Opened {
-    fn new(lesson: &str, state: &str) -> Opened {
-        let anew = |lesson, fault| Opened { lesson, body: AttrValue::default(), fault };
-        let named = |name: &str| LESSONS.iter().copied().find(|lesson| lesson.slug == name);
-        let asked = named(lesson).unwrap_or(LESSONS[0]);
+impl ResolvedLesson {
+    fn new(lesson: &str, state: &str) -> ResolvedLesson {
+        let from_start = |lesson, error| ResolvedLesson { lesson, body: AttrValue::default(), error };
+        let find_lesson = |name: &str| LESSONS.iter().copied().find(|lesson| lesson.slug == name);
+        let requested = find_lesson(lesson).unwrap_or(LESSONS[0]);
         if state.is_empty() {
-            let unknown = named(lesson).is_none().then(|| Fault::Lesson(lesson.to_owned()));
-            return anew(asked, unknown);
+            let unknown = find_lesson(lesson).is_none().then(|| OpenError::Lesson(lesson.to_owned()));
+            return from_start(requested, unknown);
         }
         match permalink::decode(state) {
-            Err(bad) => anew(asked, Some(Fault::Link(bad))),
-            Ok((name, body)) => match named(name) {
-                None => anew(asked, Some(Fault::Lesson(name.to_owned()))),
+            Err(link_error) => from_start(requested, Some(OpenError::Link(link_error))),
+            Ok((name, body)) => match find_lesson(name) {
+                None => from_start(requested, Some(OpenError::Lesson(name.to_owned()))),
                 Some(lesson) => match (lesson.read)(body) {
-                    Ok(()) => Opened { lesson, body: body.to_owned().into(), fault: None },
-                    Err(bad) => anew(lesson, Some(Fault::Link(bad))),
+                    Ok(()) => ResolvedLesson { lesson, body: body.to_owned().into(), error: None },
+                    Err(link_error) => from_start(lesson, Some(OpenError::Link(link_error))),
                 },
             },
         }

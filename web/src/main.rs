@@ -9,10 +9,10 @@ fn main() {
     let root = document_element();
     // `preferences.js` has told the root what the reader prefers, before anything was seen.
     let lang = Lang::from_tag(&root.get_attribute("lang").unwrap_or_default());
-    let asked = root.get_attribute("data-theme").unwrap_or_default();
-    let theme = THEMES.into_iter().find(|theme| *theme == asked).unwrap_or(THEMES[0]);
-    let place = document().get_element_by_id("tsunagu").expect("index.html should contain #tsunagu");
+    let requested = root.get_attribute("data-theme").unwrap_or_default();
+    let theme = THEMES.into_iter().find(|theme| *theme == requested).unwrap_or(THEMES[0]);
+    let mount_point = document().get_element_by_id("tsunagu").expect("index.html should contain #tsunagu");
     // Clear the prerendered HTML, which looks the same as the first render.
-    place.set_inner_html("");
-    Renderer::<Page>::with_root_and_props(place, PageProps { lang, theme, route: Route::now() }).render();
+    mount_point.set_inner_html("");
+    Renderer::<Page>::with_root_and_props(mount_point, PageProps { lang, theme, route: Route::current() }).render();
 }

@@ -15,8 +15,8 @@ mod quorum;
 mod virtualized_text;
 mod worker;
 
-pub(crate) use answer::AnswerView;
-pub(crate) use link::linked;
+pub(crate) use answer::DiagnosisView;
+pub(crate) use link::text_from_fragment;
 pub use query::respond;
 pub(crate) use worker::preload;
 
@@ -27,7 +27,7 @@ use examples::Examples;
 use field::Field;
 use input::Input;
 use link::Share;
-use query::{Judged, Question};
+use query::{Analysis, WorkerRequest};
 use std::rc::Rc;
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
@@ -58,19 +58,19 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
     let answers = use_node_ref();
     // One of the waiting objects is selected, and one of its causes may be highlighted.
     let shown = use_state_eq(|| 0);
-    let pointed = use_state_eq(|| None::<usize>);
-    let (reply, busy) = use_judge((*input).clone(), lang, *shown);
+    let highlighted = use_state_eq(|| None::<usize>);
+    let (reply, busy) = use_analysis((*input).clone(), lang, *shown);
     let oninput = use_callback((), {
-        let (input, example, shown, pointed) =
-            (input.setter(), example.setter(), shown.setter(), pointed.setter());
+        let (input, example, shown, highlighted) =
+            (input.setter(), example.setter(), shown.setter(), highlighted.setter());
         move |new, ()| {
             example.set(AttrValue::default());
             shown.set(0);
-            pointed.set(None);
+            highlighted.set(None);
             input.set(new);
         }
     });
-    let onpoint = use_callback(pointed.setter(), |at, pointed| pointed.set(at));
+    let onhighlight = use_callback(highlighted.setter(), |index, highlighted| highlighted.set(index));
     let onchoose =
         use_callback((example.setter(), answers.clone()), |text: AttrValue, (example, answers)| {
             // The clicked button disappears, so move the focus to the results. Focusing the input
@@ -78,49 +78,49 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
             let _ = answers.cast::<HtmlElement>().map(|answers| answers.focus());
             example.set(text);
         });
-    let judged = reply.clone().flatten().filter(|_| input.is_some());
-    let marks = judged.as_deref().and_then(Judged::answer).map(highlights::Marks::of).unwrap_or_default();
-    let answered = |input: &Rc<Input>, judged: &Judged| {
-        let Some(answer) = judged.answer() else {
+    let analysis = reply.clone().flatten().filter(|_| input.is_some());
+    let marks = analysis.as_deref().and_then(Analysis::answer).map(highlights::Marks::new).unwrap_or_default();
+    let render_analysis = |input: &Rc<Input>, analysis: &Analysis| {
+        let Some(answer) = analysis.answer() else {
             return html! { <p class="nothing">{ code(Label::Nothing.text(lang)) }</p> };
         };
-        let all = &judged.answers;
-        let figure = judged.quorum.clone().map(|code| html! { <Members {lang} {code} ends={answer.ends} /> });
+        let all = &analysis.answers;
+        let figure = analysis.quorum.clone().map(|code| html! { <Members {lang} {code} ends={answer.ends} /> });
         html! {
             <>
                 if all.answers.len() > 1 {
                     <nav class="objects" aria-label={Label::Objects.text(lang)}>
-                        { for all.answers.iter().enumerate().map(|(at, one)| {
+                        { for all.answers.iter().enumerate().map(|(index, item)| {
                             let shown = shown.setter();
-                            let current = (at == judged.shown).then_some("true");
-                            html! { <button type="button" aria-current={current} onclick={move |_| shown.set(at)}>{ &one.object }</button> }
+                            let current = (index == analysis.shown).then_some("true");
+                            html! { <button type="button" aria-current={current} onclick={move |_| shown.set(index)}>{ &item.object }</button> }
                         }) }
                     </nav>
                 }
-                <AnswerView {lang} answer={answer.clone()} pictures={judged.pictures.clone()} {figure} ask={all.ask.clone()} pointed={*pointed} onpoint={&onpoint}>
-                    if judged.understood {
-                        <Share {lang} {input} shown={judged.shown} />
+                <DiagnosisView {lang} answer={answer.clone()} pictures={analysis.pictures.clone()} {figure} ask={all.ask.clone()} highlighted={*highlighted} onhighlight={&onhighlight}>
+                    if analysis.understood {
+                        <Share {lang} {input} shown={analysis.shown} />
                     }
-                </AnswerView>
+                </DiagnosisView>
             </>
         }
     };
     html! {
         <section class={classes!("why", input.is_none().then_some("empty"))} aria-label={Label::Title.text(lang)} data-why="">
             <div class="paste">
-                <Field {lang} {focus} {text} example={(*example).clone()} input={(*input).clone()} {marks} pointed={*pointed} onpoint={&onpoint} {oninput} />
-                if let Some(judged) = &judged {
-                    <Evidence {lang} quotes={judged.quotes.clone()} pointed={*pointed} onpoint={&onpoint} />
+                <Field {lang} {focus} {text} example={(*example).clone()} input={(*input).clone()} {marks} highlighted={*highlighted} onhighlight={&onhighlight} {oninput} />
+                if let Some(analysis) = &analysis {
+                    <Evidence {lang} quotes={analysis.quotes.clone()} highlighted={*highlighted} onhighlight={&onhighlight} />
                 }
             </div>
             <p class="unseen" role="status">
-                { for judged.as_deref().and_then(Judged::answer).map(|one| format!("{} {}", one.sentence, one.outlook)) }
+                { for analysis.as_deref().and_then(Analysis::answer).map(|item| format!("{} {}", item.sentence, item.outlook)) }
             </p>
             <div ref={answers} class="answers" tabindex="-1" aria-busy={busy.to_string()}>
                 {
                     match (&*input, &reply) {
                         (None, _) => html! { <Examples {lang} {onchoose} /> },
-                        (Some(input), Some(Some(judged))) => answered(input, judged),
+                        (Some(input), Some(Some(analysis))) => render_analysis(input, analysis),
                         (_, Some(None)) => html! { <p class="notice" role="alert">{ code(Label::Failed.text(lang)) }</p> },
                         (_, None) => html! { <p class="nothing">{ Label::Reading.text(lang) }</p> },
                     }
@@ -135,22 +135,22 @@ pub fn Why(WhyProps { lang, focus, text }: &WhyProps) -> Html {
 ///
 /// Only one request is in flight at a time, so edits made in the meantime are analyzed together.
 #[hook]
-fn use_judge(input: Option<Rc<Input>>, lang: Lang, shown: usize) -> (Option<Option<Rc<Judged>>>, bool) {
-    let wanted = input.map(|input| (input, Question::Answer { lang: lang.tag().into(), shown }));
+fn use_analysis(input: Option<Rc<Input>>, lang: Lang, shown: usize) -> (Option<Option<Rc<Analysis>>>, bool) {
+    let request = input.map(|input| (input, WorkerRequest::Answer { lang: lang.tag().into(), shown }));
     let last = use_state(|| (None, None));
     let running = use_mut_ref(|| false);
-    let busy = last.0 != wanted;
+    let busy = last.0 != request;
     let reply = last.1.clone();
     use_effect_with((), |()| worker::start());
     use_effect(move || {
         if busy && !running.replace(true) {
             spawn_local(async move {
-                let reply = match &wanted {
-                    Some((input, question)) => Some(worker::ask(input, question).await.map(Rc::new)),
+                let reply = match &request {
+                    Some((input, question)) => Some(worker::send(input, question).await.map(Rc::new)),
                     None => None,
                 };
                 running.replace(false);
-                last.set((wanted, reply));
+                last.set((request, reply));
             });
         }
     });

@@ -3,10 +3,10 @@
 
 use std::error::Error;
 use std::process::{Command, ExitCode};
-use tsunagu_lab::{Lab, Programs};
+use tsunagu_lab::{Lab, Binaries};
 
 fn main() -> Result<ExitCode, Box<dyn Error>> {
-    let lab = Lab::api_server(&Programs::find()?)?;
+    let lab = Lab::api_server(&Binaries::find()?)?;
     let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/bench-watch.mjs");
     let mut node = Command::new("node");
     node.args([script, env!("CARGO_BIN_EXE_tsunagu")])

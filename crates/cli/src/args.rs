@@ -60,7 +60,7 @@ pub(crate) struct Why {
     #[arg(long)]
     pub(crate) json: bool,
     #[command(flatten)]
-    pub(crate) spoken: Spoken,
+    pub(crate) spoken: LangArgs,
 }
 
 #[derive(Args, Debug)]
@@ -87,7 +87,7 @@ pub(crate) struct Watch {
     #[arg(long)]
     pub(crate) no_open: bool,
     #[command(flatten)]
-    pub(crate) spoken: Spoken,
+    pub(crate) spoken: LangArgs,
 }
 
 #[derive(Args, Debug)]
@@ -104,7 +104,7 @@ pub(crate) struct WhatIf {
     #[arg(long, global = true)]
     pub(crate) json: bool,
     #[command(flatten)]
-    pub(crate) spoken: Spoken,
+    pub(crate) spoken: LangArgs,
 }
 
 #[derive(Debug, Subcommand)]
@@ -170,24 +170,24 @@ pub(crate) struct ClusterArgs {
     pub(crate) kubeconfig: Option<PathBuf>,
 }
 
-fn namespace(typed: &str) -> Result<String, &'static str> {
-    Name::new(typed).map(|_| typed.into()).map_err(|_| "a namespace must consist of lowercase letters, digits and '-'")
+fn namespace(value: &str) -> Result<String, &'static str> {
+    Name::new(value).map(|_| value.into()).map_err(|_| "a namespace must consist of lowercase letters, digits and '-'")
 }
 
 /// The option that selects the output language.
 #[derive(Args, Clone, Copy, Debug)]
-pub(crate) struct Spoken {
+pub(crate) struct LangArgs {
     /// The output language; defaults to Japanese if LANG starts with ja, otherwise English
     #[arg(long, global = true, value_parser = PossibleValuesParser::new(["ja", "en"]).map(|tag| Lang::from_tag(&tag)))]
     lang: Option<Lang>,
 }
 
-impl Spoken {
+impl LangArgs {
     /// Returns the language from `--lang`, or else from the locale. As in POSIX, the first
     /// non-empty variable among `LC_ALL`, `LC_MESSAGES` and `LANG` takes precedence.
     pub(crate) fn lang(self) -> Lang {
-        let said = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
-        let locale = || ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(said);
+        let env_var = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
+        let locale = || ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(env_var);
         let japanese = || locale().is_some_and(|locale| locale.starts_with("ja"));
         self.lang.unwrap_or_else(|| if japanese() { Lang::Ja } else { Lang::En })
     }
@@ -236,20 +236,20 @@ mod tests {
     use clap::{CommandFactory, Parser};
 
     #[test]
-    fn the_arguments_fit_together() {
+    fn cli_definition_is_valid() {
         Cli::command().debug_assert();
     }
 
     #[test]
-    fn every_command_has_examples_and_each_is_understood() {
+    fn every_command_has_examples_that_parse() {
         let root = Cli::command();
         for command in root.get_subcommands().chain([&root]).filter(|command| command.get_name() != "help") {
             let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
             let examples: Vec<&str> = help.lines().filter(|line| line.starts_with("  tsunagu ")).collect();
             assert!(examples.len() > 1, "{} has no examples", command.get_name());
             for example in examples {
-                let words = example.split_whitespace().take_while(|word| !["<", ">"].contains(word));
-                if let Err(error) = Cli::try_parse_from(words) {
+                let argv = example.split_whitespace().take_while(|word| !["<", ">"].contains(word));
+                if let Err(error) = Cli::try_parse_from(argv) {
                     assert!(!error.use_stderr(), "{example}: {error}");
                 }
             }

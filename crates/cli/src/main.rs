@@ -19,26 +19,26 @@ use std::path::Path;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    let said = match Cli::parse_from(typed()).command {
+    let result = match Cli::parse_from(command_line()).command {
         Command::Why(args) => why::why(&args),
         Command::Watch(args) => live::block_on(watch::watch(&args)),
         Command::WhatIf(args) => what_if::what_if(&args),
         Command::Completions { shell } => Ok(completions(shell)),
     };
-    said.unwrap_or_else(|unread| Output::unread(&[unread])).print()
+    result.unwrap_or_else(|error| Output::from_errors(&[error])).print()
 }
 
 /// Returns the command-line arguments. When installed as `kubectl-why`, the binary acts as the
 /// `kubectl why` plugin.
-fn typed() -> Vec<OsString> {
-    let mut words: Vec<OsString> = std::env::args_os().collect();
-    let plugin = |name: &OsString| {
+fn command_line() -> Vec<OsString> {
+    let mut args: Vec<OsString> = std::env::args_os().collect();
+    let is_plugin = |name: &OsString| {
         Path::new(name).file_stem().is_some_and(|name| name == "kubectl-why" || name == "kubectl_why")
     };
-    if words.first().is_some_and(plugin) {
-        words.insert(1, "why".into());
+    if args.first().is_some_and(is_plugin) {
+        args.insert(1, "why".into());
     }
-    words
+    args
 }
 
 fn completions(shell: clap_complete::Shell) -> Output {

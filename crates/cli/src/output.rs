@@ -1,6 +1,6 @@
 //! The output of a command and how it is printed.
 
-use crate::files::Unread;
+use crate::files::InputError;
 use crate::style::BAD;
 use std::fmt::Write as _;
 use std::io::{ErrorKind, Write};
@@ -21,7 +21,7 @@ pub(crate) struct Output {
 /// The exit code when an expectation fails.
 pub(crate) const FAILED: u8 = 1;
 /// The exit code when a file cannot be read. clap uses the same code for usage errors.
-pub(crate) const UNREAD: u8 = 2;
+pub(crate) const INPUT_ERROR: u8 = 2;
 /// The exit code when `what-if` cannot tell whether an action is safe.
 pub(crate) const CANNOT_TELL: u8 = 3;
 
@@ -31,13 +31,13 @@ impl Output {
     }
 
     /// Returns an output that only reports `errors`. The exit code is 0 if there are none.
-    pub(crate) fn unread(unread: &[Unread]) -> Output {
-        let mut said = Output::default();
-        for one in unread {
-            let _ = writeln!(said.err, "{BAD}error:{BAD:#} {one}");
-            said.code = UNREAD;
+    pub(crate) fn from_errors(errors: &[InputError]) -> Output {
+        let mut output = Output::default();
+        for error in errors {
+            let _ = writeln!(output.err, "{BAD}error:{BAD:#} {error}");
+            output.code = INPUT_ERROR;
         }
-        said
+        output
     }
 
     /// Prints the output and returns the exit code. A broken pipe (`| head -1`) is not an error and
@@ -49,7 +49,7 @@ impl Output {
         match out.write_all(self.out.as_bytes()).and_then(|()| out.flush()) {
             Err(error) if error.kind() != ErrorKind::BrokenPipe => {
                 let _ = writeln!(anstream::stderr(), "error: cannot write to standard output: {error}");
-                ExitCode::from(UNREAD)
+                ExitCode::from(INPUT_ERROR)
             }
             _ => ExitCode::from(self.code),
         }

@@ -5,10 +5,10 @@ use anstyle::{AnsiColor, Color, Effects, Style};
 pub(crate) const BOLD: Style = Style::new().effects(Effects::BOLD);
 pub(crate) const DIM: Style = Style::new().effects(Effects::DIMMED);
 /// A success or a healthy state.
-pub(crate) const GOOD: Style = coloured(AnsiColor::Green);
+pub(crate) const GOOD: Style = colored(AnsiColor::Green);
 /// A rejection or an unexpected result.
-pub(crate) const BAD: Style = coloured(AnsiColor::Red);
+pub(crate) const BAD: Style = colored(AnsiColor::Red);
 
-const fn coloured(color: AnsiColor) -> Style {
+const fn colored(color: AnsiColor) -> Style {
     Style::new().fg_color(Some(Color::Ansi(color)))
 }

@@ -1,7 +1,7 @@
 //! `tsunagu watch`: a live view of a cluster, in the browser or the terminal.
 
 use crate::args::Watch;
-use crate::files::{self, Unread};
+use crate::files::{self, InputError};
 use crate::live;
 use crate::output::Output;
 use crate::style::{BAD, BOLD, DIM, GOOD};
@@ -10,15 +10,15 @@ use std::future::pending;
 use std::io::{self, Write};
 use std::path::Path;
 use std::time::Duration;
-use tsunagu_live::{Connection, Recording, Session, Step, Transition};
-use tsunagu_watch::{Server, clock};
+use tsunagu_live::{Connection, Recording, Session, TransitionKind, Transition};
+use tsunagu_watch::{Server, format_time};
 use tsunagu_words::Lang;
 use tsunagu_words::watch::{self as words, Label};
 
-pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
+pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
     let lang = args.spoken.lang();
     if let Some(file) = args.save.as_ref().filter(|file| file.exists()) {
-        return Err(Unread::new(
+        return Err(InputError::new(
             file.display().to_string(),
             "file already exists; remove it or choose another name",
         ));
@@ -32,15 +32,15 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
     };
     if args.plain && cluster.is_none() {
         return Ok(Output::out(
-            recording.transitions().iter().map(|one| line(one, lang)).collect::<String>(),
+            recording.transitions().iter().map(|transition| format_transition(transition, lang)).collect::<String>(),
         ));
     }
     anstream::eprint!("{}", live::forbidden(&recording, lang));
     let session = Session::new(recording, lang);
-    let unread = tokio::sync::Notify::new();
-    let print = |one: &Transition| {
-        if args.plain && anstream::stdout().write_all(line(one, lang).as_bytes()).is_err() {
-            unread.notify_one();
+    let stdout_closed = tokio::sync::Notify::new();
+    let print = |transition: &Transition| {
+        if args.plain && anstream::stdout().write_all(format_transition(transition, lang).as_bytes()).is_err() {
+            stdout_closed.notify_one();
         }
     };
     let follow = async {
@@ -55,10 +55,10 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
             return pending().await;
         }
         let server = Server::bind(args.port).await?;
-        writeln!(anstream::stdout(), "{}", server.address())?;
+        writeln!(anstream::stdout(), "{}", server.url())?;
         if !args.no_open {
             // Ignore failures: the URL has already been printed.
-            let _ = open::that_detached(server.address());
+            let _ = open::that_detached(server.url());
         }
         server.serve(session.clone()).await
     };
@@ -73,19 +73,19 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, Unread> {
     tokio::select! {
         biased;
         () = interrupted() => {}
-        () = unread.notified() => {}
+        () = stdout_closed.notified() => {}
         () = follow => {}
         () = report_connection(&session) => {}
-        served = serve => served.map_err(|error| Unread::new(format!("port {}", args.port), error))?,
+        result = serve => result.map_err(|error| InputError::new(format!("port {}", args.port), error))?,
         error = keep_saving => return Err(error),
     }
     save(args, &session.recording())?;
     Ok(Output::default())
 }
 
-fn save(args: &Watch, recording: &Recording) -> Result<(), Unread> {
+fn save(args: &Watch, recording: &Recording) -> Result<(), InputError> {
     let Some(file) = &args.save else { return Ok(()) };
-    write_private(file, &recording.save()).map_err(|error| Unread::new(file.display().to_string(), error))
+    write_private(file, &recording.save()).map_err(|error| InputError::new(file.display().to_string(), error))
 }
 
 /// Replaces `file` atomically with one that only its owner can read (mode 0600 on Unix).
@@ -112,10 +112,10 @@ async fn interrupted() {
 async fn report_connection(session: &Session) {
     let (mut status, mut lost) = (session.status(), false);
     while status.changed().await.is_ok() {
-        let now = status.borrow_and_update();
-        match (&now.connection, lost) {
-            (Connection::Lost(why), false) => {
-                anstream::eprintln!("{}", words::lost(&clock(now.snapshot.at), why, session.lang))
+        let current = status.borrow_and_update();
+        match (&current.connection, lost) {
+            (Connection::Lost(reason), false) => {
+                anstream::eprintln!("{}", words::disconnected(&format_time(current.snapshot.at), reason, session.lang))
             }
             (Connection::Live, true) => anstream::eprintln!("{}", Label::Connected.text(session.lang)),
             _ => continue,
@@ -124,17 +124,17 @@ async fn report_connection(session: &Session) {
     }
 }
 
-fn line(one: &Transition, lang: Lang) -> String {
-    let (mark, style, sentence) = match one.step {
-        Step::Began => ('+', BAD, one.sentence.as_str()),
-        Step::Changed => ('~', BOLD, one.sentence.as_str()),
-        Step::Ceased => ('-', GOOD, Label::Ceased.text(lang)),
+fn format_transition(transition: &Transition, lang: Lang) -> String {
+    let (mark, style, sentence) = match transition.step {
+        TransitionKind::Began => ('+', BAD, transition.sentence.as_str()),
+        TransitionKind::Changed => ('~', BOLD, transition.sentence.as_str()),
+        TransitionKind::Ceased => ('-', GOOD, Label::StoppedWaiting.text(lang)),
     };
-    let namespace = if one.namespace.is_empty() { "-" } else { &one.namespace };
+    let namespace = if transition.namespace.is_empty() { "-" } else { &transition.namespace };
     format!(
         "{DIM}{}{DIM:#} {style}{mark}{style:#} {namespace} {BOLD}{}{BOLD:#}  {sentence}\n",
-        clock(one.at),
-        one.object
+        format_time(transition.at),
+        transition.object
     )
 }
 
@@ -144,7 +144,7 @@ mod tests {
     use std::os::unix::fs::PermissionsExt;
 
     #[test]
-    fn a_recording_is_private_despite_a_readable_leftover() -> io::Result<()> {
+    fn recording_is_private_despite_readable_leftover() -> io::Result<()> {
         let file = std::env::temp_dir().join(format!("tsunagu-recording-{}", std::process::id()));
         let leftover = file.with_added_extension("partial");
         fs::write(&leftover, "old")?;

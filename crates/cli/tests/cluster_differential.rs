@@ -4,7 +4,7 @@
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use tsunagu_lab::Programs;
+use tsunagu_lab::Binaries;
 use tsunagu_lab::differential::{self, Finding, Options, Report};
 
 /// A PodDisruptionBudget blocks the drain.
@@ -30,7 +30,7 @@ fn run(binary: PathBuf, name: &str, seeds: &[u32]) -> Report {
         artifacts: Path::new(env!("CARGO_TARGET_TMPDIR")).join(name),
         keep: false,
     };
-    differential::run(&Programs::find().expect("Kubernetes"), &options).expect("the binary exists")
+    differential::run(&Binaries::find().expect("Kubernetes"), &options).expect("the binary exists")
 }
 
 #[test]

@@ -7,12 +7,12 @@ mod support;
 use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Output, Stdio};
-use support::{code, err, fed, out, program};
+use support::{code, err, run_with_stdin, out, cli};
 
 const MISSING_PVC: &str = "persistentvolumeclaim \"uploads\" not found\n";
 
-fn run(words: &[&str]) -> Output {
-    program(words).output().unwrap()
+fn run(args: &[&str]) -> Output {
+    cli(args).output().unwrap()
 }
 
 fn as_json(output: &Output) -> Value {
@@ -20,7 +20,7 @@ fn as_json(output: &Output) -> Value {
 }
 
 #[test]
-fn every_shell_gets_a_script_with_every_command() {
+fn completions_cover_every_command_in_every_shell() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
         let output = run(&["completions", shell]);
         assert_eq!((code(&output), err(&output)), (0, ""), "{shell}");
@@ -31,38 +31,38 @@ fn every_shell_gets_a_script_with_every_command() {
 }
 
 #[test]
-fn help_goes_to_standard_output_and_mistakes_to_standard_error() {
-    for words in [&["--help"][..], &["help", "why"], &["what-if", "--help"], &["watch", "-h"]] {
-        let output = run(words);
-        assert_eq!((code(&output), err(&output)), (0, ""), "{words:?}");
-        assert!(out(&output).contains("Examples:\n  tsunagu "), "{words:?}: {}", out(&output));
+fn help_goes_to_stdout_and_usage_errors_to_stderr() {
+    for args in [&["--help"][..], &["help", "why"], &["what-if", "--help"], &["watch", "-h"]] {
+        let output = run(args);
+        assert_eq!((code(&output), err(&output)), (0, ""), "{args:?}");
+        assert!(out(&output).contains("Examples:\n  tsunagu "), "{args:?}: {}", out(&output));
     }
-    for words in
+    for args in
         [&[][..], &["what-if"], &["watch", "a", "b"], &["nothing"], &["run", "-"], &["why", "--lang", "de"]]
     {
-        let output = run(words);
-        assert_eq!((code(&output), out(&output)), (2, ""), "{words:?}");
-        assert!(!err(&output).is_empty(), "{words:?}");
+        let output = run(args);
+        assert_eq!((code(&output), out(&output)), (2, ""), "{args:?}");
+        assert!(!err(&output).is_empty(), "{args:?}");
     }
 }
 
 /// Tests have no terminal, so `CLICOLOR_FORCE` stands in for one. `NO_COLOR` overrides it.
 #[test]
-fn colours_are_for_terminals_and_not_where_nobody_wants_them() {
-    let coloured = |variables: &[(&str, &str)]| {
-        let output = fed(program(&["why", "-"]).envs(variables.iter().copied()), MISSING_PVC);
+fn color_needs_a_terminal_and_honors_no_color() {
+    let is_colored = |variables: &[(&str, &str)]| {
+        let output = run_with_stdin(cli(&["why", "-"]).envs(variables.iter().copied()), MISSING_PVC);
         out(&output).contains('\u{1b}')
     };
-    assert!(!coloured(&[]));
-    assert!(coloured(&[("CLICOLOR_FORCE", "1")]));
-    assert!(!coloured(&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]));
+    assert!(!is_colored(&[]));
+    assert!(is_colored(&[("CLICOLOR_FORCE", "1")]));
+    assert!(!is_colored(&[("CLICOLOR_FORCE", "1"), ("NO_COLOR", "1")]));
 }
 
 /// The input is written only after the reader is gone, so that the program finds it gone.
 #[test]
-fn a_closed_pipe_is_no_failure() {
-    for (command, input, ends_with) in [("why", MISSING_PVC, 0), ("why", "good morning\n", 1)] {
-        let mut child = program(&[command, "-"])
+fn broken_pipe_is_not_an_error() {
+    for (command, input, exit_code) in [("why", MISSING_PVC, 0), ("why", "good morning\n", 1)] {
+        let mut child = cli(&[command, "-"])
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
@@ -71,16 +71,16 @@ fn a_closed_pipe_is_no_failure() {
         drop(child.stdout.take());
         child.stdin.take().unwrap().write_all(input.as_bytes()).unwrap();
         let output = child.wait_with_output().unwrap();
-        assert_eq!((code(&output), err(&output)), (ends_with, ""), "{command}");
+        assert_eq!((code(&output), err(&output)), (exit_code, ""), "{command}");
     }
 }
 
 /// A write error is reported, so that lost output does not look like success.
 #[cfg(target_os = "linux")]
 #[test]
-fn a_full_disk_is_a_failure() {
+fn full_disk_is_an_error() {
     let full = std::fs::OpenOptions::new().write(true).open("/dev/full").unwrap();
-    let output = program(&["completions", "bash"])
+    let output = cli(&["completions", "bash"])
         .stdout(full)
         .stderr(Stdio::piped())
         .spawn()
@@ -92,14 +92,14 @@ fn a_full_disk_is_a_failure() {
 }
 
 #[test]
-fn why_answers_what_it_can_judge_and_says_when_it_cannot() {
-    let output = fed(&mut program(&["why", "-", "--json"]), MISSING_PVC);
-    let answer = &as_json(&output)["answers"][0];
+fn why_exit_code_reflects_whether_input_was_diagnosed() {
+    let output = run_with_stdin(&mut cli(&["why", "-", "--json"]), MISSING_PVC);
+    let diagnosis = &as_json(&output)["answers"][0];
     assert_eq!(
-        (code(&output), &answer["ends"], &answer["cause"]),
+        (code(&output), &diagnosis["ends"], &diagnosis["cause"]),
         (0, &json!("never"), &json!("claim-missing"))
     );
-    assert_eq!(answer["because"][0]["lines"], json!([[1, 1]]));
-    assert_eq!(code(&fed(&mut program(&["why", "-"]), "good morning\n")), 1);
+    assert_eq!(diagnosis["because"][0]["lines"], json!([[1, 1]]));
+    assert_eq!(code(&run_with_stdin(&mut cli(&["why", "-"]), "good morning\n")), 1);
     assert_eq!(code(&run(&["why", "no-such-file.txt"])), 2);
 }

@@ -3,37 +3,37 @@
 
 mod support;
 
-use support::{out, program};
+use support::{out, cli};
 
 const README: &str = include_str!("../../../README.md");
-const PROGRAM: &str = "cargo run -q -p tsunagu -- ";
+const COMMAND_PREFIX: &str = "cargo run -q -p tsunagu -- ";
 /// A line that matches any number of lines.
-const MORE: &str = "…\n";
+const ELLIPSIS: &str = "…\n";
 
 #[test]
-fn every_example_prints_what_stands_below_it() {
-    let mut shown = 0;
+fn readme_examples_match_the_actual_output() {
+    let mut examples = 0;
     for block in README.split("```console\n").skip(1) {
         let block = block.split("```").next().unwrap_or_default();
         for example in block.split("$ ").skip(1) {
             let (command, expected) = example.split_once('\n').unwrap_or((example, ""));
             if command.starts_with("cargo xtask story ") {
                 // Checked by the tests of tsunagu-story-cli.
-                shown += 1;
+                examples += 1;
                 continue;
             }
-            let words: Vec<&str> =
-                command.strip_prefix(PROGRAM).expect("the example runs tsunagu").split(' ').collect();
-            let output = program(&words).output().expect("the binary runs");
+            let args: Vec<&str> =
+                command.strip_prefix(COMMAND_PREFIX).expect("the example runs tsunagu").split(' ').collect();
+            let output = cli(&args).output().expect("the binary runs");
             let mut rest = out(&output);
-            for (at, piece) in expected.split(MORE).enumerate() {
-                let found = rest.find(piece).unwrap_or_else(|| panic!("{command} does not print\n{piece}"));
-                assert!(at > 0 || found == 0, "the output of {command} starts with\n{rest}");
-                rest = &rest[found + piece.len()..];
+            for (index, piece) in expected.split(ELLIPSIS).enumerate() {
+                let offset = rest.find(piece).unwrap_or_else(|| panic!("{command} does not print\n{piece}"));
+                assert!(index > 0 || offset == 0, "the output of {command} starts with\n{rest}");
+                rest = &rest[offset + piece.len()..];
             }
-            assert!(rest.is_empty() || expected.ends_with(MORE), "the output of {command} continues with\n{rest}");
-            shown += 1;
+            assert!(rest.is_empty() || expected.ends_with(ELLIPSIS), "the output of {command} continues with\n{rest}");
+            examples += 1;
         }
     }
-    assert!(shown > 2, "{shown} examples");
+    assert!(examples > 2, "{examples} examples");
 }

@@ -6,7 +6,7 @@
 mod support;
 
 use std::time::Instant;
-use tsunagu_diagnose::answer;
+use tsunagu_diagnose::diagnose_all;
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
@@ -17,20 +17,20 @@ fn main() {
     for (name, (form, text, _)) in
         cases.flat_map(|case| case.forms().into_iter().map(move |form| (case.name.clone(), form)))
     {
-        let copy = |at| {
-            text.replace("roll", &format!("roll{at}"))
-                .replace("web", &format!("web{at}"))
-                .replace("shop", &format!("shop{at}"))
-                .replace("pvc-", &format!("pvc-{at}-"))
-                .replace("csi-", &format!("csi-{at}-"))
+        let copy = |index| {
+            text.replace("roll", &format!("roll{index}"))
+                .replace("web", &format!("web{index}"))
+                .replace("shop", &format!("shop{index}"))
+                .replace("pvc-", &format!("pvc-{index}-"))
+                .replace("csi-", &format!("csi-{index}-"))
         };
         let dump = (0..10_000_000 / text.len()).map(copy).collect::<Vec<_>>().join("---\n\n");
-        let began = Instant::now();
-        let count = answer(&read(&dump), Lang::En).answers.len();
+        let start = Instant::now();
+        let count = diagnose_all(&read(&dump), Lang::En).answers.len();
         println!(
             "{name:32}{form:8} {:.1} MB: {count} diagnostics in {:.2?}",
             dump.len() as f64 / 1e6,
-            began.elapsed()
+            start.elapsed()
         );
     }
 }

@@ -3,8 +3,8 @@
 pub(crate) mod action;
 
 use crate::shell::is_safe;
-use crate::simulation::Ends;
-use crate::text::{Text, say, span};
+use crate::simulation::Resolution;
+use crate::text::{Text, localized, format_time_range};
 use action::Action;
 use serde::{Deserialize, Serialize};
 use tsunagu_kubectl::{Lines, placeholder};
@@ -50,7 +50,7 @@ pub enum Cause {
 
 /// One step in the causal chain of a diagnostic.
 #[derive(Clone, Debug)]
-pub(crate) struct Because {
+pub(crate) struct Reason {
     /// The explanation of this step.
     pub(crate) sentence: Text,
     /// The objects involved, as `kind/name`.
@@ -61,7 +61,7 @@ pub(crate) struct Because {
 
 /// A suggested fix.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Remedy {
+pub(crate) struct Fix {
     /// The description of the fix.
     pub(crate) sentence: Text,
     /// The commands to run. Empty if the fix cannot be expressed as commands.
@@ -84,31 +84,31 @@ pub(crate) struct Remedy {
 
 /// A command whose output answers a question that the input leaves open.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Ask {
+pub(crate) struct NextStep {
     /// The command to run.
     pub(crate) command: String,
     /// What its output shows.
     pub(crate) settles: Text,
 }
 
-impl Ask {
+impl NextStep {
     /// Returns `None` if the command is not safe to run.
-    pub(crate) fn new(command: &str, settles: Text) -> Option<Ask> {
+    pub(crate) fn new(command: &str, settles: Text) -> Option<NextStep> {
         // Drop placeholder names. Without a name, kubectl lists all objects.
         let command = command.split(' ').filter(|word| !placeholder::is(word)).collect::<Vec<_>>().join(" ");
-        is_safe(&command).then_some(Ask { command, settles })
+        is_safe(&command).then_some(NextStep { command, settles })
     }
 }
 
 /// The diagnostic for one object, in both languages.
 #[derive(Clone, Debug)]
-pub(crate) struct Answer {
+pub(crate) struct Diagnostic {
     /// The object as `kind/name`, or `pod/?` if the input does not name it.
     pub(crate) object: String,
     /// The namespace of the object. Empty if it is cluster-scoped or the namespace is unknown.
     pub(crate) namespace: String,
     /// Whether the problem resolves if no action is taken.
-    pub(crate) ends: Ends,
+    pub(crate) resolution: Resolution,
     /// The earliest and latest time at which it resolves on its own, in seconds after the input was
     /// captured.
     pub(crate) within: Option<[u64; 2]>,
@@ -119,23 +119,23 @@ pub(crate) struct Answer {
     /// A sentence that says whether and when the problem resolves.
     pub(crate) outlook: Text,
     /// The causal chain, from the object to the root cause.
-    pub(crate) because: Vec<Because>,
+    pub(crate) because: Vec<Reason>,
     /// See [`LocalizedAnswer::deletes`].
     pub(crate) deletes: Vec<String>,
     /// The suggested fixes, least harmful first.
-    pub(crate) ways: Vec<Remedy>,
+    pub(crate) fixes: Vec<Fix>,
     /// The commands that would answer the open questions.
-    pub(crate) ask: Vec<Ask>,
+    pub(crate) ask: Vec<NextStep>,
 }
 
 /// All diagnostics in one language, in the format of `tsunagu why --json`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Answers {
+pub struct Diagnostics {
     /// One diagnostic per blocked object, most certain first, or a single healthy one if nothing is
     /// blocked.
-    pub answers: Vec<LocalizedAnswer>,
+    pub answers: Vec<LocalizedDiagnostic>,
     /// The commands that would supply the missing information.
-    pub ask: Vec<LocalizedAsk>,
+    pub ask: Vec<LocalizedNextStep>,
     /// The input lines that could not be parsed.
     pub unread: Vec<Lines>,
 }
@@ -143,24 +143,24 @@ pub struct Answers {
 /// A diagnostic in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub struct LocalizedAnswer {
+pub struct LocalizedDiagnostic {
     pub object: String,
     pub namespace: String,
-    pub ends: Ends,
+    pub ends: Resolution,
     pub within: Option<[u64; 2]>,
     pub cause: Cause,
     pub sentence: String,
     pub outlook: String,
-    pub because: Vec<LocalizedBecause>,
+    pub because: Vec<LocalizedReason>,
     /// The PVs that will be deleted even if no action is taken, as `pv/NAME`.
     pub deletes: Vec<String>,
-    pub ways: Vec<LocalizedRemedy>,
+    pub ways: Vec<LocalizedFix>,
 }
 
 /// One step of the causal chain, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub struct LocalizedBecause {
+pub struct LocalizedReason {
     pub sentence: String,
     pub objects: Vec<String>,
     pub lines: Vec<Lines>,
@@ -168,7 +168,7 @@ pub struct LocalizedBecause {
 
 /// A fix in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LocalizedRemedy {
+pub struct LocalizedFix {
     /// What to do.
     pub sentence: String,
     /// Commands for `sh -c`, in order. Steps that depend on each other are lines of one entry, joined with `&&`.
@@ -213,97 +213,97 @@ impl ManualStep {
 /// A next step and its command, in one language.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(missing_docs)]
-pub struct LocalizedAsk {
+pub struct LocalizedNextStep {
     pub command: String,
     pub settles: String,
 }
 
-impl Answer {
-    pub(crate) fn localized(&self, lang: Lang) -> LocalizedAnswer {
-        let because = self.because.iter().map(|link| LocalizedBecause {
-            sentence: link.sentence.get(lang).into(),
-            objects: link.objects.clone(),
-            lines: link.lines.iter().copied().filter(|lines| lines.0 > 0).collect(),
+impl Diagnostic {
+    pub(crate) fn localized(&self, lang: Lang) -> LocalizedDiagnostic {
+        let because = self.because.iter().map(|reason| LocalizedReason {
+            sentence: reason.sentence.get(lang).into(),
+            objects: reason.objects.clone(),
+            lines: reason.lines.iter().copied().filter(|lines| lines.0 > 0).collect(),
         });
-        let ways = self.ways.iter().map(|way| LocalizedRemedy {
-            sentence: way.sentence.get(lang).into(),
-            commands: way.commands.clone(),
-            after: way.after,
-            deletes: way.deletes.clone(),
-            manual: way.manual,
-            manual_steps: way.manual_steps.clone(),
-            risk: way.risk.as_ref().map(|risk| risk.get(lang).into()),
+        let fixes = self.fixes.iter().map(|fix| LocalizedFix {
+            sentence: fix.sentence.get(lang).into(),
+            commands: fix.commands.clone(),
+            after: fix.after,
+            deletes: fix.deletes.clone(),
+            manual: fix.manual,
+            manual_steps: fix.manual_steps.clone(),
+            risk: fix.risk.as_ref().map(|risk| risk.get(lang).into()),
         });
-        LocalizedAnswer {
+        LocalizedDiagnostic {
             object: self.object.clone(),
             namespace: self.namespace.clone(),
-            ends: self.ends,
+            ends: self.resolution,
             within: self.within,
             cause: self.cause,
             sentence: self.sentence.get(lang).into(),
             outlook: self.outlook.get(lang).into(),
             because: because.collect(),
             deletes: self.deletes.clone(),
-            ways: ways.collect(),
+            ways: fixes.collect(),
         }
     }
 
     /// Creates a diagnostic with the default outlook and no reasons or fixes.
-    pub(crate) fn new(object: String, ends: Ends, cause: Cause, sentence: Text) -> Answer {
-        let outlook = Answer::plain_outlook(ends);
-        Answer {
+    pub(crate) fn new(object: String, resolution: Resolution, cause: Cause, sentence: Text) -> Diagnostic {
+        let outlook = Diagnostic::default_outlook(resolution);
+        Diagnostic {
             object,
             namespace: String::new(),
-            ends,
+            resolution,
             within: None,
             cause,
             sentence,
             outlook,
             because: Vec::new(),
             deletes: Vec::new(),
-            ways: Vec::new(),
+            fixes: Vec::new(),
             ask: Vec::new(),
         }
     }
 
-    pub(crate) fn plain_outlook(ends: Ends) -> Text {
-        match ends {
-            Ends::Never => say!("対処しない限り復旧しません。", "This will not recover without action."),
-            Ends::Itself => say!("待てば自動的に解消します。", "This will resolve on its own."),
-            Ends::Healthy => Text::default(),
-            Ends::Unknown => {
-                say!("自動的に解消するかどうかは、この入力からは判断できません。", "The input does not show whether this will resolve on its own.")
+    pub(crate) fn default_outlook(resolution: Resolution) -> Text {
+        match resolution {
+            Resolution::Never => localized!("対処しない限り復旧しません。", "This will not recover without action."),
+            Resolution::Itself => localized!("待てば自動的に解消します。", "This will resolve on its own."),
+            Resolution::Healthy => Text::default(),
+            Resolution::Unknown => {
+                localized!("自動的に解消するかどうかは、この入力からは判断できません。", "The input does not show whether this will resolve on its own.")
             }
         }
     }
 
-    pub(crate) fn within(mut self, earliest: u64, latest: u64) -> Answer {
+    pub(crate) fn within(mut self, earliest: u64, latest: u64) -> Diagnostic {
         self.within = Some([earliest, latest]);
-        let (ja, en) = (span(earliest, latest, Lang::Ja), span(earliest, latest, Lang::En));
-        self.outlook = say!("待てば{ja}自動的に解消します。", "This will resolve on its own {en}.");
+        let (ja, en) = (format_time_range(earliest, latest, Lang::Ja), format_time_range(earliest, latest, Lang::En));
+        self.outlook = localized!("待てば{ja}自動的に解消します。", "This will resolve on its own {en}.");
         self
     }
 
-    pub(crate) fn outlook(mut self, outlook: Text) -> Answer {
+    pub(crate) fn outlook(mut self, outlook: Text) -> Diagnostic {
         self.outlook = outlook;
         self
     }
 
-    pub(crate) fn because(mut self, sentence: Text, objects: &[String], lines: &[Lines]) -> Answer {
-        self.because.push(Because { sentence, objects: objects.to_vec(), lines: lines.to_vec() });
+    pub(crate) fn because(mut self, sentence: Text, objects: &[String], lines: &[Lines]) -> Diagnostic {
+        self.because.push(Reason { sentence, objects: objects.to_vec(), lines: lines.to_vec() });
         self
     }
 
     /// Adds a manual fix that the cluster model cannot simulate, so it has no recovery time.
-    pub(crate) fn advice(mut self, sentence: Text, commands: &[String], risk: Option<Text>) -> Answer {
+    pub(crate) fn advice(mut self, sentence: Text, commands: &[String], risk: Option<Text>) -> Diagnostic {
         let commands =
             if commands.iter().all(|command| is_safe(command)) { commands.into() } else { Vec::new() };
-        self.ways.push(Remedy { sentence, commands, risk, manual: true, ..Remedy::default() });
+        self.fixes.push(Fix { sentence, commands, risk, manual: true, ..Fix::default() });
         self
     }
 
-    pub(crate) fn ask(mut self, command: String, settles: Text) -> Answer {
-        self.ask.extend(Ask::new(&command, settles));
+    pub(crate) fn ask(mut self, command: String, settles: Text) -> Diagnostic {
+        self.ask.extend(NextStep::new(&command, settles));
         self
     }
 }

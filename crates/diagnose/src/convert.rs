@@ -10,63 +10,63 @@ mod replacement;
 mod workloads;
 
 pub(crate) use index::{Index, Slice};
-pub(crate) use objects::{affinity, name, namespace, reaches};
+pub(crate) use objects::{affinity, name, namespace, is_accessible};
 pub(crate) use placement::Neighbourhood;
 pub(crate) use workloads::{key as workload_key, ordinal};
 
-use objects::{NOW, at, driver_name};
-use tsunagu_kubectl::observed::{self, NO_PROVISIONER, Situation, text};
-use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimOwner, Node, Pod, Seen};
-use tsunagu_model::cluster::{ClaimName, Driver, Forecast, ManyNodes, PodId, PodPhase, VolumePhase};
+use objects::{NOW, model_time, driver_name};
+use tsunagu_kubectl::observed::{self, NO_PROVISIONER, ObservedState, text};
+use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimOwner, Node, Pod, ClusterSnapshot};
+use tsunagu_model::cluster::{ClaimRef, CsiDriver, Forecast, MultiNodeSupport, PodId, PodPhase, VolumePhase};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
 /// Converts the whole observed state for the model. Returns `None` if a name is empty.
-pub(crate) fn world(situation: &Situation) -> Option<Seen> {
+pub(crate) fn world(observed: &ObservedState) -> Option<ClusterSnapshot> {
     let slice = Slice {
-        pods: situation.pods.iter().collect(),
-        claims: situation.claims.iter().collect(),
-        volumes: situation.volumes.iter().collect(),
-        nodes: situation.nodes.iter().collect(),
+        pods: observed.pods.iter().collect(),
+        claims: observed.claims.iter().collect(),
+        volumes: observed.volumes.iter().collect(),
+        nodes: observed.nodes.iter().collect(),
         ..Slice::default()
     };
-    Index::new(situation).world(&slice)
+    Index::new(observed).world(&slice)
 }
 
 impl<'s> Index<'s> {
     /// Converts a slice for the model. Returns `None` if a name is empty.
-    pub(crate) fn world(&self, slice: &Slice<'s>) -> Option<Seen> {
-        let mut world = Seen::at(NOW);
+    pub(crate) fn world(&self, slice: &Slice<'s>) -> Option<ClusterSnapshot> {
+        let mut world = ClusterSnapshot::empty_at(NOW);
         self.storage(slice, &mut world)?;
         let owners = workloads::add(self, slice, &mut world.workloads)?;
         for (pod, owner) in slice.pods.iter().zip(owners) {
-            let answers =
-                pod.on().and_then(|node| self.seen.nodes.get("", node)).is_some_and(observed::Node::ready);
-            world.pods.push(Pod { owner, ..objects::pod(pod, self.spec(pod)?, answers)? });
+            let node_ready =
+                pod.node_name().and_then(|node| self.observed.nodes.get("", node)).is_some_and(observed::Node::ready);
+            world.pods.push(Pod { owner, ..objects::pod(pod, self.spec(pod)?, node_ready)? });
         }
-        for one in slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name)) {
-            let found = self.attachment(one, &world)?;
-            world.attachments.push(found);
+        for observed_attachment in slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name)) {
+            let converted = self.attachment(observed_attachment, &world)?;
+            world.attachments.push(converted);
         }
         world.nodes = self.nodes(slice, &world);
         world.quotas = self.quotas(&world);
-        let of_pods = world.pods.iter().filter_map(|pod| Some(&pod.node.as_ref()?.0));
-        for node in of_pods.chain(world.attachments.iter().map(|one| &one.node)) {
+        let pod_nodes = world.pods.iter().filter_map(|pod| Some(&pod.node.as_ref()?.0));
+        for node in pod_nodes.chain(world.attachments.iter().map(|observed_attachment| &observed_attachment.node)) {
             if !world.nodes.iter().any(|known| known.spec.name == *node) {
-                world.nodes.push(Node::gone(node.clone(), NOW - Millis::secs(1)));
+                world.nodes.push(Node::removed(node.clone(), NOW - Millis::secs(1)));
             }
         }
         Some(world)
     }
 
     /// Converts the drivers, StorageClasses, PVs and PVCs.
-    fn storage(&self, slice: &Slice<'s>, world: &mut Seen) -> Option<()> {
+    fn storage(&self, slice: &Slice<'s>, world: &mut ClusterSnapshot) -> Option<()> {
         self.driver(tsunagu_kubectl::placeholder::DRIVER, world)?;
         for volume in &slice.volumes {
             // A complete manifest without `csi` describes NFS, a local volume or similar, which is
             // not attached.
-            let plain = volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
-            let driver = text(&volume.driver).unwrap_or(if plain {
+            let non_csi = volume.provisioned.is_some() && self.attachments(&volume.meta.name).is_empty();
+            let driver = text(&volume.driver).unwrap_or(if non_csi {
                 NO_CSI
             } else {
                 tsunagu_kubectl::placeholder::DRIVER
@@ -74,10 +74,10 @@ impl<'s> Index<'s> {
             let driver = self.driver(driver, world)?;
             world.volumes.push(objects::volume(volume, driver)?);
         }
-        for class in self.seen.classes.iter() {
-            if let Some(found) = objects::class(class) {
+        for class in self.observed.classes.iter() {
+            if let Some(converted) = objects::class(class) {
                 self.driver(text(&class.provisioner)?, world);
-                world.classes.push(found);
+                world.classes.push(converted);
             }
         }
         for claim in &slice.claims {
@@ -87,7 +87,7 @@ impl<'s> Index<'s> {
             let owners = self.owning_pods(claim);
             let is_owner = |pod: &&&observed::Pod| {
                 owners.iter().any(|owner| std::ptr::eq(*owner, **pod))
-                    && (!owned_by_job || self.seen.last_attempt(pod).is_some())
+                    && (!owned_by_job || self.observed.last_attempt(pod).is_some())
             };
             if !owners.is_empty()
                 && let Some(pod) = slice.pods.iter().find(is_owner)
@@ -97,7 +97,7 @@ impl<'s> Index<'s> {
         }
         // Add the PVCs that only their PV names.
         for volume in world.volumes.iter().filter(|volume| volume.phase == VolumePhase::Bound) {
-            let Some(ClaimName { namespace, name }) = volume.spec.claim_ref.clone() else { continue };
+            let Some(ClaimRef { namespace, name }) = volume.spec.claim_ref.clone() else { continue };
             if !world.claims.iter().any(|claim| claim.spec.name == name && claim.spec.namespace == namespace)
             {
                 world.claims.push(Claim::bound(namespace, name, volume.spec.name.clone()));
@@ -108,39 +108,39 @@ impl<'s> Index<'s> {
 
     /// Adds a driver if it is new. No object shows a driver's capabilities, so it is assumed to
     /// support every request.
-    fn driver(&self, text: &str, world: &mut Seen) -> Option<Name> {
+    fn driver(&self, text: &str, world: &mut ClusterSnapshot) -> Option<Name> {
         let name = driver_name(text)?;
         if !world.drivers.iter().any(|known| known.name == name) {
-            world.drivers.push(Driver {
-                attach: self
-                    .seen
+            world.drivers.push(CsiDriver {
+                attach_required: self
+                    .observed
                     .drivers
                     .get("", text)
-                    .and_then(|one| one.attaches)
+                    .and_then(|driver| driver.attaches)
                     .unwrap_or(text != NO_CSI),
-                provisions: text != NO_PROVISIONER,
-                many_nodes: ManyNodes::Always,
-                topology: None,
-                ..Driver::disk(name.clone())
+                has_provisioner: text != NO_PROVISIONER,
+                multi_node: MultiNodeSupport::Always,
+                topology_key: None,
+                ..CsiDriver::disk(name.clone())
             });
         }
         Some(name)
     }
 
-    fn attachment(&self, one: &observed::Attachment, world: &Seen) -> Option<Attachment> {
-        let (volume, node) = (name(text(&one.volume)?)?, name(text(&one.node)?)?);
-        let mut found = match &one.meta.deleted {
-            Some(deleted) => Attachment::detaching(volume, node, at(deleted.value)),
-            None if one.is_attached() => Attachment::attached(volume, node),
-            None => Attachment::attaching(volume, node, at(one.meta.made)),
+    fn attachment(&self, observed: &observed::Attachment, world: &ClusterSnapshot) -> Option<Attachment> {
+        let (volume, node) = (name(text(&observed.volume)?)?, name(text(&observed.node)?)?);
+        let mut converted = match &observed.meta.deleted {
+            Some(deleted) => Attachment::detaching(volume, node, model_time(deleted.value)),
+            None if observed.is_attached() => Attachment::attached(volume, node),
+            None => Attachment::attaching(volume, node, model_time(observed.meta.creation_timestamp)),
         };
         // The API may show a single-node volume as attached to two nodes, but it really is attached
         // to only one.
-        if world.attachments.iter().any(|other| other.volume == found.volume && other.attached) {
-            found.landed = Some(false);
+        if world.attachments.iter().any(|other| other.volume == converted.volume && other.attached) {
+            converted.attached_in_backend = Some(false);
         }
-        found.unwanted = unwanted(world, &found, self.released(one).map(at));
-        Some(found)
+        converted.detach_requested_at = unwanted(world, &converted, self.released(observed).map(model_time));
+        Some(converted)
     }
 }
 
@@ -149,20 +149,20 @@ const NO_CSI: &str = "in-tree";
 
 /// Returns since when no pod has needed a volume on a node, judging by a pod that is being deleted
 /// there or whose deletion was observed.
-fn unwanted(world: &Seen, one: &Attachment, released: Option<Millis>) -> Option<Millis> {
-    let claim = world.claims.iter().find(|claim| claim.spec.volume.as_ref() == Some(&one.volume))?;
+fn unwanted(world: &ClusterSnapshot, attachment: &Attachment, released: Option<Millis>) -> Option<Millis> {
+    let claim = world.claims.iter().find(|claim| claim.spec.volume_name.as_ref() == Some(&attachment.volume))?;
     let uses = |pod: &&Pod| {
-        let here = pod.node.as_ref().is_some_and(|(node, _)| *node == one.node);
-        here && pod.spec.namespace == claim.spec.namespace && pod.spec.claims.contains(&claim.spec.name)
+        let on_node = pod.node.as_ref().is_some_and(|(node, _)| *node == attachment.node);
+        on_node && pod.spec.namespace == claim.spec.namespace && pod.spec.claims.contains(&claim.spec.name)
     };
-    let wants = |pod: &Pod| pod.deleted.is_none() || pod.phase == PodPhase::Running;
+    let wants = |pod: &Pod| pod.deletion_requested_at.is_none() || pod.phase == PodPhase::Running;
     let mut pods = world.pods.iter().filter(uses);
     match pods.clone().any(wants) {
         true => None,
-        false => pods.next().and_then(|pod| pod.deleted).or(released),
+        false => pods.next().and_then(|pod| pod.deletion_requested_at).or(released),
     }
 }
 
-pub(crate) fn named(forecast: &Forecast, pod: &observed::Pod) -> Option<PodId> {
+pub(crate) fn pod_id(forecast: &Forecast, pod: &observed::Pod) -> Option<PodId> {
     forecast.world().pod_named(&namespace(pod)?, &Name::new(&pod.meta.name).ok()?)
 }

@@ -25,11 +25,11 @@ mod triage;
 mod what_if;
 
 pub use answer::{
-    Answers, Cause, LocalizedAnswer, LocalizedAsk, LocalizedBecause, LocalizedRemedy, ManualStep,
+    Diagnostics, Cause, LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, LocalizedFix, ManualStep,
 };
 pub use report::{
-    DiskOverview, Frame, Names, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture,
-    PodState, answer, answer_about, overview, pictures, reduced, waits,
+    VolumeOverview, Frame, Names, NodeOverview, NodePicture, NodeState, Picture, Pictures, PodPicture,
+    PodState, diagnose_all, diagnose_objects, overview, pictures, minimize, storage_diagnostics,
 };
-pub use simulation::Ends;
+pub use simulation::Resolution;
 pub use what_if::{Action, DrainOptions, PodOutcome, Runs, Verdict, WhatIf, what_if};

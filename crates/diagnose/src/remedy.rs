@@ -18,25 +18,25 @@ pub(crate) use estimate::qualify_recovery;
 pub(crate) use simulation::Simulation;
 
 use crate::answer::action::{Action, ObjectRef, VolumeRef};
-use crate::answer::{Answer, Remedy};
+use crate::answer::{Diagnostic, Fix};
 use crate::convert::Index;
 use crate::simulation::data_loss::Loss;
-use crate::simulation::{Ends, Outcome};
-use crate::text::{Text, listed, say};
+use crate::simulation::{Resolution, Outcome};
+use crate::text::{Text, format_list, localized};
 use context::Context;
 use script::Script;
 use simulation::Trial;
 use std::collections::BTreeSet;
 use tsunagu_kubectl::observed::{ClaimStatus, Kind, Observation, VolumeStatus, lines};
-use tsunagu_model::cluster::{Command, Goal, LossKind, PodId, When};
+use tsunagu_model::cluster::{Command, Goal, LossKind, PodId, Eta};
 
 /// The maximum number of causes that one fix may address.
 const MAX_STEPS: usize = 3;
 
 /// Returns the fixes that resolve a problem or speed up its recovery, least harmful first.
-pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Remedy> {
-    let assumed = Context { input: index.seen, outcome };
-    if outcome.ends != Ends::Never && assumed.proposals().is_empty() {
+pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Fix> {
+    let assumed = Context { input: index.observed, outcome };
+    if outcome.resolution != Resolution::Never && assumed.proposals().is_empty() {
         return Vec::new();
     }
     let observed = outcome.observed(index);
@@ -49,8 +49,8 @@ pub(crate) fn fixes(index: &Index<'_>, outcome: &Outcome) -> Vec<Remedy> {
 
 /// Makes data loss the headline if the object's volumes will be deleted even without any action,
 /// and makes sure that the first fix prevents it.
-pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, answer: &mut Answer) {
-    let (context, before) = (Context { input: index.seen, outcome }, outcome.forecast.world());
+pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, diagnostic: &mut Diagnostic) {
+    let (context, before) = (Context { input: index.observed, outcome }, outcome.forecast.world());
     if context.cluster().claims.iter().all(|claim| claim.meta.deleted.is_none() && claim.owner.is_none()) {
         return;
     }
@@ -63,47 +63,47 @@ pub(crate) fn announce_data_loss(index: &Index<'_>, outcome: &Outcome, answer: &
     });
     let Some(mut retain) = context.retain_volumes(&volumes) else { return };
     let headlines = volumes.iter().map(|(_, loss)| loss.headline());
-    answer.sentence = join(headlines.chain([answer.sentence.clone()])).unwrap_or_default();
-    answer.deletes = volumes.iter().filter_map(|(_, loss)| loss.deletes()).collect();
-    if answer.ways.first().is_none_or(|fix| fix.harmful) {
+    diagnostic.sentence = join(headlines.chain([diagnostic.sentence.clone()])).unwrap_or_default();
+    diagnostic.deletes = volumes.iter().filter_map(|(_, loss)| loss.deletes()).collect();
+    if diagnostic.fixes.first().is_none_or(|fix| fix.harmful) {
         retain.warn(rebinding());
-        answer.ways.insert(0, Remedy { manual: true, ..context.remedy(retain) });
+        diagnostic.fixes.insert(0, Fix { manual: true, ..context.to_fix(retain) });
     }
 }
 
 /// Points out that a Pending PVC is about to get an empty volume, although a Released PV has the data of an
 /// earlier PVC of the same name.
-pub(crate) fn note_released_volume(index: &Index<'_>, outcome: &Outcome, answer: &mut Answer) {
+pub(crate) fn note_released_volume(index: &Index<'_>, outcome: &Outcome, diagnostic: &mut Diagnostic) {
     let pending =
         outcome.hypothesis.cluster.claims.iter().filter(|claim| claim.status.is(ClaimStatus::Pending));
     for claim in pending {
-        let volume = index.seen.former_volume(&claim.meta.namespace, &claim.meta.name);
+        let volume = index.observed.former_volume(&claim.meta.namespace, &claim.meta.name);
         let Some(volume) = volume.filter(|volume| volume.status.is(VolumeStatus::Released)) else { continue };
         let (name, claim, object) = (&volume.meta.name, claim.name(), Kind::Pv.object(&volume.meta.name));
-        if answer.because.iter().any(|link| link.objects.contains(&object)) {
+        if diagnostic.because.iter().any(|reason| reason.objects.contains(&object)) {
             continue;
         }
-        let note = say!(
+        let note = localized!(
             "PV {name} には、以前の PVC {claim} のデータが残っています。先にその PV の spec.claimRef.uid を削除しない限り、現在の PVC には空のボリュームが割り当てられます。",
             "PV {name} still has the data of an earlier PVC {claim}. The current PVC gets an empty volume unless you remove that PV's spec.claimRef.uid first."
         );
-        for fix in &mut answer.ways {
+        for fix in &mut diagnostic.fixes {
             fix.risk = join([note.clone()].into_iter().chain(fix.risk.take()));
         }
-        *answer = answer.clone().because(note, &[object], &[lines(&volume.status)]);
+        *diagnostic = diagnostic.clone().because(note, &[object], &[lines(&volume.status)]);
     }
 }
 
 /// Returns the command that keeps a PV from being deleted, or `None` if the loss is of another
 /// kind.
-pub(crate) fn retain_command(input: &tsunagu_kubectl::observed::Situation, loss: &Loss) -> Option<String> {
-    let claim = ObjectRef::of(&tsunagu_kubectl::observed::Claim::default());
+pub(crate) fn retain_command(input: &tsunagu_kubectl::observed::ObservedState, loss: &Loss) -> Option<String> {
+    let claim = ObjectRef::from_object(&tsunagu_kubectl::observed::Claim::default());
     let retain = Action::RetainVolume(VolumeRef { name: loss.volume.clone(), claim });
     Script::new(input, &[retain]).text.filter(|_| loss.kind.deletes())
 }
 
 pub(crate) fn rebinding() -> Text {
-    say!(
+    localized!(
         "保持した PV を再バインドするには、その spec.claimRef を削除し、spec.volumeName にその PV を指定した PVC を作成します。",
         "To rebind a retained PV, remove its spec.claimRef and create a PVC that names it in spec.volumeName."
     )
@@ -111,7 +111,7 @@ pub(crate) fn rebinding() -> Text {
 
 /// Joins sentences, omitting duplicates.
 fn join(sentences: impl IntoIterator<Item = Text>) -> Option<Text> {
-    sentences.into_iter().reduce(|all, next| if all.en.contains(&next.en) { all } else { all.and(&next) })
+    sentences.into_iter().reduce(|joined, next| if joined.en.contains(&next.en) { joined } else { joined.and(&next) })
 }
 
 /// What a plan is meant to do with existing data.
@@ -161,7 +161,7 @@ impl Plan {
             return next.then(self);
         }
         let Text { ja, en } = next.sentence;
-        self.sentence = self.sentence.and(&say!("続けて: {ja}", "Then: {en}"));
+        self.sentence = self.sentence.and(&localized!("続けて: {ja}", "Then: {en}"));
         self.actions.extend(next.actions);
         self.warnings.extend(next.warnings);
         Plan { intent: self.intent.max(next.intent), ..self }
@@ -221,23 +221,23 @@ impl Context<'_> {
     /// Returns the plans that might address the root cause.
     fn proposals(&self) -> Vec<Plan> {
         let mut plans = Vec::new();
-        match self.outcome.cause_link() {
-            Some(link) => {
-                self.for_failure(link, &mut plans);
-                self.for_pod(link, &mut plans);
-                self.for_claim(link, &mut plans);
+        match self.outcome.root_blocker() {
+            Some(blocker) => {
+                self.for_failure(blocker, &mut plans);
+                self.for_pod(blocker, &mut plans);
+                self.for_claim(blocker, &mut plans);
             }
             None => plans.extend(self.recreate_when_gone()),
         }
         plans
     }
 
-    fn fixes(&self) -> Vec<Remedy> {
+    fn fixes(&self) -> Vec<Fix> {
         let mut candidates: Vec<_> =
             self.proposals().into_iter().filter_map(|plan| self.simulate(plan)).collect();
-        if self.outcome.ends == Ends::Never {
+        if self.outcome.resolution == Resolution::Never {
             let sufficient: Vec<Plan> =
-                candidates.iter().filter(|one| one.recovers()).map(|one| one.proposed.clone()).collect();
+                candidates.iter().filter(|item| item.recovers()).map(|item| item.proposed.clone()).collect();
             for candidate in &mut candidates {
                 if let Some(longer) = self.extend(candidate, &sufficient, MAX_STEPS - 1) {
                     *candidate = longer;
@@ -246,9 +246,9 @@ impl Context<'_> {
         }
         candidates.sort_by_key(Candidate::harm);
         // If no harmless fix is complete, the mildest first step is still worth showing.
-        let keeps_data = |one: &Candidate| one.proposed.intent == Intent::KeepData;
-        let needs_first_step = self.outcome.ends == Ends::Never
-            && !candidates.iter().any(|one| self.helps(one) && keeps_data(one));
+        let keeps_data = |item: &Candidate| item.proposed.intent == Intent::KeepData;
+        let needs_first_step = self.outcome.resolution == Resolution::Never
+            && !candidates.iter().any(|item| self.helps(item) && keeps_data(item));
         let mut shown: Vec<Candidate> = Vec::new();
         for (rank, candidate) in candidates.into_iter().enumerate() {
             let redundant = shown.iter().any(|better| {
@@ -282,7 +282,7 @@ impl Context<'_> {
         if !script.deferred.is_empty() {
             // The user does the manual work without the commands that are left out.
             let shown = Vec::from_iter(
-                protected.actions.iter().filter(|one| !script.deferred.contains(one)).cloned(),
+                protected.actions.iter().filter(|item| !script.deferred.contains(item)).cloned(),
             );
             trial
                 .losses
@@ -301,10 +301,10 @@ impl Context<'_> {
 
     /// Returns whether the goal is reached sooner than it would be without action.
     fn helps(&self, candidate: &Candidate) -> bool {
-        let (When::Within(_, latest) | When::Perhaps(_, latest)) = candidate.trial.ready else {
+        let (Eta::Within(_, latest) | Eta::Uncertain(_, latest)) = candidate.trial.ready else {
             return false;
         };
-        self.outcome.within.is_none_or(|[_, by_itself]| latest.as_secs() < by_itself)
+        self.outcome.within.is_none_or(|[_, without_action]| latest.as_secs() < without_action)
     }
 
     /// Adds up to `steps` plans for the remaining causes, until the workload recovers. Plans that
@@ -315,7 +315,7 @@ impl Context<'_> {
             .stuck
             .as_ref()
             .filter(|_| steps > 0 && start.proposed.intent != Intent::FinishDeletion)?;
-        let mut next = Context { outcome: &self.outcome.at(world.clone(), *goal), ..*self }.proposals();
+        let mut next = Context { outcome: &self.outcome.with_state(world.clone(), *goal), ..*self }.proposals();
         next.retain(|plan| {
             plan.intent <= start.proposed.intent
                 && !sufficient.iter().chain([&start.proposed]).any(|known| known.includes(plan))
@@ -323,20 +323,20 @@ impl Context<'_> {
         // The first step may only have revealed a cause whose fix is enough. A repair is never skipped: the
         // simulator ties a failure to one pod, whereas it would hit the replacement too.
         let skippable = sufficient.is_empty()
-            && self.outcome.cause_link().is_none_or(|link| link.about.operation.is_none());
+            && self.outcome.root_blocker().is_none_or(|blocker| blocker.refs.operation.is_none());
         let mut alone = next.iter().filter(|_| skippable).filter_map(|plan| self.simulate(plan.clone()));
-        if let Some(enough) = alone.find(|one| one.recovers() && one.harm() <= start.harm()) {
+        if let Some(enough) = alone.find(|item| item.recovers() && item.harm() <= start.harm()) {
             return Some(enough);
         }
         let mut longer: Vec<_> =
             next.into_iter().filter_map(|plan| self.simulate(start.proposed.clone().then(plan))).collect();
-        longer.sort_by_key(|one| (!one.recovers(), one.harm()));
+        longer.sort_by_key(|item| (!item.recovers(), item.harm()));
         let best = longer.into_iter().next()?;
         let progress = best.recovers() || self.helps(&best) && !self.helps(start);
         self.extend(&best, sufficient, steps - 1).or(progress.then_some(best))
     }
 
-    fn report(&self, Candidate { protected: mut plan, trial, losses, .. }: Candidate) -> Remedy {
+    fn report(&self, Candidate { protected: mut plan, trial, losses, .. }: Candidate) -> Fix {
         let (writers, lost): (Vec<_>, Vec<_>) =
             losses.iter().partition(|loss| loss.kind == LossKind::ConcurrentWriters);
         plan.warnings.splice(..0, lost.into_iter().map(Loss::sentence));
@@ -344,40 +344,40 @@ impl Context<'_> {
         plan.warnings.extend(self.side_effects(&trial));
 
         let delay = plan.actions.iter().map(Action::extra_delay).max().unwrap_or(0);
-        let mut remedy = self.remedy(plan);
-        remedy.deletes = losses.iter().filter_map(Loss::deletes).collect();
-        remedy.deletes.dedup();
-        remedy.harmful = trial.stuck.is_some() && !trial.stopped.is_empty()
+        let mut fix = self.to_fix(plan);
+        fix.deletes = losses.iter().filter_map(Loss::deletes).collect();
+        fix.deletes.dedup();
+        fix.harmful = trial.stuck.is_some() && !trial.stopped.is_empty()
             || losses.iter().any(|loss| loss.kind != LossKind::ConcurrentWriters && !loss.ephemeral);
-        remedy.manual |= trial.stuck.is_some();
-        if let (When::Within(earliest, latest), false) = (trial.ready, remedy.manual) {
-            remedy.after = Some([earliest.as_secs(), latest.as_secs() + delay]);
+        fix.manual |= trial.stuck.is_some();
+        if let (Eta::Within(earliest, latest), false) = (trial.ready, fix.manual) {
+            fix.after = Some([earliest.as_secs(), latest.as_secs() + delay]);
         }
-        remedy
+        fix
     }
 
     fn side_effects(&self, trial: &Trial) -> impl Iterator<Item = Text> {
         let names = |pods: &BTreeSet<PodId>| {
             (!pods.is_empty())
-                .then(|| listed(&pods.iter().map(|id| self.outcome.pod_name(*id)).collect::<Vec<_>>()))
+                .then(|| format_list(&pods.iter().map(|id| self.outcome.pod_name(*id)).collect::<Vec<_>>()))
         };
-        let stopped = names(&trial.stopped).map(|pods| say!("{pods} は停止します。", "Stops {pods}."));
+        let stopped = names(&trial.stopped).map(|pods| localized!("{pods} は停止します。", "Stops {pods}."));
         let restarted = names(&(&trial.restarted - &trial.stopped))
-            .map(|pods| say!("{pods} は再起動します。", "Restarts {pods}."));
+            .map(|pods| localized!("{pods} は再起動します。", "Restarts {pods}."));
         let mut stopped_pods = trial.stopped.iter().filter_map(|id| self.pod(*id));
         let failed_job = stopped_pods.find(|pod| self.input.last_attempt(pod).is_some()).and_then(|pod| {
             let (_, job) = pod.controller()?;
-            Some(say!(
+            Some(localized!(
                 "job/{job} は再試行が残っていない(backoffLimit)ため、失敗します。",
                 "job/{job} then fails, because it has no retries left (backoffLimit)."
             ))
         });
         let incomplete = trial.stuck.as_ref().map(|_| match trial.ready {
-            When::Perhaps(..) => say!(
+            Eta::Uncertain(..) => localized!(
                 "Pod がスケジュールされる順序とノードによっては、復旧しません。",
                 "This may not work, depending on where and in which order pods are scheduled."
             ),
-            _ => say!(
+            _ => localized!(
                 "これだけではワークロードは復旧しません。そのあと、もう一度診断してください。",
                 "This alone does not recover the workload. Run the diagnosis again afterwards."
             ),
@@ -385,34 +385,34 @@ impl Context<'_> {
         [stopped, failed_job, restarted, incomplete].into_iter().flatten()
     }
 
-    fn remedy(&self, mut plan: Plan) -> Remedy {
+    fn to_fix(&self, mut plan: Plan) -> Fix {
         let script = Script::new(self.input, &plan.actions);
         if script.waits_for_node {
-            plan.warn(say!(
+            plan.warn(localized!(
                 "先にコマンドを実行し、待機している間にノードを再起動してください。",
                 "Start the commands first, and restart the node while they wait for it."
             ));
         }
         if !script.deferred.is_empty() {
-            plan.warn(say!(
+            plan.warn(localized!(
                 "手作業に依存するコマンドは省いています。作業のあと、もう一度診断してください。",
                 "Commands that depend on the manual steps are omitted. Run the diagnosis again afterwards."
             ));
         }
         if script.namespace_unknown {
-            plan.warn(say!(
+            plan.warn(localized!(
                 "Namespace が入力にありません。現在の Namespace と違う場合は -n を付けてください。",
                 "The namespace is not in the input: add -n unless it is your current one."
             ));
         }
-        Remedy {
+        Fix {
             sentence: plan.sentence,
             commands: Vec::from_iter(script.text),
             risk: join(plan.warnings),
             manual: !script.manual_steps.is_empty(),
             manual_steps: script.manual_steps,
             actions: plan.actions,
-            ..Remedy::default()
+            ..Fix::default()
         }
     }
 }

@@ -6,7 +6,7 @@ mod overview;
 mod picture;
 mod share;
 
-pub use localized::{answer, answer_about, waits};
-pub use overview::{DiskOverview, NodeOverview, overview};
+pub use localized::{diagnose_all, diagnose_objects, storage_diagnostics};
+pub use overview::{VolumeOverview, NodeOverview, overview};
 pub use picture::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState, pictures};
-pub use share::{Names, reduced};
+pub use share::{Names, minimize};

@@ -1,6 +1,6 @@
 //! Builds suggested commands and checks that they are safe to paste into a shell.
 
-use tsunagu_kubectl::observed::Situation;
+use tsunagu_kubectl::observed::ObservedState;
 
 /// The options of the commands that [`is_safe`] accepts.
 const OPTIONS: &[&str] = &["-n", "-o", "-w", "-A", "--previous", "--all-containers", "--cluster"];
@@ -25,7 +25,7 @@ pub(crate) fn in_namespace(namespace: &str) -> String {
 
 /// Returns the options that direct kubectl to the cluster that the input came from, such as
 /// ` --context prod`.
-pub(crate) fn cluster_options(input: &Situation) -> String {
+pub(crate) fn cluster_options(input: &ObservedState) -> String {
     let options = [("kubeconfig", &input.kubeconfig), ("context", &input.context)];
     options
         .iter()

@@ -17,7 +17,7 @@ pub(crate) struct Text {
 
 impl Text {
     pub(crate) fn new(ja: String, en: String) -> Text {
-        let (ja, en) = worded(ja, en);
+        let (ja, en) = substitute(ja, en);
         Text { ja, en }
     }
 
@@ -37,22 +37,22 @@ impl Text {
 }
 
 /// Builds a `Text` from two format strings, Japanese first. Both capture the same variables.
-macro_rules! say {
+macro_rules! localized {
     ($ja:literal, $en:literal $(,)?) => {
         $crate::text::Text::new(format!($ja), format!($en))
     };
 }
-pub(crate) use say;
+pub(crate) use localized;
 
 /// Formats a range of seconds, such as `in 4 to 6 minutes` or `within 2 minutes`.
-pub(crate) fn span(earliest: u64, latest: u64, lang: Lang) -> String {
+pub(crate) fn format_time_range(earliest: u64, latest: u64, lang: Lang) -> String {
     let minutes = |seconds: u64| seconds.div_ceil(60);
     // Round up, because the timings are not more precise than this.
     let latest = latest.max(1).next_multiple_of(5);
-    let close = latest <= 90;
+    let use_seconds = latest <= 90;
     match (lang, earliest < 60) {
-        (Lang::Ja, _) if close => format!(" {latest} 秒以内に"),
-        (Lang::En, _) if close => format!("within {latest} seconds"),
+        (Lang::Ja, _) if use_seconds => format!(" {latest} 秒以内に"),
+        (Lang::En, _) if use_seconds => format!("within {latest} seconds"),
         (Lang::Ja, true) => format!(" {} 分以内に", minutes(latest)),
         (Lang::En, true) => format!("within {} minutes", minutes(latest)),
         (Lang::Ja, false) => format!(" {}〜{} 分で", earliest / 60, minutes(latest)),
@@ -61,7 +61,7 @@ pub(crate) fn span(earliest: u64, latest: u64, lang: Lang) -> String {
 }
 
 /// Formats the first three names and counts the rest: `a, b, c (+7)`.
-pub(crate) fn listed(names: &[&str]) -> String {
+pub(crate) fn format_list(names: &[&str]) -> String {
     match names.split_at_checked(3) {
         Some((first, rest)) if !rest.is_empty() => format!("{} (+{})", first.join(", "), rest.len()),
         _ => names.join(", "),
@@ -70,7 +70,7 @@ pub(crate) fn listed(names: &[&str]) -> String {
 
 /// The Japanese and English description of each placeholder. A placeholder that follows its kind is
 /// dropped.
-const WORDS: [(&str, &str, &str); 18] = [
+const DESCRIPTIONS: [(&str, &str, &str); 18] = [
     ("claim \u{1}claim", "", "claim"),
     ("class \u{1}class", "", "class"),
     ("volume \u{1}volume", "", "volume"),
@@ -92,24 +92,24 @@ const WORDS: [(&str, &str, &str); 18] = [
 ];
 
 /// Replaces the placeholders in a Japanese and an English sentence with their descriptions.
-fn worded(mut ja: String, mut en: String) -> (String, String) {
+fn substitute(mut ja: String, mut en: String) -> (String, String) {
     if !ja.contains('\u{1}') && !en.contains('\u{1}') {
         return (ja, en);
     }
     // Capitalize a description but not a real name: "web-0 is waiting", but "The pod is waiting".
-    let capital = placeholder::is(&en) && en.ends_with('.');
+    let capitalize = placeholder::is(&en) && en.ends_with('.');
     (ja, en) = (ja.replace('\u{2}', ""), en.replace('\u{2}', ""));
-    for (name, japanese, english) in WORDS {
+    for (name, japanese, english) in DESCRIPTIONS {
         // Japanese text has spaces only around Latin characters.
-        if !japanese.starts_with(|letter: char| letter.is_ascii()) {
+        if !japanese.starts_with(|c: char| c.is_ascii()) {
             ja = ja.replace(&format!(" {name}"), name);
         }
-        if !japanese.ends_with(|letter: char| letter.is_ascii()) {
+        if !japanese.ends_with(|c: char| c.is_ascii()) {
             ja = ja.replace(&format!("{name} "), name);
         }
         (ja, en) = (ja.replace(name, japanese), en.replace(name, english));
     }
-    if let Some(first) = en.get_mut(..1).filter(|_| capital) {
+    if let Some(first) = en.get_mut(..1).filter(|_| capitalize) {
         first.make_ascii_uppercase();
     }
     (ja, en)

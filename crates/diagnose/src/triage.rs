@@ -5,61 +5,61 @@ mod healthy;
 mod inconclusive;
 mod rejected;
 
-use crate::answer::{Answer, Cause};
-use crate::evidence::{Evidence, Life, Subject};
+use crate::answer::{Diagnostic, Cause};
+use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::explain;
-use crate::simulation::Ends;
-use crate::text::say;
+use crate::simulation::Resolution;
+use crate::text::localized;
 use std::collections::HashMap;
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Meta, Observation, Pod, Situation, text};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Meta, Observation, Pod, ObservedState, text};
 
 /// The maximum number of diagnostics per kind: pods, PVCs and PVs.
-const MOST: usize = 200;
+const MAX_DIAGNOSTICS: usize = 200;
 
 /// Diagnoses every blocked object. If there is none, reports what is healthy.
-pub(crate) fn answers(seen: &Situation) -> Vec<Answer> {
-    let evidence = Evidence::new(seen);
-    let mut answers = etcd::answers(&evidence);
-    let (diskless, others): (Vec<_>, Vec<_>) =
-        seen.pods.iter().partition(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
-    answers.extend(waiting(&evidence, others.into_iter().chain(diskless), MOST));
-    let count = seen.pods.iter().filter(|pod| evidence.waits(Subject::Pod(pod))).count();
-    if count > MOST {
-        let sentence = say!(
-            "ブロックされている Pod が {count} 個あります。最初の {MOST} 個だけを診断しました。",
-            "{count} pods are blocked. Only the first {MOST} were diagnosed."
+pub(crate) fn diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
+    let evidence = Evidence::new(observed);
+    let mut diagnostics = etcd::diagnostics(&evidence);
+    let (without_claims, others): (Vec<_>, Vec<_>) =
+        observed.pods.iter().partition(|pod| pod.claims.as_ref().is_some_and(Vec::is_empty));
+    diagnostics.extend(blocked(&evidence, others.into_iter().chain(without_claims), MAX_DIAGNOSTICS));
+    let count = observed.pods.iter().filter(|pod| evidence.is_blocked(Subject::Pod(pod))).count();
+    if count > MAX_DIAGNOSTICS {
+        let sentence = localized!(
+            "ブロックされている Pod が {count} 個あります。最初の {MAX_DIAGNOSTICS} 個だけを診断しました。",
+            "{count} pods are blocked. Only the first {MAX_DIAGNOSTICS} were diagnosed."
         );
-        answers.push(
-            Answer::new("pods".into(), Ends::Unknown, Cause::Unknown, sentence)
-                .outlook(say!("ほかの Pod を診断するには、名前を指定してください。", "To diagnose another pod, specify its name.")),
+        diagnostics.push(
+            Diagnostic::new("pods".into(), Resolution::Unknown, Cause::Unknown, sentence)
+                .outlook(localized!("ほかの Pod を診断するには、名前を指定してください。", "To diagnose another pod, specify its name.")),
         );
     }
-    answers.extend(rejected::creations(&evidence).take(MOST));
-    answers.extend(inconclusive::unexplained(&evidence, &answers));
-    ranked(if answers.is_empty() { healthy::healthy(&evidence) } else { answers })
+    diagnostics.extend(rejected::failed_creations(&evidence).take(MAX_DIAGNOSTICS));
+    diagnostics.extend(inconclusive::unexplained(&evidence, &diagnostics));
+    ranked(if diagnostics.is_empty() { healthy::healthy(&evidence) } else { diagnostics })
 }
 
 /// Diagnoses every object that is blocked on storage, with no limit on the count.
-pub(crate) fn storage_waits(seen: &Situation) -> Vec<Answer> {
-    let evidence = Evidence::new(seen);
-    let pods = seen
+pub(crate) fn storage_diagnostics(observed: &ObservedState) -> Vec<Diagnostic> {
+    let evidence = Evidence::new(observed);
+    let pods = observed
         .pods
         .iter()
-        .filter(|pod| pod.claim_names().next().is_some() && evidence.life(pod) != Life::Failing);
-    let mut answers = waiting(&evidence, pods, usize::MAX);
-    answers.retain(|answer| answer.ends != Ends::Healthy && answer.cause != Cause::WaitsForFirstConsumer);
-    ranked(answers)
+        .filter(|pod| pod.claim_names().next().is_some() && evidence.lifecycle(pod) != PodLifecycle::Failing);
+    let mut diagnostics = blocked(&evidence, pods, usize::MAX);
+    diagnostics.retain(|diagnostic| diagnostic.resolution != Resolution::Healthy && diagnostic.cause != Cause::WaitsForFirstConsumer);
+    ranked(diagnostics)
 }
 
 /// Diagnoses one object, such as `pod/web-0`. Returns `None` if it is not in the input.
-pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
-    let (evidence, subject) = (Evidence::new(seen), Subject::named(seen, "", object)?);
-    let answer = wait(&evidence, subject).unwrap_or_else(|| match subject {
+pub(crate) fn diagnose_object(observed: &ObservedState, object: &str) -> Option<Diagnostic> {
+    let (evidence, subject) = (Evidence::new(observed), Subject::find(observed, "", object)?);
+    let diagnostic = diagnose(&evidence, subject).unwrap_or_else(|| match subject {
         Subject::Pod(pod) => {
             // The pod runs only until its next restart.
             let at_risk = |claim: &Claim| {
-                let answer = wait(&evidence, Subject::Claim(claim))?;
-                (is_terminating_or_lost(claim) || !answer.deletes.is_empty()).then_some(answer)
+                let diagnostic = diagnose(&evidence, Subject::Claim(claim))?;
+                (is_terminating_or_lost(claim) || !diagnostic.deletes.is_empty()).then_some(diagnostic)
             };
             evidence
                 .claims_of(pod)
@@ -70,25 +70,25 @@ pub(crate) fn about(seen: &Situation, object: &str) -> Option<Answer> {
         }
         Subject::Claim(claim) => {
             let volume =
-                evidence.index.volume_of(claim).and_then(|volume| wait(&evidence, Subject::Volume(volume)));
+                evidence.index.volume_of(claim).and_then(|volume| diagnose(&evidence, Subject::Volume(volume)));
             volume
                 .or_else(|| inconclusive::claim(&evidence, claim))
-                .unwrap_or_else(|| healthy::has_volume(claim))
+                .unwrap_or_else(|| healthy::bound_claim(claim))
         }
         Subject::Volume(volume) => inconclusive::volume(volume)
-            .unwrap_or_else(|| healthy::at_rest(Kind::Pv, &volume.meta.name, volume.status.display())),
+            .unwrap_or_else(|| healthy::settled(Kind::Pv, &volume.meta.name, volume.status.display())),
     });
-    Some(of(subject.meta(), answer))
+    Some(with_namespace(subject.meta(), diagnostic))
 }
 
 /// Diagnoses an object. Returns `None` if it has no problem.
-fn wait(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Answer> {
-    let answer = match subject {
-        _ if evidence.waits(subject) => explain::answer(evidence, subject),
+fn diagnose(evidence: &Evidence<'_>, subject: Subject<'_>) -> Option<Diagnostic> {
+    let diagnostic = match subject {
+        _ if evidence.is_blocked(subject) => explain::diagnostic(evidence, subject),
         Subject::Claim(claim) => rejected::resize(evidence, claim)?,
         _ => return None,
     };
-    Some(of(subject.meta(), answer))
+    Some(with_namespace(subject.meta(), diagnostic))
 }
 
 fn is_terminating_or_lost(claim: &Claim) -> bool {
@@ -96,25 +96,25 @@ fn is_terminating_or_lost(claim: &Claim) -> bool {
 }
 
 /// Sets the namespace of a diagnostic to that of its object.
-fn of(object: &Meta, answer: Answer) -> Answer {
-    Answer { namespace: object.namespace.clone(), ..answer }
+fn with_namespace(object: &Meta, diagnostic: Diagnostic) -> Diagnostic {
+    Diagnostic { namespace: object.namespace.clone(), ..diagnostic }
 }
 
 /// Diagnoses the blocked pods among `pods`, then the PVCs and PVs that their diagnostics do not
 /// mention.
-fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, most: usize) -> Vec<Answer> {
-    let (waiting, mut answers): (Vec<&Pod>, Vec<Answer>) =
-        pods.filter_map(|pod| Some((pod, wait(evidence, Subject::Pod(pod))?))).take(most).unzip();
+fn blocked<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, limit: usize) -> Vec<Diagnostic> {
+    let (blocked, mut diagnostics): (Vec<&Pod>, Vec<Diagnostic>) =
+        pods.filter_map(|pod| Some((pod, diagnose(evidence, Subject::Pod(pod))?))).take(limit).unzip();
     // Maps each object that a diagnostic mentions to the namespaces in which it is mentioned.
-    let mut told: HashMap<String, Vec<&str>> = HashMap::new();
-    for (pod, answer) in waiting.iter().zip(&answers) {
+    let mut mentioned: HashMap<String, Vec<&str>> = HashMap::new();
+    for (pod, diagnostic) in blocked.iter().zip(&diagnostics) {
         let linked =
-            answer.because.iter().flat_map(|link| &link.objects).filter(|one| **one != answer.object);
+            diagnostic.because.iter().flat_map(|reason| &reason.objects).filter(|object| **object != diagnostic.object);
         // A Lost or Terminating PVC is a problem of its own.
-        let troubled = |name: &&str| {
-            evidence.seen.claims.get(&pod.meta.namespace, name).is_some_and(is_terminating_or_lost)
+        let has_own_problem = |name: &&str| {
+            evidence.observed.claims.get(&pod.meta.namespace, name).is_some_and(is_terminating_or_lost)
         };
-        let claims = pod.claim_names().filter(|name| !troubled(name)).map(|claim| Kind::Pvc.object(claim));
+        let claims = pod.claim_names().filter(|name| !has_own_problem(name)).map(|claim| Kind::Pvc.object(claim));
         let volumes = evidence
             .claims_of(pod)
             .into_iter()
@@ -123,43 +123,43 @@ fn waiting<'s>(evidence: &Evidence<'s>, pods: impl Iterator<Item = &'s Pod>, mos
             .cloned()
             .chain(claims)
             .chain(volumes)
-            .for_each(|one| told.entry(one).or_default().push(&pod.meta.namespace));
+            .for_each(|object| mentioned.entry(object).or_default().push(&pod.meta.namespace));
     }
     let explained = |object: &str, namespace: &str| {
         let same = |other: &&str| other.is_empty() || namespace.is_empty() || *other == namespace;
-        told.get(object).is_some_and(|namespaces| namespaces.iter().any(same))
+        mentioned.get(object).is_some_and(|namespaces| namespaces.iter().any(same))
     };
-    let waits_with_pod = |answer: &Answer| {
+    let covered_by_pod = |diagnostic: &Diagnostic| {
         let named = |pod: &&Pod| {
-            answer.because.iter().any(|link| link.objects.contains(&Kind::Pod.object(&pod.meta.name)))
+            diagnostic.because.iter().any(|reason| reason.objects.contains(&Kind::Pod.object(&pod.meta.name)))
         };
-        matches!(answer.cause, Cause::WaitsForFirstConsumer | Cause::Unknown)
-            && waiting.iter().any(|pod| pod.meta.name.is_empty() || named(pod))
+        matches!(diagnostic.cause, Cause::WaitsForFirstConsumer | Cause::Unknown)
+            && blocked.iter().any(|pod| pod.meta.name.is_empty() || named(pod))
     };
-    answers.retain(|answer| {
-        !matches!(answer.cause, Cause::NodeDead | Cause::ForceDetachWait)
-            || !explained(&answer.object, &answer.namespace)
+    diagnostics.retain(|diagnostic| {
+        !matches!(diagnostic.cause, Cause::NodeDead | Cause::ForceDetachWait)
+            || !explained(&diagnostic.object, &diagnostic.namespace)
     });
 
-    let untold = |subject: &Subject<'_>| {
+    let unmentioned = |subject: &Subject<'_>| {
         let Meta { name, namespace, .. } = subject.meta();
         !explained(&subject.kind().object(name), namespace)
     };
-    let claims = evidence.seen.claims.iter().map(Subject::Claim).filter(untold);
-    let claims = claims.filter_map(|claim| wait(evidence, claim));
-    answers.extend(claims.filter(|answer| !waits_with_pod(answer)).take(most));
+    let claims = evidence.observed.claims.iter().map(Subject::Claim).filter(unmentioned);
+    let claims = claims.filter_map(|claim| diagnose(evidence, claim));
+    diagnostics.extend(claims.filter(|diagnostic| !covered_by_pod(diagnostic)).take(limit));
     // A Terminating PV is a problem of its own, whatever its pod is waiting for.
-    let volumes = evidence.seen.volumes.iter().map(Subject::Volume);
-    let volumes = volumes.filter(|volume| untold(volume) || volume.meta().deleted.is_some());
-    answers.extend(volumes.filter_map(|volume| wait(evidence, volume)).take(most));
-    answers
+    let volumes = evidence.observed.volumes.iter().map(Subject::Volume);
+    let volumes = volumes.filter(|volume| unmentioned(volume) || volume.meta().deleted.is_some());
+    diagnostics.extend(volumes.filter_map(|volume| diagnose(evidence, volume)).take(limit));
+    diagnostics
 }
 
 /// Sorts diagnostics: data loss first, then certain diagnoses, uncertain ones, and healthy objects.
-fn ranked(mut answers: Vec<Answer>) -> Vec<Answer> {
-    let order = [Ends::Never, Ends::Itself, Ends::Unknown, Ends::Healthy];
-    answers.sort_by_key(|answer| {
-        (answer.deletes.is_empty(), order.iter().position(|ends| *ends == answer.ends))
+fn ranked(mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
+    let order = [Resolution::Never, Resolution::Itself, Resolution::Unknown, Resolution::Healthy];
+    diagnostics.sort_by_key(|diagnostic| {
+        (diagnostic.deletes.is_empty(), order.iter().position(|resolution| *resolution == diagnostic.resolution))
     });
-    answers
+    diagnostics
 }

@@ -10,13 +10,13 @@ mod target;
 
 use crate::convert::Index;
 use crate::simulation::coverage::Gap;
-use crate::text::{Text, say};
+use crate::text::{Text, localized};
 use report::Report;
 use serde::Serialize;
 use simulation::Simulation;
 use std::collections::BTreeSet;
 use target::Target;
-use tsunagu_kubectl::observed::{Kind, Situation};
+use tsunagu_kubectl::observed::{Kind, ObservedState};
 use tsunagu_words::Lang;
 use tsunagu_words::watch::Label;
 
@@ -153,7 +153,7 @@ impl PodOutcome {
             (Runs::Yes, Some([_, latest])) => return tsunagu_words::why::within(latest, lang),
             (Runs::Yes, None) => Label::RunsEventually,
             (Runs::Unknown, _) => Label::RunsUnknown,
-            (Runs::Perhaps, _) => Label::RunsPerhaps,
+            (Runs::Perhaps, _) => Label::RunsMaybe,
             (Runs::Never, _) => Label::RunsNever,
         };
         label.text(lang).into()
@@ -165,15 +165,15 @@ impl PodOutcome {
 /// # Errors
 /// Returns a message in `lang` if the input has no Kubernetes objects, or the action's target is
 /// missing or ambiguous.
-pub fn what_if(seen: &Situation, action: &Action, lang: Lang) -> Result<WhatIf, String> {
-    if seen.is_empty() && seen.listed.is_empty() {
-        return Err(say!("入力に Pod もノードもありません。", "the input contains no pods or nodes")
+pub fn what_if(observed: &ObservedState, action: &Action, lang: Lang) -> Result<WhatIf, String> {
+    if observed.is_empty() && observed.listed.is_empty() {
+        return Err(localized!("入力に Pod もノードもありません。", "the input contains no pods or nodes")
             .get(lang)
             .into());
     }
-    let missing = gaps::prerequisites(seen, action);
+    let missing = gaps::prerequisites(observed, action);
     let prediction = if missing.is_empty() {
-        let index = &Index::new(seen);
+        let index = &Index::new(observed);
         let target = &Target::resolve(index, action).map_err(|error| error.get(lang).to_owned())?;
         match &Simulation::run(index, action, target) {
             Ok(simulation) => Report { index, action, target, simulation, lang }.build(),
@@ -182,7 +182,7 @@ pub fn what_if(seen: &Situation, action: &Action, lang: Lang) -> Result<WhatIf, 
     } else {
         incomplete(&missing, lang)
     };
-    Ok(WhatIf { namespaces: namespaces(seen).into_iter().map(Into::into).collect(), ..prediction })
+    Ok(WhatIf { namespaces: namespaces(observed).into_iter().map(Into::into).collect(), ..prediction })
 }
 
 fn incomplete(gaps: &[Gap], lang: Lang) -> WhatIf {
@@ -194,9 +194,9 @@ fn incomplete(gaps: &[Gap], lang: Lang) -> WhatIf {
 }
 
 fn incomplete_input() -> Text {
-    say!("判定不能: 入力が不完全です。", "Cannot tell: the input is incomplete.")
+    localized!("判定不能: 入力が不完全です。", "Cannot tell: the input is incomplete.")
 }
 
-fn namespaces(seen: &Situation) -> Vec<&str> {
-    Vec::from_iter(seen.pods.iter().map(|pod| pod.meta.namespace_or_default()).collect::<BTreeSet<_>>())
+fn namespaces(observed: &ObservedState) -> Vec<&str> {
+    Vec::from_iter(observed.pods.iter().map(|pod| pod.meta.namespace_or_default()).collect::<BTreeSet<_>>())
 }

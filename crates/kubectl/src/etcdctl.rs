@@ -157,7 +157,7 @@ impl Etcd {
     pub(crate) fn read_output(&mut self, lines: &[Line<'_>]) -> usize {
         let Some(first) = lines.first().filter(|line| output::starts_output(&line.text)) else { return 0 };
         // `-w fields` separates its records by blank lines.
-        let is_field = |line: &Line<'_>| line.bare().starts_with('"');
+        let is_field = |line: &Line<'_>| line.trimmed().starts_with('"');
         let belongs = |&index: &usize| {
             !lines[index].text.is_empty() && command(&lines[index].text).is_none()
                 || (is_field(first) && lines.get(index + 1).is_some_and(is_field))
@@ -204,7 +204,7 @@ impl Etcd {
         if is_log {
             self.add_mentioned_members(text);
         }
-        let symptom = SYMPTOM_PHRASES.of(text).first().and_then(|index| SYMPTOMS.get(*index));
+        let symptom = SYMPTOM_PHRASES.matches(text).first().and_then(|index| SYMPTOMS.get(*index));
         let Some((symptom, _)) = symptom else { return is_log };
         if !self.symptoms.iter().any(|(known, _)| known == symptom) {
             self.symptoms.push((*symptom, line));

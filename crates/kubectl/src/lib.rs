@@ -18,7 +18,7 @@ pub mod print;
 mod redact;
 mod syntax;
 
-pub use observed::Situation;
+pub use observed::ObservedState;
 pub use parse::{Resource, read};
 pub use redact::redact;
 pub use syntax::lines::Lines;

@@ -8,5 +8,5 @@ mod state;
 mod values;
 
 pub use objects::*;
-pub use state::Situation;
+pub use state::ObservedState;
 pub use values::*;

@@ -8,6 +8,6 @@ mod reader;
 mod resource;
 mod table;
 
-pub use command::Get;
+pub use command::KubectlArgs;
 pub use reader::read;
 pub use resource::Resource;

@@ -13,11 +13,11 @@ impl Phrases {
     }
 
     /// Returns the indices of the phrases that occur in `text`, in ascending order.
-    pub(crate) fn of(&self, text: &str) -> Vec<usize> {
-        let found = self.0.iter().flat_map(|all| all.find_overlapping_iter(text));
-        let mut places: Vec<usize> = found.map(|one| one.pattern().as_usize()).collect();
-        places.sort_unstable();
-        places.dedup();
-        places
+    pub(crate) fn matches(&self, text: &str) -> Vec<usize> {
+        let found = self.0.iter().flat_map(|automaton| automaton.find_overlapping_iter(text));
+        let mut indices: Vec<usize> = found.map(|hit| hit.pattern().as_usize()).collect();
+        indices.sort_unstable();
+        indices.dedup();
+        indices
     }
 }

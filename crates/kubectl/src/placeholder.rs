@@ -42,7 +42,7 @@ pub fn or<'n>(name: &'n str, unnamed: &'static str) -> &'n str {
 }
 
 /// Returns the name as it appears in the input, which is empty for a placeholder.
-pub fn as_seen(name: &str) -> &str {
+pub fn observed_name(name: &str) -> &str {
     if is(name) { "" } else { name }
 }
 

@@ -19,22 +19,22 @@ const ESCAPES: [&str; 4] = ["u0026", "n", "r", "t"];
 /// Secrets, and taints are kept, except after an unquoted `secret=`. A credential that none of these patterns marks cannot be recognized.
 #[must_use]
 pub fn redact(text: &str) -> String {
-    let is_name = |letter: char| letter.is_ascii_alphanumeric() || "_-.".contains(letter);
-    let (mut redacted, mut copied, mut at) = (String::new(), 0, 0);
-    while let Some(start) = text[at..].find(is_name).map(|offset| at + offset) {
-        at = text[start..].find(|letter| !is_name(letter)).map_or(text.len(), |length| start + length);
-        let (word, rest) = (&text[start..at], &text[at..text.floor_char_boundary(at + MAX_VALUE)]);
+    let is_name = |c: char| c.is_ascii_alphanumeric() || "_-.".contains(c);
+    let (mut redacted, mut copied, mut position) = (String::new(), 0, 0);
+    while let Some(start) = text[position..].find(is_name).map(|offset| position + offset) {
+        position = text[start..].find(|c| !is_name(c)).map_or(text.len(), |length| start + length);
+        let (word, rest) = (&text[start..position], &text[position..text.floor_char_boundary(position + MAX_VALUE)]);
         let before = &text[text.ceil_char_boundary(start.saturating_sub(MAX_VALUE))..start];
         let found = bare_token(&text[start..], word).map(|length| start..start + length).or_else(|| {
             let range =
                 unnamed_credential(before, word, rest).or_else(|| named_credential(before, word, rest))?;
-            Some(at + range.start..at + range.end)
+            Some(position + range.start..position + range.end)
         });
         if let Some(range) =
             found.filter(|range| !range.is_empty() && !text[range.start..].starts_with(REDACTED))
         {
             redacted.extend([&text[copied..range.start], REDACTED]);
-            (copied, at) = (range.end, range.end);
+            (copied, position) = (range.end, range.end);
         }
     }
     redacted + &text[copied..]
@@ -54,7 +54,7 @@ fn bare_token(text: &str, word: &str) -> Option<usize> {
 fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usize>> {
     let after = |delimiters: &[char], start| {
         let range = value(rest, start, false);
-        rest[range.clone()].find(delimiters).map(|at| range.start + at + 1..range.end)
+        rest[range.clone()].find(delimiters).map(|offset| range.start + offset + 1..range.end)
     };
     match word {
         _ if let Some(url) = rest.strip_prefix("://") => user_info(url).map(|length| 3..3 + length),
@@ -84,7 +84,7 @@ fn unnamed_credential(before: &str, word: &str, rest: &str) -> Option<Range<usiz
         _ => {
             let (password, host) = rest.strip_prefix(':')?.split(' ').next()?.rsplit_once('@')?;
             let marked = before.trim_end_matches(char::is_alphanumeric).ends_with("//")
-                || ["tcp(", "unix(", "("].iter().any(|one| host.starts_with(one));
+                || ["tcp(", "unix(", "("].iter().any(|prefix| host.starts_with(prefix));
             (marked && !password.contains('/')).then(|| 1..1 + password.len())
         }
     }
@@ -101,7 +101,7 @@ fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>
         before.strip_suffix(' ').and_then(|before| before.rsplit(' ').next()?.rsplit_once(',')).unzip().1;
     let plain =
         [fragment.unwrap_or_default(), name].concat().to_ascii_lowercase().replace(['_', '-', '.'], "");
-    let unnumbered = plain.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let unnumbered = plain.trim_end_matches(|c: char| c.is_ascii_digit());
     let certain = CREDENTIAL_SUFFIXES.split(' ').any(|suffix| unnumbered.ends_with(suffix))
         || ["pass", "sig"].iter().any(|part| last_part.eq_ignore_ascii_case(part));
     // `secret` and `key` also introduce the name of a Secret and the key of a taint.
@@ -109,13 +109,13 @@ fn named_credential(before: &str, name: &str, rest: &str) -> Option<Range<usize>
         return None;
     }
     let range =
-        value(rest, separator.len(), before.ends_with(',') || fragment.is_some_and(|one| !one.is_empty()));
+        value(rest, separator.len(), before.ends_with(',') || fragment.is_some_and(|text| !text.is_empty()));
     let (value, quoted) = (&rest[range.clone()], range.start > separator.len());
     let taint = value.ends_with("NoSchedule") || value.ends_with("NoExecute") || before.ends_with("taint {");
     let marked = if separator.contains(':') {
         // A colon also follows object names, image names and the clauses of a Go error.
         let in_map =
-            separator == ":" && before.rfind(['[', ']']).is_some_and(|at| before[..=at].ends_with("map["));
+            separator == ":" && before.rfind(['[', ']']).is_some_and(|offset| before[..=offset].ends_with("map["));
         let may_be_field = !name.contains('-') || name.starts_with("X-") || in_map;
         certain && (quoted || may_be_field && (plain == "password" || separator == ":" || !is_prose(value)))
     } else {
@@ -152,20 +152,20 @@ fn value(text: &str, start: usize, mount_options: bool) -> Range<usize> {
     let text = &text[start..];
     for (open, close) in [("\\\"", "\\\""), ("\"", "\""), ("'", "'"), ("{", "}")] {
         if let Some(inner) = text.strip_prefix(open) {
-            let end = inner.match_indices(close).find(|(at, _)| !inner[..*at].ends_with('\\'));
+            let end = inner.match_indices(close).find(|(offset, _)| !inner[..*offset].ends_with('\\'));
             // A password can begin with braces too.
-            if open == "{" && end.is_some_and(|(at, _)| inner[at + 1..].starts_with(char::is_alphanumeric)) {
+            if open == "{" && end.is_some_and(|(offset, _)| inner[offset + 1..].starts_with(char::is_alphanumeric)) {
                 break;
             }
             let start = start + open.len();
-            return start..start + end.map_or(inner.len(), |(at, _)| at);
+            return start..start + end.map_or(inner.len(), |(offset, _)| offset);
         }
     }
     // A password may contain a delimiter, so only one that starts another `name=` ends it.
     let next_option = |text: &str, delimiters: &[char]| {
-        text.match_indices(delimiters).map(|(at, _)| at).find(|at| {
-            text[at + 1..]
-                .trim_start_matches(|letter: char| letter.is_alphanumeric() || "_-".contains(letter))
+        text.match_indices(delimiters).map(|(offset, _)| offset).find(|offset| {
+            text[offset + 1..]
+                .trim_start_matches(|c: char| c.is_alphanumeric() || "_-".contains(c))
                 .starts_with('=')
         })
     };
@@ -193,7 +193,7 @@ fn user_info(url: &str) -> Option<usize> {
 
 /// Whether a word reads as part of a sentence, or as a status code.
 fn is_prose(word: &str) -> bool {
-    word.len() <= 3 || word.trim_end_matches('.').chars().skip(1).all(|letter| letter.is_ascii_lowercase())
+    word.len() <= 3 || word.trim_end_matches('.').chars().skip(1).all(|c| c.is_ascii_lowercase())
 }
 
 /// Whether a value looks like base64 or hex, and not like a Kubernetes name or an environment variable.

@@ -18,7 +18,7 @@ pub(crate) enum Kind {
     Claim,
     Volume,
     Attachment,
-    Class,
+    StorageClass,
     Deployment,
     StatefulSet,
     ReplicaSet,
@@ -44,7 +44,7 @@ impl Kind {
             Kind::Claim => ApiResource::erase::<core::PersistentVolumeClaim>,
             Kind::Volume => ApiResource::erase::<core::PersistentVolume>,
             Kind::Attachment => ApiResource::erase::<storage::VolumeAttachment>,
-            Kind::Class => ApiResource::erase::<storage::StorageClass>,
+            Kind::StorageClass => ApiResource::erase::<storage::StorageClass>,
             Kind::Deployment => ApiResource::erase::<apps::Deployment>,
             Kind::StatefulSet => ApiResource::erase::<apps::StatefulSet>,
             Kind::ReplicaSet => ApiResource::erase::<apps::ReplicaSet>,
@@ -62,10 +62,10 @@ impl Kind {
 
     /// Returns the key of a cluster-scoped object.
     pub(crate) fn named(self, name: &str) -> Key {
-        self.within("", name)
+        self.namespaced("", name)
     }
 
-    pub(crate) fn within(self, namespace: &str, name: &str) -> Key {
+    pub(crate) fn namespaced(self, namespace: &str, name: &str) -> Key {
         Key { kind: self, namespace: namespace.to_owned(), name: name.to_owned() }
     }
 
@@ -86,7 +86,7 @@ pub(crate) struct Key {
 pub(crate) struct Api(pub(crate) Client);
 
 impl Api {
-    fn of(&self, key: &Key) -> kube::Api<DynamicObject> {
+    fn api_for(&self, key: &Key) -> kube::Api<DynamicObject> {
         match key.namespace.as_str() {
             "" => kube::Api::all_with(self.0.clone(), &key.kind.resource()),
             namespace => kube::Api::namespaced_with(self.0.clone(), namespace, &key.kind.resource()),
@@ -99,12 +99,12 @@ impl Api {
         (body["apiVersion"], body["kind"]) = (api_version.into(), kind.into());
         body["metadata"]["name"] = key.name.as_str().into();
         let object = serde_json::from_value(body).map_err(kube::Error::SerdeError)?;
-        self.of(key).create(&PostParams::default(), &object).await.map(drop)
+        self.api_for(key).create(&PostParams::default(), &object).await.map(drop)
     }
 
     /// Creates the object unless it already exists.
     pub(crate) async fn ensure(&self, key: &Key, body: Value) -> kube::Result<()> {
-        unless(409, self.create(key, body).await)
+        ignore_status(409, self.create(key, body).await)
     }
 
     /// Patches the object, or creates it if it does not exist.
@@ -117,29 +117,29 @@ impl Api {
 
     /// Applies a strategic merge patch, as `kubectl patch` does.
     pub(crate) async fn patch(&self, key: &Key, patch: Value) -> kube::Result<()> {
-        self.of(key).patch(&key.name, &PatchParams::default(), &Patch::Strategic(patch)).await.map(drop)
+        self.api_for(key).patch(&key.name, &PatchParams::default(), &Patch::Strategic(patch)).await.map(drop)
     }
 
     pub(crate) async fn patch_status(&self, key: &Key, patch: Value) -> kube::Result<()> {
-        self.of(key)
+        self.api_for(key)
             .patch_status(&key.name, &PatchParams::default(), &Patch::Strategic(patch))
             .await
             .map(drop)
     }
 
-    pub(crate) async fn delete(&self, key: &Key, how: &DeleteParams) -> kube::Result<()> {
-        self.of(key).delete(&key.name, how).await.map(drop)
+    pub(crate) async fn delete(&self, key: &Key, params: &DeleteParams) -> kube::Result<()> {
+        self.api_for(key).delete(&key.name, params).await.map(drop)
     }
 
     /// Deletes every object of a kind in `namespace` (empty if cluster-scoped), without a grace period.
     pub(crate) async fn delete_all(&self, kind: Kind, namespace: &str) -> kube::Result<()> {
-        let how = DeleteParams::background().grace_period(0);
-        self.of(&kind.within(namespace, "")).delete_collection(&how, &ListParams::default()).await.map(drop)
+        let params = DeleteParams::background().grace_period(0);
+        self.api_for(&kind.namespaced(namespace, "")).delete_collection(&params, &ListParams::default()).await.map(drop)
     }
 
     /// Lists a kind in `namespace` (empty for all), as the items of `kubectl get -o json`.
     pub(crate) async fn list(&self, kind: Kind, namespace: &str) -> kube::Result<Vec<Value>> {
-        let objects = self.of(&kind.within(namespace, "")).list(&ListParams::default()).await?;
+        let objects = self.api_for(&kind.namespaced(namespace, "")).list(&ListParams::default()).await?;
         let item = |mut object: DynamicObject| {
             let ApiResource { api_version, kind, .. } = kind.resource();
             object.types = Some(kube::api::TypeMeta { api_version, kind });
@@ -155,12 +155,12 @@ impl Api {
 
     pub(crate) async fn remove_finalizer(&self, key: &Key, finalizer: &str) -> kube::Result<()> {
         let patch = json!({"metadata": {"$deleteFromPrimitiveList/finalizers": [finalizer]}});
-        unless(404, self.patch(key, patch).await)
+        ignore_status(404, self.patch(key, patch).await)
     }
 }
 
 /// Treats an API error with the HTTP status `code` as success.
-pub(crate) fn unless(code: u16, result: kube::Result<()>) -> kube::Result<()> {
+pub(crate) fn ignore_status(code: u16, result: kube::Result<()>) -> kube::Result<()> {
     match result {
         Err(kube::Error::Api(status)) if status.code == code => Ok(()),
         other => other,
@@ -173,12 +173,12 @@ pub(crate) fn now() -> String {
 }
 
 /// JSON accessors that, as in Go, return the zero value for a missing field.
-pub(crate) trait Json {
+pub(crate) trait JsonExt {
     fn text(&self) -> &str;
     fn items(&self) -> std::slice::Iter<'_, Value>;
 }
 
-impl Json for Value {
+impl JsonExt for Value {
     fn text(&self) -> &str {
         self.as_str().unwrap_or_default()
     }

@@ -1,6 +1,6 @@
 //! Reads from the API server, with one watch per kind that all fakes share.
 
-use crate::api::{Api, Json, Key, Kind};
+use crate::api::{Api, JsonExt, Key, Kind};
 use crate::control_plane::Speed;
 use futures::StreamExt;
 use kube::api::{DynamicObject, ObjectMeta};
@@ -19,7 +19,7 @@ const WATCHED: [Kind; 12] = [
     Kind::Claim,
     Kind::Volume,
     Kind::Attachment,
-    Kind::Class,
+    Kind::StorageClass,
     Kind::Deployment,
     Kind::StatefulSet,
     Kind::DaemonSet,
@@ -58,15 +58,15 @@ impl Object {
     }
 
     pub(crate) fn has_finalizer(&self, finalizer: &str) -> bool {
-        self.metadata.finalizers.iter().flatten().any(|one| one == finalizer)
+        self.metadata.finalizers.iter().flatten().any(|name| name == finalizer)
     }
 
     /// Returns the condition of type `kind`, or null if there is none.
     pub(crate) fn condition(&self, kind: &str) -> &Value {
-        self.status["conditions"].items().find(|one| one["type"] == kind).unwrap_or(&Value::Null)
+        self.status["conditions"].items().find(|condition| condition["type"] == kind).unwrap_or(&Value::Null)
     }
 
-    pub(crate) fn is(&self, condition: &str) -> bool {
+    pub(crate) fn has_condition(&self, condition: &str) -> bool {
         self.condition(condition)["status"] == "True"
     }
 
@@ -98,7 +98,7 @@ impl Cache {
     pub(crate) fn start(api: &Api, speed: Speed) -> Cache {
         let (objects, cache) = watch::channel(Objects::new());
         for kind in WATCHED {
-            tokio::spawn(follow(api.clone(), kind, objects.clone()));
+            tokio::spawn(watch_kind(api.clone(), kind, objects.clone()));
         }
         Cache(cache, speed)
     }
@@ -114,7 +114,7 @@ impl Cache {
     }
 
     pub(crate) fn attachments_of<'v>(&self, volume: &'v str) -> impl Iterator<Item = Arc<Object>> + use<'v> {
-        self.all(Kind::Attachment).filter(move |one| one.spec["source"]["persistentVolumeName"] == volume)
+        self.all(Kind::Attachment).filter(move |attachment| attachment.spec["source"]["persistentVolumeName"] == volume)
     }
 
     /// Waits until the next reconciliation is due: one second, or less if an object changes.
@@ -125,7 +125,7 @@ impl Cache {
     }
 }
 
-async fn follow(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
+async fn watch_kind(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
     let config = match kind {
         Kind::Event => watcher::Config::default().fields("reason=FailedAttachVolume"),
         _ => watcher::Config::default(),
@@ -137,19 +137,19 @@ async fn follow(api: Api, kind: Kind, objects: watch::Sender<Objects>) {
             Ok(Event::Init) => listed.clear(),
             Ok(Event::InitApply(object)) => {
                 listed.insert(kind.key_of(&object));
-                objects.send_modify(|all| put(all, kind, object));
+                objects.send_modify(|all| insert_object(all, kind, object));
             }
             Ok(Event::InitDone) => {
                 objects.send_modify(|all| all.retain(|key, _| key.kind != kind || listed.contains(key)));
             }
-            Ok(Event::Apply(object)) => objects.send_modify(|all| put(all, kind, object)),
+            Ok(Event::Apply(object)) => objects.send_modify(|all| insert_object(all, kind, object)),
             Ok(Event::Delete(object)) => objects.send_modify(|all| drop(all.remove(&kind.key_of(&object)))),
             Err(_) => sleep(Duration::from_secs(1)).await,
         }
     }
 }
 
-fn put(all: &mut Objects, kind: Kind, object: DynamicObject) {
+fn insert_object(all: &mut Objects, kind: Kind, object: DynamicObject) {
     let key = kind.key_of(&object);
     let DynamicObject { metadata, data: mut rest, .. } = object;
     let uid = metadata.uid.clone().unwrap_or_default();

@@ -17,7 +17,7 @@ mod why;
 pub use report::{Finding, Report};
 
 use crate::player::locked;
-use crate::{Lab, Programs};
+use crate::{Lab, Binaries};
 use anyhow::{Context, Result, ensure};
 use std::ops::Range;
 use std::path::PathBuf;
@@ -59,14 +59,14 @@ fn parse_seeds(text: &str) -> Result<Range<u32>> {
 ///
 /// # Errors
 /// If the binary does not exist. An error within a seed is counted as [`Finding::SetupError`].
-pub fn run(programs: &Programs, options: &Options) -> Result<Report> {
+pub fn run(binaries: &Binaries, options: &Options) -> Result<Report> {
     let binary = options.binary.clone().unwrap_or(env::current_exe()?.with_file_name("tsunagu"));
     let binary = fs::canonicalize(&binary).with_context(|| binary.display().to_string())?;
     let seeds: std::collections::BTreeSet<u32> = options.seeds.iter().cloned().flatten().collect();
     let (seeds, report) = (Mutex::new(seeds), Mutex::new(Report::default()));
     let next_seed = || locked(&seeds).pop_first();
     let work = || {
-        let mut worker = Worker { programs, options, binary: binary.clone(), lab: None };
+        let mut worker = Worker { binaries, options, binary: binary.clone(), lab: None };
         while let Some(seed) = next_seed() {
             let start = Instant::now();
             let outcome = worker.run(seed);
@@ -81,7 +81,7 @@ pub fn run(programs: &Programs, options: &Options) -> Result<Report> {
 /// Runs one seed at a time on its own control plane: nodes, StorageClasses and the scheduler's messages
 /// are cluster-wide, so seeds that shared one would affect each other.
 struct Worker<'a> {
-    programs: &'a Programs,
+    binaries: &'a Binaries,
     options: &'a Options,
     binary: PathBuf,
     lab: Option<Lab>,
@@ -96,7 +96,7 @@ impl Worker<'_> {
     }
 
     fn attempt(&mut self, seed: u32) -> Result<Outcome> {
-        let lab = self.lab.take().map_or_else(|| cluster::start(self.programs), Ok)?;
+        let lab = self.lab.take().map_or_else(|| cluster::start(self.binaries), Ok)?;
         let directory = self.options.artifacts.join(format!("seed-{seed}"));
         let mut trial = Trial::new(&lab, seed, &self.binary, &directory)?;
         let outcome = trial.run();

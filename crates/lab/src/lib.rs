@@ -32,4 +32,4 @@ pub mod stories;
 
 pub use lab::Lab;
 pub use player::{Call, Power};
-pub use programs::{Missing, Programs, VERSIONS};
+pub use programs::{MissingBinaries, Binaries, VERSIONS};

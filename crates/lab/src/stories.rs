@@ -14,53 +14,53 @@ mod recording;
 mod script;
 mod stage;
 
-pub use compare::{Comparison, Departure, Timed};
+pub use compare::{Comparison, Discrepancy, Timing};
 pub use recording::Recording;
-pub use script::{Script, Unplayable};
+pub use script::{Script, Unsupported};
 
-use crate::{Lab, Programs};
+use crate::{Lab, Binaries};
 use anyhow::{Result, anyhow};
-use script::Needs;
+use script::Isolation;
 use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
 /// Stories that take longer than this run only on request.
-pub const LONGEST: Duration = Duration::from_secs(30 * 60);
+pub const DEFAULT_MAX_DURATION: Duration = Duration::from_secs(30 * 60);
 
 /// The maximum number of concurrent control planes. Each uses about 0.5 GB of memory and a few
 /// percent of a core when idle.
-const CONTROL_PLANES: usize = 10;
+const MAX_CONTROL_PLANES: usize = 10;
 /// The maximum number of stories per control plane, followed by the delay between their starts.
 /// More at once would run into the controllers' rate limits.
-const COMPANY: usize = 16;
-const APART: Duration = Duration::from_secs(5);
+const MAX_BATCH_SIZE: usize = 16;
+const START_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Runs all scripts concurrently and in real time, starting and stopping control planes as needed.
 /// Calls `on_done` with the recording or the error when each script finishes.
-pub fn play<'s>(
-    programs: &Programs,
+pub fn run<'s>(
+    binaries: &Binaries,
     scripts: &'s [Script],
-    done: impl Fn(&'s Script, Result<Recording>) + Sync,
+    on_done: impl Fn(&'s Script, Result<Recording>) + Sync,
 ) {
-    let (done, mut running) = (&done, Vec::new());
+    let (on_done, mut running) = (&on_done, Vec::new());
     thread::scope(|scope| {
         // Stagger the starts: many at once would distort the measured times.
-        for company in companies(scripts) {
-            let lab = Arc::new(Lab::empty(programs, company[0].flags));
-            for (number, script) in company.into_iter().enumerate() {
+        for batch in group_into_batches(scripts) {
+            let lab = Arc::new(Lab::empty(binaries, batch[0].flags));
+            for (number, script) in batch.into_iter().enumerate() {
                 // The control plane shuts down when its last story finishes.
                 let lab = lab.clone();
                 scope.spawn(move || match &*lab {
-                    Ok(lab) => done(script, stage::play(lab, number, script)),
-                    Err(error) => done(script, Err(anyhow!("{error:#}"))),
+                    Ok(lab) => on_done(script, stage::run(lab, number, script)),
+                    Err(error) => on_done(script, Err(anyhow!("{error:#}"))),
                 });
-                thread::sleep(APART);
+                thread::sleep(START_INTERVAL);
             }
             running.push(Arc::downgrade(&lab));
             drop(lab);
-            while running.iter().filter(|lab| lab.strong_count() > 0).count() >= CONTROL_PLANES {
-                thread::sleep(APART);
+            while running.iter().filter(|lab| lab.strong_count() > 0).count() >= MAX_CONTROL_PLANES {
+                thread::sleep(START_INTERVAL);
             }
         }
     });
@@ -68,21 +68,21 @@ pub fn play<'s>(
 
 /// Groups the scripts that share a control plane. The longest scripts go first and together, so
 /// that most control planes can shut down early.
-fn companies(scripts: &[Script]) -> Vec<Vec<&Script>> {
+fn group_into_batches(scripts: &[Script]) -> Vec<Vec<&Script>> {
     let mut scripts: Vec<&Script> = scripts.iter().collect();
-    scripts.sort_by_key(|script| std::cmp::Reverse(script.length()));
-    let mut companies: Vec<Vec<&Script>> = Vec::new();
+    scripts.sort_by_key(|script| std::cmp::Reverse(script.duration()));
+    let mut batches: Vec<Vec<&Script>> = Vec::new();
     for script in scripts {
-        let bears = |other: &&Script| {
+        let is_compatible = |other: &&Script| {
             !matches!(
-                (script.needs, other.needs),
-                (Needs::All, _) | (_, Needs::All) | (Needs::Classless, Needs::Classless)
+                (script.isolation, other.isolation),
+                (Isolation::Exclusive, _) | (_, Isolation::Exclusive) | (Isolation::Classless, Isolation::Classless)
             )
         };
-        match companies.iter_mut().find(|company| company.len() < COMPANY && company.iter().all(bears)) {
-            Some(company) => company.push(script),
-            None => companies.push(vec![script]),
+        match batches.iter_mut().find(|batch| batch.len() < MAX_BATCH_SIZE && batch.iter().all(is_compatible)) {
+            Some(batch) => batch.push(script),
+            None => batches.push(vec![script]),
         }
     }
-    companies
+    batches
 }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 use std::time::Duration;
 use tsunagu_lab::VERSIONS;
-use tsunagu_lab::stories::{Comparison, Departure, LONGEST, Recording, Script};
+use tsunagu_lab::stories::{Comparison, Discrepancy, DEFAULT_MAX_DURATION, Recording, Script};
 use tsunagu_story::Story;
 
 const GENERATED: &str =
@@ -24,14 +24,14 @@ struct Reason {
 }
 
 /// The comparisons by story file and Kubernetes version.
-static PLAYED: LazyLock<BTreeMap<String, BTreeMap<&str, Comparison>>> = LazyLock::new(|| {
-    let mut played: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
+static COMPARISONS: LazyLock<BTreeMap<String, BTreeMap<&str, Comparison>>> = LazyLock::new(|| {
+    let mut comparisons: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
     for version in VERSIONS {
-        for (file, comparison) in recordings(version).lines().map(compared) {
-            played.entry(file).or_default().insert(version, comparison);
+        for (file, comparison) in recordings(version).lines().map(compare_line) {
+            comparisons.entry(file).or_default().insert(version, comparison);
         }
     }
-    played
+    comparisons
 });
 
 fn root() -> PathBuf {
@@ -50,9 +50,9 @@ fn story(file: &str) -> Story {
     Story::read(file, read(file).as_bytes()).expect("valid story")
 }
 
-fn compared(line: &str) -> (String, Comparison) {
+fn compare_line(line: &str) -> (String, Comparison) {
     let (file, recording): (String, Recording) = serde_json::from_str(line).expect("valid recording");
-    let script = Script::of(&story(&file), Duration::MAX).expect("a recorded story is supported");
+    let script = Script::from_story(&story(&file), Duration::MAX).expect("a recorded story is supported");
     (file, script.compare(&recording).expect("cargo xtask cluster record FILE"))
 }
 
@@ -68,22 +68,22 @@ fn row(cells: impl IntoIterator<Item = impl ToString>) -> String {
     cells.into_iter().map(|cell| format!("| {} ", cell.to_string())).collect::<String>() + "|\n"
 }
 
-fn head(cells: &[&str]) -> String {
+fn table_header(cells: &[&str]) -> String {
     format!("\n{}{}|\n", row(cells), "|---".repeat(cells.len()))
 }
 
-fn is_written(file: &str, text: &str) {
+fn assert_up_to_date(file: &str, text: &str) {
     expect_test::expect_file![root().join(file)].assert_eq(text);
 }
 
 #[test]
-fn every_departure_is_listed_with_its_reason() {
+fn every_discrepancy_has_a_documented_reason() {
     let reasons: Vec<Reason> = serde_json::from_str(&read("crates/lab/tests/reasons.json")).expect("reasons");
-    let mut open: BTreeMap<_, Vec<&str>> = BTreeMap::new();
-    for (file, versions) in &*PLAYED {
+    let mut unexplained: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    for (file, versions) in &*COMPARISONS {
         for (version, comparison) in versions {
-            for Departure { step, path, model, cluster } in comparison.all_departures() {
-                open.entry((file, step, path, model, cluster)).or_default().push(version);
+            for Discrepancy { step, path, model, cluster } in comparison.all_discrepancies() {
+                unexplained.entry((file, step, path, model, cluster)).or_default().push(version);
             }
         }
     }
@@ -91,11 +91,11 @@ fn every_departure_is_listed_with_its_reason() {
         "{GENERATED}\n# Known discrepancies between the model and a real cluster\n\nThis page lists every difference found when [the stories were run](on-cluster.md), and why it remains. A discrepancy without a reason fails the tests.\n"
     );
     for Reason { title, why, stories } in reasons {
-        let its = |file: &str, path: &str| {
-            stories.get(name(file)).into_iter().flatten().any(|start| path.starts_with(start))
+        let matches_reason = |file: &str, path: &str| {
+            stories.get(name(file)).into_iter().flatten().any(|prefix| path.starts_with(prefix))
         };
-        let rows: String = open
-            .extract_if(.., |(file, _, path, ..), _| its(file, path))
+        let rows: String = unexplained
+            .extract_if(.., |(file, _, path, ..), _| matches_reason(file, path))
             .map(|((file, step, path, model, cluster), versions)| {
                 row([link(file), step.to_string(), format!("`{path}`"), model, cluster, versions.join(", ")])
             })
@@ -104,22 +104,22 @@ fn every_departure_is_listed_with_its_reason() {
         if !rows.is_empty() {
             text += &format!(
                 "\n## {title}\n\n{why}\n{}{rows}",
-                head(&["story", "step", "what", "model", "cluster", "in"])
+                table_header(&["story", "step", "what", "model", "cluster", "in"])
             );
         }
     }
-    let open: String = open.iter().map(|one| format!("{one:?}\n")).collect();
-    assert!(open.is_empty(), "fix the model, or add a reason to crates/lab/tests/reasons.json:\n{open}");
-    is_written("docs/discrepancies.md", &text);
+    let unexplained: String = unexplained.iter().map(|item| format!("{item:?}\n")).collect();
+    assert!(unexplained.is_empty(), "fix the model, or add a reason to crates/lab/tests/reasons.json:\n{unexplained}");
+    assert_up_to_date("docs/discrepancies.md", &text);
 }
 
 #[test]
-fn the_table_of_model_against_reality_is_up_to_date() {
+fn comparison_table_is_up_to_date() {
     let mut text = format!(
         "{GENERATED}\n# The model against a real control plane\n\n\
         [lab.md](lab.md) explains the setup, and [discrepancies.md](discrepancies.md) each difference.\n"
     );
-    text += &head(&[
+    text += &table_header(&[
         "Kubernetes",
         "stories",
         "without discrepancies",
@@ -129,67 +129,67 @@ fn the_table_of_model_against_reality_is_up_to_date() {
         "out of range",
     ]);
     for version in VERSIONS {
-        let sum = |of: fn(&Comparison) -> usize| {
-            PLAYED.values().filter_map(|all| all.get(version)).map(of).sum::<usize>().to_string()
+        let sum = |count_of: fn(&Comparison) -> usize| {
+            COMPARISONS.values().filter_map(|all| all.get(version)).map(count_of).sum::<usize>().to_string()
         };
         text += &row([
             version.to_owned(),
             sum(|_| 1),
-            sum(|one| one.all_departures().next().is_none().into()),
-            sum(|one| one.facts),
-            sum(|one| one.departures.len()),
-            sum(|one| one.times.len()),
-            sum(|one| one.times.iter().filter(|timed| !timed.holds()).count()),
+            sum(|item| item.all_discrepancies().next().is_none().into()),
+            sum(|item| item.facts),
+            sum(|item| item.departures.len()),
+            sum(|item| item.times.len()),
+            sum(|item| item.times.iter().filter(|timing| !timing.is_within_tolerance()).count()),
         ]);
     }
     text += "\n## Results by story\n\nFor each story, the table shows the change that takes longest in the model, measured from the preceding action. ✓ means that the story has no discrepancies.\n";
-    text += &head(&[&["story", "facts", "longest wait", "model"], &VERSIONS[..]].concat());
-    text.extend(PLAYED.iter().map(|(file, versions)| story_row(file, versions)));
+    text += &table_header(&[&["story", "facts", "longest wait", "model"], &VERSIONS[..]].concat());
+    text.extend(COMPARISONS.iter().map(|(file, versions)| story_row(file, versions)));
     text += "\n## Stories not run\n";
-    text += &head(&["why", "stories"]);
-    text.extend(unplayed().into_iter().map(|(why, stories)| row([why, stories.join(", ")])));
-    is_written("docs/on-cluster.md", &text);
+    text += &table_header(&["why", "stories"]);
+    text.extend(unrecorded().into_iter().map(|(reason, stories)| row([reason, stories.join(", ")])));
+    assert_up_to_date("docs/on-cluster.md", &text);
 }
 
 fn story_row(file: &str, versions: &BTreeMap<&str, Comparison>) -> String {
     let newest = versions.values().next_back().expect("at least one version is recorded");
-    let longest = newest.times.iter().max_by_key(|timed| timed.model);
-    let seen = VERSIONS.map(|version| {
+    let longest = newest.times.iter().max_by_key(|timing| timing.model);
+    let cells = VERSIONS.map(|version| {
         let Some(comparison) = versions.get(version) else { return "not recorded".to_owned() };
-        let same = longest.and_then(|one| {
-            comparison.times.iter().find(|other| (one.step, &one.path) == (other.step, &other.path))
+        let same = longest.and_then(|item| {
+            comparison.times.iter().find(|other| (item.step, &item.path) == (other.step, &other.path))
         });
-        let time = same.map(|timed| format!("{} ", timed.told()[1])).unwrap_or_default();
-        match comparison.all_departures().count() {
+        let time = same.map(|timing| format!("{} ", timing.format_times()[1])).unwrap_or_default();
+        match comparison.all_discrepancies().count() {
             0 => format!("{time}✓"),
             count => format!("{time}**✗ {count}**"),
         }
     });
-    let wait = longest.map(|timed| [format!("`{}`: {}", timed.path, timed.value), timed.told()[0].clone()]);
-    row([link(file), newest.facts.to_string()].into_iter().chain(wait.unwrap_or_default()).chain(seen))
+    let wait = longest.map(|timing| [format!("`{}`: {}", timing.path, timing.value), timing.format_times()[0].clone()]);
+    row([link(file), newest.facts.to_string()].into_iter().chain(wait.unwrap_or_default()).chain(cells))
 }
 
 /// Returns the storage stories that have no recording, grouped by reason.
-fn unplayed() -> BTreeMap<String, Vec<String>> {
-    let mut unplayed: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    for folder in ["cluster", "rule-book", "reports", "chapter"] {
-        for path in tsunagu_story::files(&root().join("tests/stories").join(folder)).expect("stories") {
+fn unrecorded() -> BTreeMap<String, Vec<String>> {
+    let mut by_reason: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for dir in ["cluster", "rule-book", "reports", "chapter"] {
+        for path in tsunagu_story::files(&root().join("tests/stories").join(dir)).expect("stories") {
             let file = path.strip_prefix(root()).expect("the path is inside the workspace").display().to_string();
-            if !PLAYED.contains_key(&file) {
-                let why = Script::of(&story(&file), LONGEST)
-                    .map_or_else(|why| why.to_string(), |_| "not recorded yet".into());
-                unplayed.entry(why).or_default().push(link(&file));
+            if !COMPARISONS.contains_key(&file) {
+                let reason = Script::from_story(&story(&file), DEFAULT_MAX_DURATION)
+                    .map_or_else(|reason| reason.to_string(), |_| "not recorded yet".into());
+                by_reason.entry(reason).or_default().push(link(&file));
             }
         }
     }
-    unplayed
+    by_reason
 }
 
 #[test]
-fn another_fact_outcome_or_time_is_a_departure() {
+fn changed_fact_outcome_or_time_is_a_discrepancy() {
     let all = recordings(VERSIONS[0]);
     let line = all.lines().find(|line| line.contains("R18-stateful-set-powered-off")).expect("recorded");
-    let paths = |line: &str| compared(line).1.all_departures().map(|one| one.path).collect::<Vec<_>>();
+    let paths = |line: &str| compare_line(line).1.all_discrepancies().map(|item| item.path).collect::<Vec<_>>();
     assert_eq!(paths(line), [""; 0]);
     assert_eq!(paths(&line.replace("Terminating", "Failed")), ["pods.web-0.status"]);
     assert_eq!(paths(&line.replace("\"ok\"", "\"name-taken\"")), ["outcome"]);

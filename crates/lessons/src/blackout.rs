@@ -43,11 +43,11 @@ mod simulation;
 pub mod state;
 mod world;
 
-pub use advice::Step;
-pub use answer::{Answer, App, Back, Balancer, ModelEvent, Moment, Picture, Risk, Session, Since, Volume};
+pub use advice::RunbookStep;
+pub use answer::{OutageReport, WorkloadReport, Recovery, LoadBalancerReport, ModelEvent, TimedEvent, Checkpoint, Risk, SessionReport, AtCheckpoints, VolumeReport};
 pub use example::Example;
-pub use layout::{BadLayout, Layout, Machine, Part, Work};
-pub use rule::{Refusal, Rule};
-pub use service::{Outcome, Served};
-pub use sessions::Standing;
-pub use world::{Command, Question, World};
+pub use layout::{InvalidLayout, Layout, Machine, MachineRole, AppSpec};
+pub use rule::{Rejection, Rule};
+pub use service::{Outcome, Availability};
+pub use sessions::SessionStatus;
+pub use world::{Command, Outage, World};

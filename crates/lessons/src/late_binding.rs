@@ -18,7 +18,7 @@ use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::board::{self, POD, SESSION, VOLUME};
 use tsunagu_model::sandbox::{
-    Agent, Cascade, ClaimId, ClaimSpec, Command, Event, Harm, Mark, Mode, PodId, Rule, Target, VolumeSpec,
+    Agent, Cascade, ClaimId, ClaimSpec, Command, Event, Harm, ReadyLocation, MountMode, PodId, Rule, MountTarget, VolumeSpec,
     World,
 };
 use tsunagu_model::variants;
@@ -41,7 +41,7 @@ pub const LESSON: &str = "late-binding";
     IntoStaticStr,
     VariantArray,
 )]
-pub enum Step {
+pub enum GuideStep {
     /// Creates the claim with a finalizer.
     #[strum(serialize = "claim-finalizer")]
     ClaimFinalizer,
@@ -65,9 +65,9 @@ pub enum Step {
     Release,
 }
 
-impl Step {
+impl GuideStep {
     /// All steps, in order.
-    pub const ALL: [Step; 7] = variants();
+    pub const ALL: [GuideStep; 7] = variants();
 
     /// The name in `data-*` attributes.
     #[must_use]
@@ -78,26 +78,26 @@ impl Step {
 
 /// How a run deviates from the correct sequence of steps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Change {
+pub enum Variation {
     /// There is no deviation.
     #[default]
     None,
     /// One step is skipped.
-    LeftOut(Step),
+    Skipped(GuideStep),
     /// All steps are performed, but the node is drained while the agent is working.
     Drained,
 }
 
-impl Change {
+impl Variation {
     /// Returns all variations, starting with the correct run.
-    pub fn all() -> impl Iterator<Item = Change> {
-        let left_out = Step::ALL.into_iter().map(Change::LeftOut);
-        [Change::None].into_iter().chain(left_out).chain([Change::Drained])
+    pub fn all() -> impl Iterator<Item = Variation> {
+        let skipped = GuideStep::ALL.into_iter().map(Variation::Skipped);
+        [Variation::None].into_iter().chain(skipped).chain([Variation::Drained])
     }
 
     /// Returns a link to the run with this change.
     #[must_use]
-    pub fn link(self) -> String {
+    pub fn permalink(self) -> String {
         permalink::create(LESSON, &self)
     }
 
@@ -105,7 +105,7 @@ impl Change {
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is malformed.
-    pub fn read(body: &str) -> Result<Change, LinkError> {
+    pub fn parse(body: &str) -> Result<Variation, LinkError> {
         permalink::read(body)
     }
 }
@@ -115,22 +115,22 @@ impl Change {
 pub enum Outcome {
     /// The next session has all the files.
     #[strum(serialize = "ok")]
-    Kept,
+    FilesKept,
     /// The kubelet deleted the files of the volume.
     #[strum(serialize = "files-wiped")]
     FilesWiped,
     /// Two pods could write to the volume at the same time.
     #[strum(serialize = "two-writers")]
-    TwoWriters,
+    ConcurrentWriters,
     /// The first session's work never reached the volume.
     #[strum(serialize = "work-lost")]
     WorkLost,
     /// The first session never started working.
     #[strum(serialize = "never-began")]
-    NeverBegan,
+    NeverStarted,
     /// The first session's claim and pod are never removed.
     #[strum(serialize = "never-ends")]
-    NeverEnds,
+    NeverTerminates,
 }
 
 impl Outcome {
@@ -143,7 +143,7 @@ impl Outcome {
 
 /// The state after a step, and the events since the previous step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct Frame {
     /// The state after the step.
     pub world: World,
     /// The events of the step.
@@ -156,189 +156,189 @@ pub struct Moment {
 /// As a [`Model`], it takes a variation as its command and reruns everything, so that a timeline
 /// can undo it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Run {
+pub struct GuideRun {
     /// How the run deviates from the correct one.
-    pub change: Change,
+    pub variation: Variation,
     /// The frames, in order.
-    pub moments: Vec<Moment>,
+    pub frames: Vec<Frame>,
 }
 
 /// The number of files on the volume before the first session.
-const FILES: u32 = 2;
+const INITIAL_FILES: u32 = 2;
 
-impl Default for Run {
-    fn default() -> Run {
-        Run::new(Change::None)
+impl Default for GuideRun {
+    fn default() -> GuideRun {
+        GuideRun::new(Variation::None)
     }
 }
 
-impl Run {
+impl GuideRun {
     /// Simulates a run.
     #[must_use]
-    pub fn new(change: Change) -> Run {
-        let mut player = Player { world: board::board(), events: Vec::new() };
+    pub fn new(variation: Variation) -> GuideRun {
+        let mut runner = Runner { world: board::warm_world(), events: Vec::new() };
         // An orchestrator that skips a step does not check the guards either.
         for &guard in Rule::GUARDS {
-            let _ = player.world.apply(&Command::Pass { guard, past: true });
+            let _ = runner.world.apply(&Command::BypassGuard { guard, bypass: true });
         }
-        let mut moments = Vec::new();
-        for step in Step::ALL {
-            player.step(step, change);
-            moments.push(player.moment());
+        let mut frames = Vec::new();
+        for step in GuideStep::ALL {
+            runner.step(step, variation);
+            frames.push(runner.frame());
         }
-        player.next_session();
-        moments.push(player.moment());
-        Run { change, moments }
+        runner.next_session();
+        frames.push(runner.frame());
+        GuideRun { variation, frames }
     }
 
     /// Returns the state at the end of the run.
     #[must_use]
-    pub fn end(&self) -> &World {
+    pub fn final_state(&self) -> &World {
         // There is at least one frame per step.
-        &self.moments[self.moments.len() - 1].world
+        &self.frames[self.frames.len() - 1].world
     }
 
     /// Returns the pod of the next session, or that of the first session if there is no other.
     #[must_use]
     pub fn next_pod(&self) -> PodId {
-        let world = self.end();
+        let world = self.final_state();
         world.claim_ids().last().and_then(|claim| world.pod_of(claim)).unwrap_or(POD)
     }
 
     /// Returns the most severe outcome of the run.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
-        let worlds = || self.moments.iter().map(|moment| &moment.world);
-        let harmed = |harm: Harm| worlds().any(|world| world.harms().contains(&harm));
-        let first = self.end().claims().first();
+        let worlds = || self.frames.iter().map(|frame| &frame.world);
+        let has_harm = |harm: Harm| worlds().any(|world| world.harms().contains(&harm));
+        let first = self.final_state().claims().first();
         match () {
-            () if harmed(Harm::FilesWiped(VOLUME)) => Outcome::FilesWiped,
-            () if harmed(Harm::TwoWriters(VOLUME)) => Outcome::TwoWriters,
-            () if harmed(Harm::WorkLost(POD)) => Outcome::WorkLost,
-            () if !self.end().vol(VOLUME).written.contains(&POD) => Outcome::NeverBegan,
-            () if first.is_some_and(|claim| !claim.gone) => Outcome::NeverEnds,
-            () => Outcome::Kept,
+            () if has_harm(Harm::FilesWiped(VOLUME)) => Outcome::FilesWiped,
+            () if has_harm(Harm::ConcurrentWriters(VOLUME)) => Outcome::ConcurrentWriters,
+            () if has_harm(Harm::WorkLost(POD)) => Outcome::WorkLost,
+            () if !self.final_state().volume(VOLUME).written_by.contains(&POD) => Outcome::NeverStarted,
+            () if first.is_some_and(|claim| !claim.removed) => Outcome::NeverTerminates,
+            () => Outcome::FilesKept,
         }
     }
 }
 
-impl Model for Run {
-    type Command = Change;
+impl Model for GuideRun {
+    type Command = Variation;
     type Event = Event;
-    type Refusal = Infallible;
+    type Rejection = Infallible;
 
-    fn decide(&self, change: &Change) -> Result<Vec<Event>, Infallible> {
-        self.clone().apply(change)
+    fn decide(&self, variation: &Variation) -> Result<Vec<Event>, Infallible> {
+        self.clone().apply(variation)
     }
 
-    fn apply(&mut self, change: &Change) -> Result<Vec<Event>, Infallible> {
-        *self = Run::new(*change);
-        Ok(self.moments.iter().flat_map(|moment| &moment.events).cloned().collect())
+    fn apply(&mut self, variation: &Variation) -> Result<Vec<Event>, Infallible> {
+        *self = GuideRun::new(*variation);
+        Ok(self.frames.iter().flat_map(|frame| &frame.events).cloned().collect())
     }
 
-    fn broken(&self) -> Option<&'static str> {
-        self.moments.iter().find_map(|moment| moment.world.broken())
+    fn violated_invariant(&self) -> Option<&'static str> {
+        self.frames.iter().find_map(|frame| frame.world.violated_invariant())
     }
 
-    fn slug(refusal: &Infallible) -> &'static str {
-        match *refusal {}
+    fn slug(rejection: &Infallible) -> &'static str {
+        match *rejection {}
     }
 }
 
 /// Drives the orchestrator and the components that act on their own.
-struct Player {
+struct Runner {
     world: World,
     events: Vec<Event>,
 }
 
-impl Player {
+impl Runner {
     /// Applies a command. If it is rejected, the orchestrator just continues.
-    fn ask(&mut self, command: &Command) {
+    fn try_apply(&mut self, command: &Command) {
         if let Ok(events) = self.world.apply(command) {
-            let tells = |event: &Event| !matches!(event, Event::WentPast { .. } | Event::NothingToDo);
-            self.events.extend(events.into_iter().filter(tells));
+            let is_reportable = |event: &Event| !matches!(event, Event::GuardBypassed { .. } | Event::NothingToDo);
+            self.events.extend(events.into_iter().filter(is_reportable));
         }
     }
 
     /// Runs all due actions, except stopping a container whose agent is still working.
-    fn wait(&mut self) {
-        let graced = |world: &World, command: &Command| match *command {
-            Command::Stop { pod } => matches!(world.pod(pod).agent, Agent::Working(_)),
+    fn run_due_actions(&mut self) {
+        let in_grace_period = |world: &World, command: &Command| match *command {
+            Command::StopContainers { pod } => matches!(world.pod(pod).agent, Agent::Working(_)),
             _ => false,
         };
-        while let Some(command) = self.world.due().into_iter().find(|due| !graced(&self.world, due)) {
-            self.ask(&command);
+        while let Some(command) = self.world.due_actions().into_iter().find(|due| !in_grace_period(&self.world, due)) {
+            self.try_apply(&command);
         }
     }
 
-    fn moment(&mut self) -> Moment {
-        Moment { world: self.world.clone(), events: core::mem::take(&mut self.events) }
+    fn frame(&mut self) -> Frame {
+        Frame { world: self.world.clone(), events: core::mem::take(&mut self.events) }
     }
 
-    fn step(&mut self, step: Step, change: Change) {
-        let made = change != Change::LeftOut(step);
+    fn step(&mut self, step: GuideStep, variation: Variation) {
+        let performed = variation != Variation::Skipped(step);
         match step {
-            Step::ClaimFinalizer => self.claim(made),
-            Step::StopAgent => {
-                if change == Change::Drained {
-                    let node = self.world.pod(POD).node.unwrap_or(NodeId::nth(0));
-                    self.ask(&Command::Drain { node });
+            GuideStep::ClaimFinalizer => self.claim(performed),
+            GuideStep::StopAgent => {
+                if variation == Variation::Drained {
+                    let node = self.world.pod(POD).node.unwrap_or(NodeId::from_index(0));
+                    self.try_apply(&Command::Drain { node });
                     // The session was not meant to end, so nothing unmounts the volume within the
                     // grace period.
-                    self.ask(&Command::Settle);
+                    self.try_apply(&Command::Settle);
                 }
-                self.ask(&Command::DeleteClaim { claim: SESSION, cascade: Cascade::Background });
-                self.wait();
+                self.try_apply(&Command::DeleteClaim { claim: SESSION, cascade: Cascade::Background });
+                self.run_due_actions();
             }
             _ => {}
         }
         let pod = POD;
-        if made {
-            self.ask(&match step {
-                Step::ClaimFinalizer => return,
-                Step::PodFinalizer => Command::Protect { pod },
-                Step::Mount => mount(pod),
-                Step::Ready => Command::Signal { pod, mark: Mark::Directory },
-                Step::StopAgent => Command::StopAgent { pod },
-                Step::Unmount => Command::Unbind { pod, lazy: true },
-                Step::Release => Command::Release { claim: SESSION },
+        if performed {
+            self.try_apply(&match step {
+                GuideStep::ClaimFinalizer => return,
+                GuideStep::PodFinalizer => Command::AddFinalizer { pod },
+                GuideStep::Mount => mount(pod),
+                GuideStep::Ready => Command::SignalReady { pod, mark: ReadyLocation::Directory },
+                GuideStep::StopAgent => Command::StopAgent { pod },
+                GuideStep::Unmount => Command::Unmount { pod, lazy: true },
+                GuideStep::Release => Command::RemoveFinalizers { claim: SESSION },
             });
-            self.wait();
+            self.run_due_actions();
         }
-        if step == Step::Ready {
-            self.ask(&Command::Write { pod });
+        if step == GuideStep::Ready {
+            self.try_apply(&Command::Write { pod });
         }
     }
 
     fn claim(&mut self, finalizer: bool) {
         let name = Name::numbered("session-", self.world.claims().len() + 1);
-        let claim = ClaimId::nth(self.world.claims().len() as u32);
-        self.ask(&Command::Claim { spec: ClaimSpec { finalizer, ..ClaimSpec::new(name) } });
+        let claim = ClaimId::from_index(self.world.claims().len() as u32);
+        self.try_apply(&Command::CreateClaim { spec: ClaimSpec { finalizer, ..ClaimSpec::new(name) } });
         if self.world.volumes().is_empty() {
-            let spec = VolumeSpec { files: FILES, ..VolumeSpec::new(Name::made("data-1")) };
-            self.ask(&Command::Provision { spec });
+            let spec = VolumeSpec { files: INITIAL_FILES, ..VolumeSpec::new(Name::new_unchecked("data-1")) };
+            self.try_apply(&Command::CreateVolume { spec });
         }
-        self.ask(&Command::Select { claim, volume: VOLUME });
-        self.wait();
+        self.try_apply(&Command::SelectVolume { claim, volume: VOLUME });
+        self.run_due_actions();
     }
 
     /// Resumes as the guide does, with a new claim and the same volume.
     fn next_session(&mut self) {
         self.claim(true);
-        let next = ClaimId::nth(self.world.claims().len() as u32 - 1);
+        let next = ClaimId::from_index(self.world.claims().len() as u32 - 1);
         if let Some(pod) = self.world.pod_of(next) {
             for command in
-                [Command::Protect { pod }, mount(pod), Command::Signal { pod, mark: Mark::Directory }]
+                [Command::AddFinalizer { pod }, mount(pod), Command::SignalReady { pod, mark: ReadyLocation::Directory }]
             {
-                self.ask(&command);
-                self.wait();
+                self.try_apply(&command);
+                self.run_due_actions();
             }
         }
     }
 }
 
 fn mount(pod: PodId) -> Command {
-    Command::Bind { pod, volume: VOLUME, mode: Mode::ReadWrite, target: Target::Subdirectory }
+    Command::BindMount { pod, volume: VOLUME, mode: MountMode::ReadWrite, target: MountTarget::Subdirectory }
 }
 
 #[cfg(test)]
@@ -346,46 +346,46 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_step_left_out_costs_something_else_and_one_costs_nothing() {
-        let outcomes = Change::all().map(|change| Run::new(change).outcome()).collect::<Vec<_>>();
+    fn each_variation_has_the_expected_outcome() {
+        let outcomes = Variation::all().map(|variation| GuideRun::new(variation).outcome()).collect::<Vec<_>>();
         let expected = [
-            Outcome::Kept,
+            Outcome::FilesKept,
             Outcome::FilesWiped,
-            Outcome::Kept,
+            Outcome::FilesKept,
             Outcome::WorkLost,
-            Outcome::NeverBegan,
-            Outcome::TwoWriters,
+            Outcome::NeverStarted,
+            Outcome::ConcurrentWriters,
             Outcome::FilesWiped,
-            Outcome::NeverEnds,
+            Outcome::NeverTerminates,
             Outcome::FilesWiped,
         ];
         assert_eq!(outcomes, expected);
     }
 
     #[test]
-    fn the_next_session_works_in_another_pod_on_what_is_left() {
-        for change in Change::all() {
-            let run = Run::new(change);
-            assert_eq!(run.broken(), None, "{change:?}");
-            assert_eq!(run.moments.len(), Step::ALL.len() + 1);
+    fn next_session_resumes_in_another_pod_with_the_remaining_files() {
+        for variation in Variation::all() {
+            let run = GuideRun::new(variation);
+            assert_eq!(run.violated_invariant(), None, "{variation:?}");
+            assert_eq!(run.frames.len(), GuideStep::ALL.len() + 1);
             let files = match run.outcome() {
                 Outcome::FilesWiped => 0,
-                Outcome::WorkLost | Outcome::NeverBegan => FILES,
-                _ => FILES + 1,
+                Outcome::WorkLost | Outcome::NeverStarted => INITIAL_FILES,
+                _ => INITIAL_FILES + 1,
             };
-            assert_eq!(run.end().vol(VOLUME).files(), files, "{change:?}");
+            assert_eq!(run.final_state().volume(VOLUME).files(), files, "{variation:?}");
             let next = run.next_pod();
-            assert!(next != POD && run.end().pod(next).works_in(VOLUME), "{change:?}");
+            assert!(next != POD && run.final_state().pod(next).works_in(VOLUME), "{variation:?}");
         }
     }
 
     #[test]
     fn every_change_round_trips() {
-        for change in Change::all() {
-            let link = change.link();
+        for variation in Variation::all() {
+            let link = variation.permalink();
             let (lesson, body) = permalink::decode(&link).unwrap_or_default();
-            assert_eq!((lesson, Change::read(body)), (LESSON, Ok(change)));
+            assert_eq!((lesson, Variation::parse(body)), (LESSON, Ok(variation)));
         }
-        assert_eq!(Change::read("strange"), Err(LinkError::InvalidState));
+        assert_eq!(Variation::parse("strange"), Err(LinkError::InvalidState));
     }
 }

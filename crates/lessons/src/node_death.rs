@@ -5,7 +5,7 @@ pub mod history;
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use serde::{Deserialize, Serialize};
-use tsunagu_model::cluster::small::{Failure, Outage, Remedy, Workload};
+use tsunagu_model::cluster::small::{Failure, Outage, Fix, Workload};
 use tsunagu_model::time::Millis;
 
 /// The lesson's name in links.
@@ -28,7 +28,7 @@ pub struct Saved {
 
 impl Default for Saved {
     fn default() -> Saved {
-        Saved { outage: Outage::new(Workload::StatefulSet, Failure::Power, Remedy::Wait), guess: None }
+        Saved { outage: Outage::new(Workload::StatefulSet, Failure::Power, Fix::Wait), guess: None }
     }
 }
 
@@ -36,7 +36,7 @@ impl Saved {
     /// The minute in which somebody acts.
     #[must_use]
     pub const fn minute(&self) -> u8 {
-        (self.outage.acts.0 / Millis::minutes(1).0) as u8
+        (self.outage.fix_delay.0 / Millis::minutes(1).0) as u8
     }
 
     /// Returns a link to this state.
@@ -52,7 +52,7 @@ impl Saved {
     pub fn read(body: &str) -> Result<Saved, LinkError> {
         let state: Saved = permalink::read(body)?;
         let valid_time =
-            state.minute() <= LATEST && state.outage.acts == Millis::minutes(state.minute().into());
+            state.minute() <= LATEST && state.outage.fix_delay == Millis::minutes(state.minute().into());
         let valid_guess = state.guess.is_none_or(|guess| guess < GUESSES.len());
         (valid_time && valid_guess).then_some(state).ok_or(LinkError::InvalidState)
     }
@@ -66,12 +66,12 @@ mod tests {
     fn every_state_round_trips() {
         for workload in Workload::ALL {
             for failure in Failure::ALL {
-                for remedy in Remedy::ALL {
+                for remedy in Fix::ALL {
                     for (minute, shared, guess) in
                         [(0, false, None), (10, true, Some(3)), (12, false, Some(0))]
                     {
                         let acts = Millis::minutes(minute);
-                        let outage = Outage { shared, acts, ..Outage::new(workload, failure, remedy) };
+                        let outage = Outage { shared, fix_delay: acts, ..Outage::new(workload, failure, remedy) };
                         let saved = Saved { outage, guess };
                         let link = saved.link();
                         let (lesson, body) = permalink::decode(&link).expect("a link");
@@ -88,7 +88,7 @@ mod tests {
         let valid = Saved::default();
         assert_eq!(read(Saved { guess: Some(GUESSES.len()), ..valid }), Err(LinkError::InvalidState));
         for acts in [Millis::minutes(13), Millis::minutes(256), Millis::secs(90), Millis(u64::MAX)] {
-            let state = Saved { outage: Outage { acts, ..valid.outage }, ..valid };
+            let state = Saved { outage: Outage { fix_delay: acts, ..valid.outage }, ..valid };
             assert_eq!(read(state), Err(LinkError::InvalidState), "{acts:?}");
         }
     }

@@ -3,5 +3,5 @@
 mod examples;
 mod plan;
 
-pub use examples::Text;
+pub use examples::Preset;
 pub use plan::{LESSON, Plan};

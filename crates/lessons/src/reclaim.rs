@@ -7,30 +7,30 @@ use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimId, ClaimSpec, Class, Command, Driver, Event, Given, NodeSpec, PodId, PodSpec, Quantity, VolumeId,
+    ClaimId, ClaimSpec, StorageClass, Command, CsiDriver, Event, InitialState, NodeSpec, PodId, PodSpec, Quantity, VolumeId,
     VolumePhase, World,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
 
 /// The lesson's name in permalinks.
 pub const LESSON: &str = "reclaim";
 
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Press {
+pub enum UserAction {
     /// Deletes the PVC, or recreates it if it is gone.
-    Claim,
+    ToggleClaim,
     /// Deletes the pod, or recreates it if it is gone.
-    Pod,
+    TogglePod,
     /// Clears the `claimRef` of the original PV after its PVC is gone.
     ClearClaimRef,
 }
 
 /// Where the original data is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Data {
+pub enum DataLocation {
     /// On the PV that is bound to the PVC.
     Claimed,
     /// On the PV of a Terminating PVC.
@@ -44,37 +44,37 @@ pub enum Data {
 }
 
 /// The PV that holds the original data.
-pub const FIRST: VolumeId = VolumeId::nth(0);
+pub const ORIGINAL_VOLUME: VolumeId = VolumeId::from_index(0);
 
 /// Long enough for all effects of an action to complete.
-const SOON: Millis = Millis::minutes(5);
+const SETTLE_TIME: Millis = Millis::minutes(5);
 
 /// Returns a cluster with one pod that has written to its PVC. The StorageClass has the given
 /// reclaim policy.
 #[must_use]
-pub fn world(reclaim: Reclaim) -> World {
-    let class = Class {
-        name: Name::made("standard"),
-        driver: Name::made("disk"),
-        binding: Binding::Immediate,
-        reclaim,
-        expand: false,
-        default: true,
-        allowed: Vec::new(),
+pub fn world(reclaim: ReclaimPolicy) -> World {
+    let class = StorageClass {
+        name: Name::new_unchecked("standard"),
+        driver: Name::new_unchecked("disk"),
+        binding_mode: VolumeBindingMode::Immediate,
+        reclaim_policy: reclaim,
+        allow_volume_expansion: false,
+        is_default: true,
+        allowed_topologies: Vec::new(),
     };
-    let node = NodeSpec { room: 10, ..NodeSpec::new(Name::made("node-a")) };
-    let disk = Driver { topology: None, ..Driver::disk(Name::made("disk")) };
-    let given =
-        Given { drivers: [disk].into(), classes: [class].into(), nodes: [node].into(), ..Given::default() };
+    let node = NodeSpec { capacity: 10, ..NodeSpec::new(Name::new_unchecked("node-a")) };
+    let disk = CsiDriver { topology_key: None, ..CsiDriver::disk(Name::new_unchecked("disk")) };
+    let initial_state =
+        InitialState { drivers: [disk].into(), classes: [class].into(), nodes: [node].into(), ..InitialState::default() };
     // This cannot fail, because there are no duplicate or unknown names.
-    let mut world = World::new(given).unwrap_or_else(|_| unreachable!());
+    let mut world = World::new(initial_state).unwrap_or_else(|_| unreachable!());
     let write = Command::Write {
-        pod: PodId::nth(0),
-        claim: Name::made("data"),
-        word: Name::made("photos"),
+        pod: PodId::from_index(0),
+        claim: Name::new_unchecked("data"),
+        record: Name::new_unchecked("photos"),
         sync: true,
     };
-    for command in [Command::CreateClaim(claim()), Command::CreatePod(pod()), Command::Settle(SOON), write] {
+    for command in [Command::CreateClaim(claim()), Command::CreatePod(pod()), Command::Settle(SETTLE_TIME), write] {
         let _ = world.apply(&command);
     }
     world
@@ -82,72 +82,72 @@ pub fn world(reclaim: Reclaim) -> World {
 
 fn claim() -> ClaimSpec {
     ClaimSpec {
-        namespace: Name::made("default"),
-        name: Name::made("data"),
-        class: Some(Name::made("standard")),
-        size: Quantity::gi(10),
-        modes: AccessMode::ReadWriteOnce.into(),
+        namespace: Name::new_unchecked("default"),
+        name: Name::new_unchecked("data"),
+        class: Some(Name::new_unchecked("standard")),
+        size: Quantity::from_gib(10),
+        access_modes: AccessMode::ReadWriteOnce.into(),
         block: false,
-        source: None,
-        classless: false,
-        attributes: None,
+        data_source: None,
+        explicitly_no_class: false,
+        attributes_class: None,
         selector: Vec::new(),
-        volume: None,
+        volume_name: None,
     }
 }
 
 fn pod() -> PodSpec {
-    PodSpec::new(Name::made("web"), [Name::made("data")].into())
+    PodSpec::new(Name::new_unchecked("web"), [Name::new_unchecked("data")].into())
 }
 
 /// Returns the PVC that currently exists.
 #[must_use]
-pub fn claim_now(world: &World) -> Option<ClaimId> {
-    world.claims().find(|(_, claim)| !claim.gone).map(|(id, _)| id)
+pub fn current_claim(world: &World) -> Option<ClaimId> {
+    world.claims().find(|(_, claim)| !claim.removed).map(|(id, _)| id)
 }
 
 /// Returns the pod that currently exists.
 #[must_use]
-pub fn pod_now(world: &World) -> Option<PodId> {
-    world.pods().find(|(_, pod)| !pod.gone).map(|(id, _)| id)
+pub fn current_pod(world: &World) -> Option<PodId> {
+    world.pods().find(|(_, pod)| !pod.removed).map(|(id, _)| id)
 }
 
-impl Press {
+impl UserAction {
     /// Performs the action, runs the controllers until the cluster is stable, and returns all
     /// events.
-    pub fn play(self, world: &mut World) -> Vec<Event> {
+    pub fn apply(self, world: &mut World) -> Vec<Event> {
         let command = match self {
-            Press::Claim => claim_now(world).map_or(Command::CreateClaim(claim()), Command::DeleteClaim),
-            Press::Pod => pod_now(world).map_or(Command::CreatePod(pod()), Command::DeletePod),
-            Press::ClearClaimRef => Command::ClearClaimRef(FIRST, false),
+            UserAction::ToggleClaim => current_claim(world).map_or(Command::CreateClaim(claim()), Command::DeleteClaim),
+            UserAction::TogglePod => current_pod(world).map_or(Command::CreatePod(pod()), Command::DeletePod),
+            UserAction::ClearClaimRef => Command::ClearClaimRef(ORIGINAL_VOLUME, false),
         };
         // A rejected command changes nothing, and the diagram still shows the current state.
-        let done = [command, Command::Settle(SOON)].map(|command| world.apply(&command));
-        done.into_iter().flatten().flatten().collect()
+        let results = [command, Command::Settle(SETTLE_TIME)].map(|command| world.apply(&command));
+        results.into_iter().flatten().flatten().collect()
     }
 }
 
-impl Data {
+impl DataLocation {
     /// Returns where the original data is in this state.
     #[must_use]
-    pub fn of(world: &World) -> Data {
-        let phase = world.volume(FIRST).map(|volume| volume.phase);
-        let claim = claim_now(world).and_then(|id| world.claim(id));
+    pub fn from_world(world: &World) -> DataLocation {
+        let phase = world.volume(ORIGINAL_VOLUME).map(|volume| volume.phase);
+        let claim = current_claim(world).and_then(|id| world.claim(id));
         match phase {
-            None | Some(VolumePhase::Deleted) => Data::Deleted,
-            Some(VolumePhase::Available) => Data::Available,
-            Some(VolumePhase::Released | VolumePhase::Failed) => Data::Released,
-            Some(VolumePhase::Bound) if claim.is_some_and(|claim| claim.deleted.is_some()) => {
-                Data::Terminating
+            None | Some(VolumePhase::Deleted) => DataLocation::Deleted,
+            Some(VolumePhase::Available) => DataLocation::Available,
+            Some(VolumePhase::Released | VolumePhase::Failed) => DataLocation::Released,
+            Some(VolumePhase::Bound) if claim.is_some_and(|claim| claim.deletion_timestamp.is_some()) => {
+                DataLocation::Terminating
             }
-            Some(VolumePhase::Bound) => Data::Claimed,
+            Some(VolumePhase::Bound) => DataLocation::Claimed,
         }
     }
 }
 
 /// Returns a link to the state after `actions` under this reclaim policy.
 #[must_use]
-pub fn link(policy: Reclaim, actions: &[Press]) -> String {
+pub fn permalink_for(policy: ReclaimPolicy, actions: &[UserAction]) -> String {
     permalink::create(LESSON, &(policy, actions))
 }
 
@@ -155,59 +155,59 @@ pub fn link(policy: Reclaim, actions: &[Press]) -> String {
 ///
 /// # Errors
 /// [`LinkError::InvalidState`] if the body is malformed.
-pub fn read(body: &str) -> Result<(Reclaim, Vec<Press>), LinkError> {
+pub fn parse_permalink(body: &str) -> Result<(ReclaimPolicy, Vec<UserAction>), LinkError> {
     permalink::read(body)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Press::{Claim, ClearClaimRef, Pod};
+    use super::UserAction::{ToggleClaim, ClearClaimRef, TogglePod};
     use super::*;
 
-    fn after(reclaim: Reclaim, presses: &[Press]) -> (World, Data) {
+    fn run_actions(reclaim: ReclaimPolicy, actions: &[UserAction]) -> (World, DataLocation) {
         let mut world = world(reclaim);
-        for press in presses {
-            press.play(&mut world);
+        for action in actions {
+            action.apply(&mut world);
         }
-        let data = Data::of(&world);
+        let data = DataLocation::from_world(&world);
         (world, data)
     }
 
     #[test]
-    fn a_claim_stays_while_a_pod_uses_it_and_takes_the_data_along() {
-        assert_eq!(after(Reclaim::Delete, &[]).1, Data::Claimed);
-        assert_eq!(after(Reclaim::Delete, &[Claim]).1, Data::Terminating);
-        assert_eq!(after(Reclaim::Delete, &[Claim, Pod]).1, Data::Deleted);
+    fn pvc_deletion_waits_for_the_pod_and_deletes_the_data() {
+        assert_eq!(run_actions(ReclaimPolicy::Delete, &[]).1, DataLocation::Claimed);
+        assert_eq!(run_actions(ReclaimPolicy::Delete, &[ToggleClaim]).1, DataLocation::Terminating);
+        assert_eq!(run_actions(ReclaimPolicy::Delete, &[ToggleClaim, TogglePod]).1, DataLocation::Deleted);
     }
 
     #[test]
-    fn a_retained_volume_is_not_given_to_a_claim_of_the_same_name() {
-        let (world, data) = after(Reclaim::Retain, &[Claim, Pod, Claim, Pod]);
-        assert_eq!(data, Data::Released);
-        let claim = claim_now(&world).and_then(|id| world.claim(id)).expect("the PVC exists");
+    fn released_pv_does_not_bind_to_a_recreated_pvc() {
+        let (world, data) = run_actions(ReclaimPolicy::Retain, &[ToggleClaim, TogglePod, ToggleClaim, TogglePod]);
+        assert_eq!(data, DataLocation::Released);
+        let claim = current_claim(&world).and_then(|id| world.claim(id)).expect("the PVC exists");
         let volume = claim.volume.expect("the PVC is bound");
-        assert_ne!(volume, FIRST);
+        assert_ne!(volume, ORIGINAL_VOLUME);
         assert!(world.contents(volume).is_empty());
-        assert_eq!(world.contents(FIRST).len(), 1);
+        assert_eq!(world.contents(ORIGINAL_VOLUME).len(), 1);
     }
 
     #[test]
-    fn without_its_claim_ref_it_is() {
-        let (world, data) = after(Reclaim::Retain, &[Claim, Pod, ClearClaimRef, Claim, Pod]);
-        assert_eq!(data, Data::Claimed);
-        let pod = pod_now(&world).expect("the pod exists");
-        assert_eq!(world.sees(pod, &Name::made("data")).map(|words| words.len()), Some(1));
+    fn released_pv_binds_after_claim_ref_is_cleared() {
+        let (world, data) = run_actions(ReclaimPolicy::Retain, &[ToggleClaim, TogglePod, ClearClaimRef, ToggleClaim, TogglePod]);
+        assert_eq!(data, DataLocation::Claimed);
+        let pod = current_pod(&world).expect("the pod exists");
+        assert_eq!(world.visible_records(pod, &Name::new_unchecked("data")).map(|records| records.len()), Some(1));
     }
 
     #[test]
     fn a_link_round_trips_and_unknown_values_are_rejected() {
-        let presses = [Press::Claim, Press::Pod, Press::ClearClaimRef];
-        let link = link(Reclaim::Retain, &presses);
-        let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
-        assert_eq!((lesson, read(body)), (LESSON, Ok((Reclaim::Retain, presses.into()))));
-        let unknown_policy = permalink::create(LESSON, &(2_u8, presses.as_slice()));
-        assert_eq!(read(permalink::body(&unknown_policy)), Err(LinkError::InvalidState));
-        let unknown_action = permalink::create(LESSON, &(Reclaim::Delete, [3_u8].as_slice()));
-        assert_eq!(read(permalink::body(&unknown_action)), Err(LinkError::InvalidState));
+        let actions = [UserAction::ToggleClaim, UserAction::TogglePod, UserAction::ClearClaimRef];
+        let permalink_for = permalink_for(ReclaimPolicy::Retain, &actions);
+        let (lesson, body) = permalink::decode(&permalink_for).expect("the permalink is valid");
+        assert_eq!((lesson, parse_permalink(body)), (LESSON, Ok((ReclaimPolicy::Retain, actions.into()))));
+        let unknown_policy = permalink::create(LESSON, &(2_u8, actions.as_slice()));
+        assert_eq!(parse_permalink(permalink::body(&unknown_policy)), Err(LinkError::InvalidState));
+        let unknown_action = permalink::create(LESSON, &(ReclaimPolicy::Delete, [3_u8].as_slice()));
+        assert_eq!(parse_permalink(permalink::body(&unknown_action)), Err(LinkError::InvalidState));
     }
 }

@@ -17,55 +17,55 @@ const MAX_SIZE_LEN: usize = 40;
 
 /// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Press {
+pub enum UserAction {
     /// Guesses that the PV with this index in [`VOLUMES`] is the match. This does not change the
     /// PVC.
-    Ask(usize),
+    Guess(usize),
     /// Sets the requested size.
-    Size(String),
+    SetSize(String),
     /// Requests only the access mode with this index in [`AccessMode::ALL`].
-    Mode(usize),
+    SetAccessMode(usize),
     /// Selects an option for one of the other fields.
-    Choose(Field, usize),
+    SelectOption(Field, usize),
 }
 
 impl Request {
     /// Applies an action to the request.
-    pub fn press(&mut self, press: &Press) {
-        match press {
-            Press::Ask(_) => {}
-            Press::Size(size) => self.size.clone_from(size),
-            Press::Mode(at) => self.modes = AccessMode::ALL[*at].into(),
-            Press::Choose(field, at) => self.chosen[*field as usize] = *at,
+    pub fn apply(&mut self, action: &UserAction) {
+        match action {
+            UserAction::Guess(_) => {}
+            UserAction::SetSize(size) => self.size.clone_from(size),
+            UserAction::SetAccessMode(index) => self.modes = AccessMode::ALL[*index].into(),
+            UserAction::SelectOption(field, index) => self.selected_options[*field as usize] = *index,
         }
     }
 
     /// Returns the request that results from these actions.
     #[must_use]
-    pub fn after(presses: &[Press]) -> Request {
+    pub fn from_actions(actions: &[UserAction]) -> Request {
         let mut request = Request::default();
-        for press in presses {
-            request.press(press);
+        for action in actions {
+            request.apply(action);
         }
         request
     }
 }
 
-impl Press {
+impl UserAction {
     /// Returns whether the action's index or text is within its limits.
     fn is_valid(&self) -> bool {
         match self {
-            Press::Ask(index) => *index < VOLUMES.len(),
-            Press::Size(size) => size.chars().count() <= MAX_SIZE_LEN,
-            Press::Mode(index) => *index < AccessMode::ALL.len(),
-            Press::Choose(field, index) => *index < field.options().len(),
+            UserAction::Guess(index) => *index < VOLUMES.len(),
+            UserAction::SetSize(size) => size.chars().count() <= MAX_SIZE_LEN,
+            UserAction::SetAccessMode(index) => *index < AccessMode::ALL.len(),
+            UserAction::SelectOption(field, index) => *index < field.options().len(),
         }
     }
 }
 
 /// Returns a link to the state after `actions`.
 #[must_use]
-pub fn link(actions: &[Press]) -> String {
+pub fn permalink_for(actions: &[UserAction]) -> String {
     permalink::create(LESSON, &actions)
 }
 
@@ -73,9 +73,9 @@ pub fn link(actions: &[Press]) -> String {
 ///
 /// # Errors
 /// [`LinkError::InvalidState`] if the body is malformed or an action is out of range.
-pub fn read(body: &str) -> Result<Vec<Press>, LinkError> {
-    let actions: Vec<Press> = permalink::read(body)?;
-    actions.iter().all(Press::is_valid).then_some(actions).ok_or(LinkError::InvalidState)
+pub fn parse_permalink(body: &str) -> Result<Vec<UserAction>, LinkError> {
+    let actions: Vec<UserAction> = permalink::read(body)?;
+    actions.iter().all(UserAction::is_valid).then_some(actions).ok_or(LinkError::InvalidState)
 }
 
 #[cfg(test)]
@@ -85,25 +85,25 @@ mod tests {
 
     #[test]
     fn every_action_round_trips() {
-        let mut presses = vec![Press::Size("1.5 Gi+繋".into()), Press::Size(String::new())];
-        presses.extend((0..VOLUMES.len()).map(Press::Ask));
-        presses.extend((0..4).map(Press::Mode));
+        let mut parse_actions = vec![UserAction::SetSize("1.5 Gi+繋".into()), UserAction::SetSize(String::new())];
+        parse_actions.extend((0..VOLUMES.len()).map(UserAction::Guess));
+        parse_actions.extend((0..4).map(UserAction::SetAccessMode));
         for field in Field::ALL {
-            presses.extend((0..field.options().len()).map(|at| Press::Choose(field, at)));
+            parse_actions.extend((0..field.options().len()).map(|index| UserAction::SelectOption(field, index)));
         }
-        for count in 0..=presses.len() {
-            let link = link(&presses[..count]);
-            let (lesson, body) = permalink::decode(&link).expect("the permalink is valid");
-            assert_eq!((lesson, read(body)), (LESSON, Ok(presses[..count].to_vec())), "{link}");
+        for count in 0..=parse_actions.len() {
+            let permalink_for = permalink_for(&parse_actions[..count]);
+            let (lesson, body) = permalink::decode(&permalink_for).expect("the permalink is valid");
+            assert_eq!((lesson, parse_permalink(body)), (LESSON, Ok(parse_actions[..count].to_vec())), "{permalink_for}");
         }
     }
 
     #[test]
     fn actions_out_of_range_are_rejected() {
-        let too_long = Press::Size("1".repeat(MAX_SIZE_LEN + 1));
-        for action in [Press::Mode(4), Press::Ask(5), Press::Choose(Field::Class, 4), too_long] {
-            let link = link(&[Press::Ask(0), action.clone()]);
-            assert_eq!(read(permalink::body(&link)), Err(LinkError::InvalidState), "{action:?}");
+        let too_long = UserAction::SetSize("1".repeat(MAX_SIZE_LEN + 1));
+        for action in [UserAction::SetAccessMode(4), UserAction::Guess(5), UserAction::SelectOption(Field::Class, 4), too_long] {
+            let permalink_for = permalink_for(&[UserAction::Guess(0), action.clone()]);
+            assert_eq!(parse_permalink(permalink::body(&permalink_for)), Err(LinkError::InvalidState), "{action:?}");
         }
     }
 }

@@ -3,25 +3,25 @@
 #![cfg(target_arch = "wasm32")]
 
 use tsunagu_lessons::permalink;
-use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, UserAction, Settings};
 use tsunagu_model::Model;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
-fn a_thousand_presses_replay_to_the_same_world_and_undo_to_the_start() {
-    let some = [
-        Press::Attach(NODE_A),
-        Press::Mount(NODE_A),
-        Press::Attach(NODE_B),
-        Press::ForceDetach,
-        Press::UnmountAll,
+fn a_thousand_actions_replay_to_the_same_state_and_undo_to_the_start() {
+    let cycle = [
+        UserAction::Attach(NODE_A),
+        UserAction::Mount(NODE_A),
+        UserAction::Attach(NODE_B),
+        UserAction::ForceDetach,
+        UserAction::UnmountAll,
     ];
-    let presses = some.into_iter().cycle().take(1000);
-    let mut timeline = Press::replay(Settings::default(), presses.clone());
-    assert_eq!(timeline.now(), Press::replay(Settings::default(), presses).now());
-    assert_eq!(timeline.now().broken(), None);
+    let actions = cycle.into_iter().cycle().take(1000);
+    let mut timeline = UserAction::replay(Settings::default(), actions.clone());
+    assert_eq!(timeline.now(), UserAction::replay(Settings::default(), actions).now());
+    assert_eq!(timeline.now().violated_invariant(), None);
     let mut steps = 0;
     while timeline.undo() {
         steps += 1;
@@ -30,8 +30,8 @@ fn a_thousand_presses_replay_to_the_same_world_and_undo_to_the_start() {
 }
 
 #[wasm_bindgen_test]
-fn a_link_made_here_is_the_link_made_anywhere() {
-    let link = Settings::default().link([Press::Attach(NODE_A), Press::Mount(NODE_A)]);
+fn permalinks_are_the_same_as_on_the_host() {
+    let link = Settings::default().permalink([UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)]);
     assert_eq!(link, LINK);
     assert_eq!(permalink::decode(&link).map(|(lesson, _)| lesson), Ok("volumes"));
 }

@@ -1,7 +1,7 @@
 //! All communication with the API server.
 
 use crate::Time;
-use crate::object::{Object, WATCHED, Watched};
+use crate::object::{Object, WATCHED, WatchedKind};
 use crate::recording::{Recording, Source};
 use anyhow::{Context, Result, bail};
 use futures::{StreamExt, future, stream};
@@ -15,10 +15,10 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tokio::time::{sleep, timeout};
 
 /// The number of objects per list page, the same as kubectl's default.
-const PAGE: u32 = 500;
+const PAGE_SIZE: u32 = 500;
 /// The timeouts for a version request and for one list page.
-const PING: Duration = Duration::from_secs(10);
-const LIST: Duration = Duration::from_secs(60);
+const PING_TIMEOUT: Duration = Duration::from_secs(10);
+const LIST_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A connection to a cluster whose API server has responded.
 #[derive(Clone)]
@@ -43,7 +43,7 @@ impl Cluster {
     /// # Errors
     /// If the configuration cannot be loaded or the API server does not respond.
     pub async fn connect(kubeconfig: Option<&Path>, context: Option<&str>) -> Result<Cluster> {
-        let chosen = context.is_some();
+        let explicit_context = context.is_some();
         let (config, context) = match kubeconfig.map_or_else(Kubeconfig::read, Kubeconfig::read_from) {
             Ok(file) => {
                 let context = context.map(String::from).or(file.current_context.clone());
@@ -57,7 +57,7 @@ impl Cluster {
         };
         let address = config.cluster_url.clone();
         let kubeconfig = kubeconfig.map(|path| path.display().to_string());
-        let source = Source { context, chosen, kubeconfig, ..Source::default() };
+        let source = Source { context, chosen: explicit_context, kubeconfig, ..Source::default() };
         let mut cluster = Cluster { client: config.try_into()?, source, skew: 0 };
         let date = cluster.ping().await.with_context(|| format!("cannot connect to {address}"))?;
         // Ignore a small skew: the `Date` header has a resolution of one second, and the response
@@ -79,12 +79,12 @@ impl Cluster {
     /// Pings the API server and returns its time from the `Date` header, if present.
     async fn ping(&self) -> Result<Option<Time>> {
         let request = http::Request::get("/version").body(Vec::new().into())?;
-        let response = timeout(PING, self.client.send(request)).await?.map_err(root)?;
+        let response = timeout(PING_TIMEOUT, self.client.send(request)).await?.map_err(root_cause)?;
         let date = response.headers().get(http::header::DATE).and_then(|date| date.to_str().ok());
         Ok(date.and_then(|date| httpdate::parse_http_date(date).ok()).map(millis))
     }
 
-    fn api(&self, kind: &Watched, namespace: Option<&str>) -> Api<DynamicObject> {
+    fn api(&self, kind: &WatchedKind, namespace: Option<&str>) -> Api<DynamicObject> {
         match namespace.filter(|_| kind.namespaced) {
             Some(namespace) => Api::namespaced_with(self.client.clone(), namespace, &kind.resource()),
             None => Api::all_with(self.client.clone(), &kind.resource()),
@@ -105,7 +105,7 @@ impl Cluster {
                 Err(kube::Error::Api(status)) if status.code == 403 && kind.plural != "pods" => {
                     forbidden.push(kind.plural.into())
                 }
-                Err(error) => return Err(root(error).context(format!("cannot list {}", kind.plural))),
+                Err(error) => return Err(root_cause(error).context(format!("cannot list {}", kind.plural))),
             }
         }
         let source = Source { namespace: namespace.map(Into::into), forbidden, ..self.source.clone() };
@@ -114,11 +114,11 @@ impl Cluster {
 
     /// Lists all objects of a kind. The outer error is a timeout; the inner error is a failed
     /// request.
-    async fn list(&self, kind: &Watched, namespace: Option<&str>) -> Result<kube::Result<Vec<Object>>> {
+    async fn list(&self, kind: &WatchedKind, namespace: Option<&str>) -> Result<kube::Result<Vec<Object>>> {
         let (api, mut params, mut objects) =
-            (self.api(kind, namespace), ListParams::default().limit(PAGE), Vec::new());
+            (self.api(kind, namespace), ListParams::default().limit(PAGE_SIZE), Vec::new());
         loop {
-            let page = match timeout(LIST, api.list(&params))
+            let page = match timeout(LIST_TIMEOUT, api.list(&params))
                 .await
                 .with_context(|| format!("cannot list {}", kind.plural))?
             {
@@ -135,7 +135,7 @@ impl Cluster {
 
     /// Calls `on_update` with a full list and then with each change until the connection is lost.
     /// Returns the error that ended the watch.
-    pub(crate) async fn watch(&self, source: &Source, tell: impl FnMut(Update)) -> anyhow::Error {
+    pub(crate) async fn watch(&self, source: &Source, on_update: impl FnMut(Update)) -> anyhow::Error {
         // Ping regularly, because a watch cannot distinguish a dead connection from an idle
         // cluster.
         let pings = async {
@@ -147,39 +147,39 @@ impl Cluster {
             }
         };
         tokio::select! {
-            Err(error) = self.updates(source, tell) => error,
+            Err(error) = self.updates(source, on_update) => error,
             error = pings => error,
         }
     }
 
-    async fn updates(&self, source: &Source, mut tell: impl FnMut(Update)) -> Result<Infallible> {
+    async fn updates(&self, source: &Source, mut on_update: impl FnMut(Update)) -> Result<Infallible> {
         let mut events = stream::SelectAll::new();
         for kind in source.allowed() {
             let watch = watcher::watcher(
                 self.api(kind, source.namespace.as_deref()),
-                watcher::Config::default().page_size(PAGE),
+                watcher::Config::default().page_size(PAGE_SIZE),
             );
             events.push(watch.map(move |event| (kind, event)).boxed());
         }
         // A partial state would give wrong diagnoses, so report nothing until every kind has been
         // listed.
-        let (mut unlisted, mut listed, mut changes) = (events.len(), Vec::new(), Vec::new());
+        let (mut pending_lists, mut listed, mut changes) = (events.len(), Vec::new(), Vec::new());
         while let Some((kind, event)) = events.next().await {
-            match event.map_err(root)? {
+            match event.map_err(root_cause)? {
                 Event::Init => {}
                 Event::InitApply(object) => listed.extend(kind.object(object)),
-                Event::InitDone if unlisted == 0 => break,
+                Event::InitDone if pending_lists == 0 => break,
                 Event::InitDone => {
-                    unlisted -= 1;
-                    if unlisted == 0 {
-                        tell(Update::Listed(std::mem::take(&mut listed)));
+                    pending_lists -= 1;
+                    if pending_lists == 0 {
+                        on_update(Update::Listed(std::mem::take(&mut listed)));
                     }
                 }
                 Event::Apply(object) => changes.extend(kind.object(object).map(Update::Applied)),
                 Event::Delete(object) => changes.extend(kind.object(object).map(Update::Deleted)),
             }
-            if unlisted == 0 {
-                changes.drain(..).for_each(&mut tell);
+            if pending_lists == 0 {
+                changes.drain(..).for_each(&mut on_update);
             }
         }
         bail!("the watch ended")
@@ -188,10 +188,10 @@ impl Cluster {
 
 /// Keeps only the root cause, because each layer of the client repeats the message of the layer
 /// below.
-fn root(error: impl Into<anyhow::Error>) -> anyhow::Error {
+fn root_cause(error: impl Into<anyhow::Error>) -> anyhow::Error {
     anyhow::Error::msg(error.into().root_cause().to_string())
 }
 
 fn millis(time: SystemTime) -> Time {
-    time.duration_since(UNIX_EPOCH).map_or(0, |since| since.as_millis() as Time)
+    time.duration_since(UNIX_EPOCH).map_or(0, |elapsed| elapsed.as_millis() as Time)
 }

@@ -2,7 +2,7 @@
 
 use crate::Time;
 use crate::cluster::Update;
-use crate::object::{Key, Object, WATCHED, Watched};
+use crate::object::{Key, Object, WATCHED, WatchedKind};
 use crate::transitions::Transition;
 use anyhow::{Context, Result, ensure};
 use serde::{Deserialize, Serialize};
@@ -10,13 +10,13 @@ use serde_json::Value;
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::fmt::Write;
 use std::sync::Arc;
-use tsunagu_kubectl::Situation;
+use tsunagu_kubectl::ObservedState;
 use tsunagu_kubectl::observed::Kind;
 
 /// The maximum number of changes, each about 2 kB. Older changes are folded into the initial state.
-const MOST_CHANGES: usize = 30_000;
+const MAX_CHANGES: usize = 30_000;
 /// How long a deleted pod can still affect when its volume is detached, in milliseconds.
-const REMEMBERED: Time = 7 * 60 * 1000;
+const DELETION_RETENTION: Time = 7 * 60 * 1000;
 const FORMAT: &str = "tsunagu-recording/1";
 
 /// The cluster and scope that a recording was taken from.
@@ -37,7 +37,7 @@ pub struct Source {
 }
 
 impl Source {
-    pub(crate) fn allowed(&self) -> impl Iterator<Item = &'static Watched> {
+    pub(crate) fn allowed(&self) -> impl Iterator<Item = &'static WatchedKind> {
         WATCHED.iter().filter(|kind| !self.forbidden.iter().any(|name| name == kind.plural))
     }
 }
@@ -45,17 +45,17 @@ impl Source {
 /// The state of a cluster over a period of time.
 #[derive(Debug)]
 pub struct Recording {
-    pub(crate) head: Head,
-    first: Objects,
+    pub(crate) header: Header,
+    initial: Objects,
     changes: VecDeque<Change<Arc<Object>>>,
-    last: Objects,
+    current: Objects,
 }
 
 type Objects = BTreeMap<Key, Arc<Object>>;
 
 /// The first line of a recording file. Every other line is a [`Change`].
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct Head {
+pub(crate) struct Header {
     format: String,
     source: Source,
     pub(crate) from: Time,
@@ -89,27 +89,27 @@ impl Change<Arc<Object>> {
 
 impl Recording {
     pub(crate) fn new(source: Source, at: Time, objects: Vec<Object>) -> Recording {
-        let first: Objects = objects.into_iter().map(|object| (object.key.clone(), object.into())).collect();
-        let head = Head { format: FORMAT.into(), source, from: at, to: at, transitions: Vec::new() };
-        Recording { head, last: first.clone(), first, changes: VecDeque::new() }
+        let initial: Objects = objects.into_iter().map(|object| (object.key.clone(), object.into())).collect();
+        let header = Header { format: FORMAT.into(), source, from: at, to: at, transitions: Vec::new() };
+        Recording { header, current: initial.clone(), initial, changes: VecDeque::new() }
     }
 
     /// Returns the cluster and scope that were recorded.
     #[must_use]
     pub fn source(&self) -> &Source {
-        &self.head.source
+        &self.header.source
     }
 
     /// Returns the start and end time.
     #[must_use]
     pub fn span(&self) -> (Time, Time) {
-        (self.head.from, self.head.to)
+        (self.header.from, self.header.to)
     }
 
     /// Returns the transitions into and out of being stuck, in chronological order.
     #[must_use]
     pub fn transitions(&self) -> &[Transition] {
-        &self.head.transitions
+        &self.header.transitions
     }
 
     /// Applies an update. Returns `false` if none of the retained fields changed.
@@ -120,7 +120,7 @@ impl Recording {
             Update::Listed(objects) => {
                 let keys: HashSet<&Key> = objects.iter().map(|object| &object.key).collect();
                 let missing: Vec<_> =
-                    self.last.values().filter(|object| !keys.contains(&object.key)).cloned().collect();
+                    self.current.values().filter(|object| !keys.contains(&object.key)).cloned().collect();
                 missing.into_iter().for_each(|object| _ = self.push(at, Verb::Missing, object));
                 objects.into_iter().for_each(|object| _ = self.push(at, Verb::Applied, object.into()));
                 true
@@ -130,65 +130,65 @@ impl Recording {
 
     fn push(&mut self, at: Time, change: Verb, object: Arc<Object>) -> bool {
         if change == Verb::Applied
-            && self.last.get(&object.key).is_some_and(|known| known.json == object.json)
+            && self.current.get(&object.key).is_some_and(|known| known.json == object.json)
         {
             return false;
         }
         // The clock may go backwards.
-        self.head.to = self.head.to.max(at);
-        let change = Change { at: self.head.to, change, object };
-        change.apply(&mut self.last);
+        self.header.to = self.header.to.max(at);
+        let change = Change { at: self.header.to, change, object };
+        change.apply(&mut self.current);
         self.changes.push_back(change);
-        if self.changes.len() > MOST_CHANGES
+        if self.changes.len() > MAX_CHANGES
             && let Some(oldest) = self.changes.pop_front()
         {
-            oldest.apply(&mut self.first);
-            self.head.from = oldest.at;
+            oldest.apply(&mut self.initial);
+            self.header.from = oldest.at;
         }
         true
     }
 
     /// Returns the state of the cluster at the given time.
     #[must_use]
-    pub fn situation(&self, at: Time) -> Situation {
+    pub fn state_at(&self, at: Time) -> ObservedState {
         let source = self.source();
         let past = || self.changes.iter().take_while(|change| change.at <= at);
-        let replayed = (at < self.head.to).then(|| {
-            let mut objects = self.first.clone();
+        let replayed = (at < self.header.to).then(|| {
+            let mut objects = self.initial.clone();
             past().for_each(|change| change.apply(&mut objects));
             objects
         });
-        let removed = past().filter(|change| change.change == Verb::Deleted && at - change.at < REMEMBERED);
-        let listed: Vec<Kind> = self.source().allowed().map(|kind| Kind::named(kind.plural)).collect();
-        let objects = replayed.as_ref().unwrap_or(&self.last).values().map(|object| &object.facts);
-        let ours = objects.filter(|facts| {
+        let removed = past().filter(|change| change.change == Verb::Deleted && at - change.at < DELETION_RETENTION);
+        let listed: Vec<Kind> = self.source().allowed().map(|kind| Kind::from_name(kind.plural)).collect();
+        let objects = replayed.as_ref().unwrap_or(&self.current).values().map(|object| &object.facts);
+        let in_scope = objects.filter(|facts| {
             self.source().namespace.as_ref().is_none_or(|namespace| facts.concerns(namespace))
         });
-        let mut seen = Situation::of(
-            ours,
+        let mut state = ObservedState::from_resources(
+            in_scope,
             removed.map(|change| (change.at / 1000, &change.object.facts)),
             &listed,
             at / 1000,
         );
-        (seen.context, seen.kubeconfig) =
+        (state.context, state.kubeconfig) =
             (source.chosen.then(|| source.context.clone()), source.kubeconfig.clone());
-        seen.scope.clone_from(&self.source().namespace);
-        seen
+        state.scope.clone_from(&self.source().namespace);
+        state
     }
 
     /// Returns the state of the cluster at the end of the recording.
     #[must_use]
-    pub fn latest(&self) -> Situation {
-        self.situation(self.head.to)
+    pub fn latest(&self) -> ObservedState {
+        self.state_at(self.header.to)
     }
 
     /// Serializes the recording as JSON Lines, with one line per change.
     #[must_use]
     pub fn save(&self) -> String {
-        let mut text = serde_json::json!(self.head).to_string() + "\n";
-        let first = self.first.values().map(|object| (self.head.from, Verb::Applied, object));
+        let mut text = serde_json::json!(self.header).to_string() + "\n";
+        let initial = self.initial.values().map(|object| (self.header.from, Verb::Applied, object));
         for (at, verb, object) in
-            first.chain(self.changes.iter().map(|one| (one.at, one.change, &one.object)))
+            initial.chain(self.changes.iter().map(|change| (change.at, change.change, &change.object)))
         {
             let _ = writeln!(text, r#"{{"at":{at},"change":"{verb:?}","object":{}}}"#, object.json);
         }
@@ -197,7 +197,7 @@ impl Recording {
 
     /// Returns whether `text` starts like the output of [`Recording::save`].
     #[must_use]
-    pub fn begins(text: &str) -> bool {
+    pub fn is_recording(text: &str) -> bool {
         text.lines().next().is_some_and(|line| line.contains("\"tsunagu-recording/"))
     }
 
@@ -206,19 +206,19 @@ impl Recording {
     /// # Errors
     /// If a line is invalid. The error includes the line number.
     pub fn open(text: &str) -> Result<Recording> {
-        ensure!(Recording::begins(text), "line 1: not a recording saved by `tsunagu watch` ({FORMAT})");
+        ensure!(Recording::is_recording(text), "line 1: not a recording saved by `tsunagu watch` ({FORMAT})");
         let mut lines = text.lines();
-        let mut head: Head = serde_json::from_str(lines.next().unwrap_or_default()).context("line 1")?;
-        ensure!(head.format == FORMAT, "line 1: expected format {FORMAT}, found {}", head.format);
-        let times = head.from..=head.to;
-        let sound = head.from >= 0 && !times.is_empty() && head.to < 1 << 47;
+        let mut header: Header = serde_json::from_str(lines.next().unwrap_or_default()).context("line 1")?;
+        ensure!(header.format == FORMAT, "line 1: expected format {FORMAT}, found {}", header.format);
+        let times = header.from..=header.to;
+        let valid_range = header.from >= 0 && !times.is_empty() && header.to < 1 << 47;
         ensure!(
-            sound && head.transitions.iter().all(|one| (0..=head.to).contains(&one.at)),
+            valid_range && header.transitions.iter().all(|transition| (0..=header.to).contains(&transition.at)),
             "line 1: invalid timestamps"
         );
         // Whoever opens the file may have a different current context.
-        head.source.chosen = true;
-        let mut recording = Recording::new(head.source.clone(), head.from, Vec::new());
+        header.source.chosen = true;
+        let mut recording = Recording::new(header.source.clone(), header.from, Vec::new());
         for (number, line) in (2..).zip(lines).filter(|(_, line)| !line.is_empty()) {
             let Change { at, change, object } =
                 serde_json::from_str::<Change<Value>>(line).with_context(|| format!("line {number}"))?;
@@ -227,7 +227,7 @@ impl Recording {
                 recording.push(at, change, object.into());
             }
         }
-        Ok(Recording { head: Head { from: recording.head.from, ..head }, ..recording })
+        Ok(Recording { header: Header { from: recording.header.from, ..header }, ..recording })
     }
 }
 
@@ -247,16 +247,16 @@ mod tests {
         .expect("valid pod")
     }
 
-    fn waiting(recording: &Recording, at: Time) -> Vec<String> {
-        tsunagu_diagnose::answer(&recording.situation(at), Lang::En)
+    fn stuck_objects(recording: &Recording, at: Time) -> Vec<String> {
+        tsunagu_diagnose::diagnose_all(&recording.state_at(at), Lang::En)
             .answers
             .into_iter()
-            .map(|one| one.object)
+            .map(|diagnosis| diagnosis.object)
             .collect()
     }
 
     #[test]
-    fn each_moment_comes_back_from_a_file_that_holds_no_secret() {
+    fn saved_recording_round_trips_without_secrets() {
         let mut recording = Recording::new(Source::default(), 10, vec![pod("a", 0)]);
         assert!(!recording.update(15, Update::Applied(pod("a", 0))));
         recording.update(20, Update::Applied(pod("b", 0)));
@@ -264,14 +264,14 @@ mod tests {
         recording.update(40, Update::Listed(vec![pod("c", 0)]));
         let text = recording.save();
         assert!(!text.contains("hunter2"), "{text}");
-        for one in [recording, Recording::open(&text).expect("a saved recording parses")] {
+        for candidate in [recording, Recording::open(&text).expect("a saved recording parses")] {
             assert_eq!(
-                [19, 20, 39, 40].map(|at| waiting(&one, at).join(" ")),
+                [19, 20, 39, 40].map(|at| stuck_objects(&candidate, at).join(" ")),
                 ["pod/a", "pod/a pod/b", "pod/b", "pod/c"]
             );
         }
-        let cut = Recording::open(&text[..text.len() - 9]).expect_err("the file is truncated");
-        assert_eq!(cut.to_string(), "line 6");
+        let error = Recording::open(&text[..text.len() - 9]).expect_err("the file is truncated");
+        assert_eq!(error.to_string(), "line 6");
     }
 
     #[test]
@@ -289,13 +289,13 @@ mod tests {
     }
 
     #[test]
-    fn the_oldest_changes_become_the_beginning() {
+    fn oldest_changes_are_folded_into_the_initial_state() {
         let mut recording = Recording::new(Source::default(), 0, Vec::new());
         recording.update(1, Update::Applied(pod("old", 0)));
         let versions = [0, 1].map(|version| Arc::new(pod("busy", version)));
-        (0..MOST_CHANGES)
+        (0..MAX_CHANGES)
             .for_each(|at| _ = recording.push(at as Time + 2, Verb::Applied, versions[at % 2].clone()));
-        assert_eq!((recording.changes.len(), recording.span().0), (MOST_CHANGES, 1));
-        assert_eq!(waiting(&recording, 1), ["pod/old"]);
+        assert_eq!((recording.changes.len(), recording.span().0), (MAX_CHANGES, 1));
+        assert_eq!(stuck_objects(&recording, 1), ["pod/old"]);
     }
 }

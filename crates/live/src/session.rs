@@ -9,16 +9,16 @@ use std::time::Duration;
 use tokio::sync::{Notify, watch};
 use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
-use tsunagu_diagnose::{LocalizedAnswer, NodeOverview};
-use tsunagu_kubectl::Situation;
+use tsunagu_diagnose::{LocalizedDiagnostic, NodeOverview};
+use tsunagu_kubectl::ObservedState;
 use tsunagu_words::{Lang, watch as words};
 
 /// The refresh interval. A diagnosis can change through the passage of time alone.
 const TICK: Duration = Duration::from_secs(2);
 /// Changes that arrive within this interval are diagnosed together.
-const BATCH: Duration = Duration::from_millis(100);
+const DEBOUNCE: Duration = Duration::from_millis(100);
 /// The initial and the maximum delay between connection attempts.
-const RETRY: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(8)];
+const RECONNECT_BACKOFF: [Duration; 2] = [Duration::from_millis(500), Duration::from_secs(8)];
 
 /// The state of a cluster at one point in time, with its diagnoses.
 #[derive(Debug)]
@@ -26,9 +26,9 @@ pub struct Snapshot {
     /// The time of the snapshot.
     pub at: Time,
     /// The observed state.
-    pub seen: Situation,
+    pub state: ObservedState,
     /// The diagnoses of the objects that are stuck.
-    pub waits: Vec<LocalizedAnswer>,
+    pub diagnoses: Vec<LocalizedDiagnostic>,
     /// The nodes and the volumes attached to them.
     pub nodes: Vec<NodeOverview>,
 }
@@ -38,18 +38,18 @@ impl Snapshot {
     /// healthy, because its name may be a typo.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
-        match self.seen.pods.is_empty() && self.waits.is_empty() {
-            true => words::empty(self.seen.scope.as_deref(), lang),
-            false => words::waiting(self.waits.len(), lang),
+        match self.state.pods.is_empty() && self.diagnoses.is_empty() {
+            true => words::empty(self.state.scope.as_deref(), lang),
+            false => words::waiting(self.diagnoses.len(), lang),
         }
     }
 
-    fn new(at: Time, seen: Situation, lang: Lang) -> Arc<Snapshot> {
+    fn new(at: Time, state: ObservedState, lang: Lang) -> Arc<Snapshot> {
         Arc::new(Snapshot {
             at,
-            waits: tsunagu_diagnose::waits(&seen, lang),
-            nodes: tsunagu_diagnose::overview(&seen),
-            seen,
+            diagnoses: tsunagu_diagnose::storage_diagnostics(&state, lang),
+            nodes: tsunagu_diagnose::overview(&state),
+            state,
         })
     }
 }
@@ -104,20 +104,20 @@ impl Session {
     }
 
     /// Returns the snapshot at the given time, clamped to the span of the recording.
-    pub fn at(&self, at: Time) -> Arc<Snapshot> {
+    pub fn snapshot_at(&self, snapshot_at: Time) -> Arc<Snapshot> {
         let recording = self.recording();
-        let at = at.clamp(recording.head.from, recording.head.to);
-        let seen = recording.situation(at);
+        let snapshot_at = snapshot_at.clamp(recording.header.from, recording.header.to);
+        let state = recording.state_at(snapshot_at);
         drop(recording);
-        Snapshot::new(at, seen, self.lang)
+        Snapshot::new(snapshot_at, state, self.lang)
     }
 
     /// Records changes in the cluster indefinitely and calls `on_transition` whenever an object
     /// gets stuck, changes diagnosis or recovers.
-    pub async fn follow(self: &Arc<Self>, cluster: &Cluster, tell: impl FnMut(&Transition)) {
+    pub async fn follow(self: &Arc<Self>, cluster: &Cluster, on_transition: impl FnMut(&Transition)) {
         let changed = Notify::new();
         self.publish(|status| status.connection = Connection::Live);
-        tokio::join!(self.record(cluster, &changed), self.answer(cluster, &changed, tell));
+        tokio::join!(self.record(cluster, &changed), self.diagnose(cluster, &changed, on_transition));
     }
 
     fn publish(&self, change: impl FnOnce(&mut Status)) {
@@ -129,10 +129,10 @@ impl Session {
 
     async fn record(&self, cluster: &Cluster, changed: &Notify) {
         let source = self.recording().source().clone();
-        let [mut pause, longest] = RETRY;
+        let [mut delay, max_delay] = RECONNECT_BACKOFF;
         loop {
-            let began = Instant::now();
-            let take = |update| {
+            let started = Instant::now();
+            let on_update = |update| {
                 let connected = matches!(update, Update::Listed(_));
                 if self.recording().update(cluster.now(), update) {
                     changed.notify_one();
@@ -141,43 +141,43 @@ impl Session {
                     self.publish(|status| status.connection = Connection::Live);
                 }
             };
-            let error = cluster.watch(&source, take).await;
+            let error = cluster.watch(&source, on_update).await;
             self.publish(|status| status.connection = Connection::Lost(format!("{error:#}")));
-            pause = if began.elapsed() > 4 * longest { RETRY[0] } else { (pause * 2).min(longest) };
-            sleep(pause).await;
+            delay = if started.elapsed() > 4 * max_delay { RECONNECT_BACKOFF[0] } else { (delay * 2).min(max_delay) };
+            sleep(delay).await;
         }
     }
 
-    async fn answer(
+    async fn diagnose(
         self: &Arc<Self>,
         cluster: &Cluster,
         changed: &Notify,
-        mut tell: impl FnMut(&Transition),
+        mut on_transition: impl FnMut(&Transition),
     ) {
         let mut tracker = Tracker::default();
         let first = self.status.borrow().snapshot.clone();
-        tracker.see(first.at, &first.waits);
+        tracker.observe(first.at, &first.diagnoses);
         drop(first);
         loop {
             let _ = timeout(TICK, changed.notified()).await;
-            sleep(BATCH).await;
+            sleep(DEBOUNCE).await;
             // Do not advance time while disconnected: a lack of updates does not mean that nothing
             // happened.
             if self.status.borrow().connection != Connection::Live {
                 continue;
             }
-            let now = self.recording().head.to.max(cluster.now());
-            self.recording().head.to = now;
+            let now = self.recording().header.to.max(cluster.now());
+            self.recording().header.to = now;
             let session = Arc::clone(self);
             // Propagate a panic: a frozen page that says "Live" would be worse than no page.
             let snapshot =
-                spawn_blocking(move || session.at(Time::MAX)).await.expect("diagnosis does not panic");
-            let transitions = tracker.see(snapshot.at, &snapshot.waits);
-            transitions.iter().for_each(&mut tell);
-            let head = &mut self.recording().head;
+                spawn_blocking(move || session.snapshot_at(Time::MAX)).await.expect("diagnosis does not panic");
+            let transitions = tracker.observe(snapshot.at, &snapshot.diagnoses);
+            transitions.iter().for_each(&mut on_transition);
+            let head = &mut self.recording().header;
             head.transitions.extend(transitions);
-            head.transitions.retain(|one| one.at >= head.from);
-            head.transitions.sort_by_key(|one| one.at);
+            head.transitions.retain(|transition| transition.at >= head.from);
+            head.transitions.sort_by_key(|transition| transition.at);
             self.publish(|status| status.snapshot = snapshot);
         }
     }

@@ -36,43 +36,43 @@ pub mod small;
 mod sorted_set;
 mod state;
 
-pub use analysis::chain::{Ends, Link};
+pub use analysis::chain::{Resolution, Blocker};
 pub use analysis::data_loss::{DataLoss, LossKind};
-pub use analysis::forecast::{Forecast, HORIZON, When};
+pub use analysis::forecast::{Forecast, HORIZON, Eta};
 pub use analysis::goal::Goal;
 pub use analysis::impact::{Disruption, Impact, PodImpact};
-pub use api::access_modes::Modes;
-pub use api::command::{Actor, Command, Move};
-pub use api::event::{About, Event, What};
+pub use api::access_modes::AccessModes;
+pub use api::command::{Actor, Command, ControllerAction};
+pub use api::event::{ObjectRefs, Event, EventKind};
 pub use api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
 pub use api::object::{
-    Attachment, Claim, Condition, Effect, Node, Owner, Pod, PodPhase, ReplicaSet, Session, Volume,
-    VolumePhase, Work, Workload,
+    VolumeAttachment, Claim, ResizeCondition, TaintEffect, Node, Owner, Pod, PodPhase, ReplicaSet, WriteSession, Volume,
+    VolumePhase, DriverCall, Workload,
 };
 pub use api::operation::Operation;
-pub use api::quantity::{BadQuantity, Format, Quantity};
+pub use api::quantity::{ParseQuantityError, Format, Quantity};
 pub use api::quota::{QuotaUsage, ResourceQuota};
 pub use api::resources::ResourceList;
-pub use api::rule::{Refusal, Rule};
+pub use api::rule::{Rejection, Rule};
 pub use api::scheduling::{
     Background, BackgroundPod, HostPort, NAMESPACE_NAME_LABEL, NODE_NAME_FIELD, POD_INDEX_LABEL,
     POD_NAME_LABEL, PodAffinityTerm, PodSelector, Scheduling, SpreadConstraint, Taint, Toleration,
 };
 pub use api::seen;
-pub use api::selector::{Operator, Requirement, Term, one_of};
-pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotSpec, Taken};
+pub use api::selector::{Operator, Requirement, NodeSelectorTerm, terms_for_any_label};
+pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotSpec, SnapshotContent};
 pub use api::spec::{
-    ClaimName, ClaimSpec, Class, Driver, Expand, HOSTNAME, Label, Limit, ManyNodes, NodeSpec, PodSpec,
-    Source, StatefulSetPolicy, Tolerates, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
+    ClaimRef, ClaimSpec, StorageClass, CsiDriver, ExpansionSupport, HOSTNAME, Label, VolumeLimit, MultiNodeSupport, NodeSpec, PodSpec,
+    Source, StatefulSetPolicy, NoExecuteToleration, VolumeSpec, WorkloadKind, WorkloadSpec, ZONE,
 };
 pub use api::timings::{EVENT_TTL, Timings};
 pub use controllers::csi;
 pub use controllers::kubelet::writers::Damage;
-pub use controllers::scheduler::volume_restrictions::SinglePods;
+pub use controllers::scheduler::volume_restrictions::VolumeRestrictions;
 pub use controllers::scheduler::volume_zone::VolumeZones;
-pub use controllers::volume::matching::Seeker;
+pub use controllers::volume::matching::ClaimMatcher;
 pub use simulation::drain::{DisruptionBudget, DrainBlocker};
-pub use simulation::initial_state::{BadGiven, Given};
+pub use simulation::initial_state::{InvalidInitialState, InitialState};
 pub use state::attach;
-pub use state::world::{Fault, Flight, World};
-pub use state::zones::{Rate, Shift, ZoneOutlook, ZoneState, Zones};
+pub use state::world::{CallFault, InFlightCall, World};
+pub use state::zones::{EvictionInterval, DisruptionChange, ZoneStatus, ZoneState, Zones};

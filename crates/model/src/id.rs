@@ -14,7 +14,7 @@ macro_rules! ids {
 
             /// Returns the ID of the object at `index` in creation order, counting from 0.
             #[must_use]
-            pub const fn nth(index: u32) -> $name {
+            pub const fn from_index(index: u32) -> $name {
                 $name(index)
             }
 

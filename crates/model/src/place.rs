@@ -36,7 +36,7 @@ ids! {
 
 /// The reason why a string is not a valid name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BadName {
+pub enum InvalidName {
     /// The string is empty.
     Empty,
     /// The string is longer than this many bytes.
@@ -54,30 +54,30 @@ impl Name {
     ///
     /// # Errors
     /// Returns the first problem and its position.
-    pub fn new(text: &str) -> Result<Name, BadName> {
-        let inner = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
-        check(text, Name::MAX, inner)?;
-        Ok(Name::made(text))
+    pub fn new(text: &str) -> Result<Name, InvalidName> {
+        let is_allowed = |byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.');
+        check(text, Name::MAX, is_allowed)?;
+        Ok(Name::new_unchecked(text))
     }
 
     /// Creates a name from a literal, without validating it. Use [`Name::new`] for input.
     #[inline(never)]
     #[must_use]
-    pub fn made(text: &str) -> Name {
+    pub fn new_unchecked(text: &str) -> Name {
         Name(text.into())
     }
 
     /// Creates a name from a prefix and a number, such as `pv-1` or `web-1`.
     #[must_use]
-    pub fn numbered(kind: &str, number: usize) -> Name {
-        Name::made(&(String::from(kind) + &number.to_string()))
+    pub fn numbered(prefix: &str, number: usize) -> Name {
+        Name::new_unchecked(&(String::from(prefix) + &number.to_string()))
     }
 
     /// Returns the first numbered name, counting from `start`, that is not taken.
     #[must_use]
-    pub fn free(kind: &str, from: usize, taken: impl Fn(&Name) -> bool) -> Name {
-        let mut names = (from..).map(|number| Name::numbered(kind, number));
-        names.find(|name| !taken(name)).unwrap_or_else(|| Name::made(kind))
+    pub fn first_unused(prefix: &str, start: usize, is_taken: impl Fn(&Name) -> bool) -> Name {
+        let mut names = (start..).map(|number| Name::numbered(prefix, number));
+        names.find(|name| !is_taken(name)).unwrap_or_else(|| Name::new_unchecked(prefix))
     }
 
     /// Returns the name as a string slice.
@@ -96,16 +96,16 @@ impl Zone {
     ///
     /// # Errors
     /// Returns the first problem and its position.
-    pub fn new(text: &str) -> Result<Zone, BadName> {
-        let inner = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
-        check(text, Zone::MAX, inner)?;
-        Ok(Zone(Name::made(text)))
+    pub fn new(text: &str) -> Result<Zone, InvalidName> {
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.');
+        check(text, Zone::MAX, is_allowed)?;
+        Ok(Zone(Name::new_unchecked(text)))
     }
 
     /// Creates a zone from a literal, without validating it. Use [`Zone::new`] for input.
     #[must_use]
-    pub fn made(text: &str) -> Zone {
-        Zone(Name::made(text))
+    pub fn new_unchecked(text: &str) -> Zone {
+        Zone(Name::new_unchecked(text))
     }
 
     /// Returns the zone as a string slice.
@@ -115,25 +115,25 @@ impl Zone {
     }
 }
 
-fn check(text: &str, max: usize, inner: fn(u8) -> bool) -> Result<(), BadName> {
+fn check(text: &str, max: usize, is_allowed: fn(u8) -> bool) -> Result<(), InvalidName> {
     let bytes = text.as_bytes();
     if bytes.is_empty() {
-        return Err(BadName::Empty);
+        return Err(InvalidName::Empty);
     }
     if bytes.len() > max {
-        return Err(BadName::TooLong(max));
+        return Err(InvalidName::TooLong(max));
     }
-    let edge = |at: usize| at == 0 || at + 1 == bytes.len();
-    let bad = |at: usize| !inner(bytes[at]) || (edge(at) && !bytes[at].is_ascii_alphanumeric());
-    match (0..bytes.len()).find(|&at| bad(at)) {
-        Some(at) => Err(BadName::Character(at)),
+    let is_edge = |index: usize| index == 0 || index + 1 == bytes.len();
+    let is_invalid = |index: usize| !is_allowed(bytes[index]) || (is_edge(index) && !bytes[index].is_ascii_alphanumeric());
+    match (0..bytes.len()).find(|&index| is_invalid(index)) {
+        Some(index) => Err(InvalidName::Character(index)),
         None => Ok(()),
     }
 }
 
 impl Ord for Name {
     fn cmp(&self, other: &Name) -> Ordering {
-        counted(&self.0).cmp(counted(&other.0)).then_with(|| self.0.cmp(&other.0))
+        natural_sort_key(&self.0).cmp(natural_sort_key(&other.0)).then_with(|| self.0.cmp(&other.0))
     }
 }
 
@@ -145,20 +145,20 @@ impl PartialOrd for Name {
 
 /// Splits a string into tokens for natural ordering. A run of digits is one token with its numeric
 /// value, and every other byte is its own token.
-fn counted(text: &str) -> impl Iterator<Item = (u8, u64)> {
+fn natural_sort_key(text: &str) -> impl Iterator<Item = (u8, u64)> {
     let mut rest = text.as_bytes();
     core::iter::from_fn(move || {
-        let (&first, mut after) = rest.split_first()?;
-        let mut sign = (first, 0);
+        let (&first, mut tail) = rest.split_first()?;
+        let mut token = (first, 0);
         if first.is_ascii_digit() {
-            sign = (b'0', u64::from(first - b'0'));
-            while let [digit @ b'0'..=b'9', more @ ..] = after {
-                sign.1 = sign.1.saturating_mul(10).saturating_add(u64::from(digit - b'0'));
-                after = more;
+            token = (b'0', u64::from(first - b'0'));
+            while let [digit @ b'0'..=b'9', remaining @ ..] = tail {
+                token.1 = token.1.saturating_mul(10).saturating_add(u64::from(digit - b'0'));
+                tail = remaining;
             }
         }
-        rest = after;
-        Some(sign)
+        rest = tail;
+        Some(token)
     })
 }
 
@@ -194,29 +194,29 @@ mod tests {
     use alloc::vec::Vec;
 
     #[test]
-    fn names_sort_as_people_count() {
+    fn names_sort_in_natural_order() {
         let texts = ["pv-10", "pv-2", "pv-1", "a", "pv-02", "pv-2b", "pv"];
-        let mut names: Vec<Name> = texts.iter().map(|text| Name::made(text)).collect();
+        let mut names: Vec<Name> = texts.iter().map(|text| Name::new_unchecked(text)).collect();
         names.sort();
         let sorted: Vec<&str> = names.iter().map(Name::as_str).collect();
         assert_eq!(sorted, ["a", "pv", "pv-1", "pv-02", "pv-2", "pv-2b", "pv-10"]);
     }
 
     #[test]
-    fn equal_order_only_for_equal_names() {
-        assert_ne!(Name::made("pv-02").cmp(&Name::made("pv-2")), Ordering::Equal);
+    fn ordering_is_consistent_with_equality() {
+        assert_ne!(Name::new_unchecked("pv-02").cmp(&Name::new_unchecked("pv-2")), Ordering::Equal);
     }
 
     #[test]
-    fn a_bad_name_says_what_and_where() {
-        assert_eq!(Name::new(""), Err(BadName::Empty));
-        assert_eq!(Name::new("web_1"), Err(BadName::Character(3)));
-        assert_eq!(Name::new("-web"), Err(BadName::Character(0)));
-        assert_eq!(Name::new("web."), Err(BadName::Character(3)));
-        assert_eq!(Name::new("要求"), Err(BadName::Character(0)));
-        assert_eq!(Name::new(&"a".repeat(254)), Err(BadName::TooLong(253)));
+    fn invalid_name_reports_cause_and_position() {
+        assert_eq!(Name::new(""), Err(InvalidName::Empty));
+        assert_eq!(Name::new("web_1"), Err(InvalidName::Character(3)));
+        assert_eq!(Name::new("-web"), Err(InvalidName::Character(0)));
+        assert_eq!(Name::new("web."), Err(InvalidName::Character(3)));
+        assert_eq!(Name::new("要求"), Err(InvalidName::Character(0)));
+        assert_eq!(Name::new(&"a".repeat(254)), Err(InvalidName::TooLong(253)));
         assert!(Name::new(&"a".repeat(253)).is_ok());
         assert!(Zone::new("eu_West-1").is_ok());
-        assert_eq!(Zone::new(&"a".repeat(64)), Err(BadName::TooLong(63)));
+        assert_eq!(Zone::new(&"a".repeat(64)), Err(InvalidName::TooLong(63)));
     }
 }

@@ -47,17 +47,17 @@ mod settle;
 mod tally;
 mod world;
 
-pub use advice::Change;
+pub use advice::PlacementChange;
 pub use command::{Actor, Command};
-pub use election::{BadTimers, Margin, Pause, Timers};
+pub use election::{InvalidTimers, LatencyMargin, WritePause, Timers};
 pub use event::Event;
 pub use placement::{
-    BadPlacement, Domain, DomainId, Domains, Ends, Kind, Link, Member, MemberId, Members, Needs, Placement,
-    Process, Role,
+    InvalidPlacement, Domain, DomainId, Domains, LinkEnds, DomainKind, Link, Member, MemberId, Members, Dependencies, Placement,
+    ProcessState, Role,
 };
-pub use reach::{Reach, Votes};
-pub use rule::{Refusal, Rule};
-pub use service::{Api, CACHED_READS, Endpoint, Work};
-pub use set::{Numbered, Set};
-pub use tally::{Tally, blocking, joint, quorum, tally, tolerance};
+pub use reach::{Reachability, VoteCount};
+pub use rule::{Rejection, Rule};
+pub use service::{ApiServerStatus, CACHED_READS, EndpointStatus, ClusterFunction};
+pub use set::{Numbered, BitSet};
+pub use tally::{VoteResult, blocking_failures, joint_vote_result, quorum, vote_result, fault_tolerance};
 pub use world::{ApiServer, Settings, World};

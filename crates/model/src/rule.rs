@@ -10,7 +10,7 @@ macro_rules! rules {
     (
         $(#[$enum_doc:meta])*
         pub enum $name:ident;
-        $($(#[$doc:meta])* $rule:ident $slug:literal $document:literal $place:literal;)*
+        $($(#[$doc:meta])* $rule:ident $slug:literal $document:literal $location:literal;)*
     ) => {
         $(#[$enum_doc])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -33,10 +33,10 @@ macro_rules! rules {
             /// Returns where the rule is documented or implemented upstream.
             #[must_use]
             pub const fn source(self) -> $crate::Source {
-                let (document, place) = match self {
-                    $($name::$rule => ($document, $place),)*
+                let (document, location) = match self {
+                    $($name::$rule => ($document, $location),)*
                 };
-                $crate::Source { document, place }
+                $crate::Source { document, location }
             }
         }
     };

@@ -54,14 +54,14 @@ mod state;
 pub use api::command::{Actor, Command};
 pub use api::event::Event;
 pub use api::object::{
-    Agent, Belongs, Claim, Containers, Cwd, Health, Life, Mount, MountPoint, Node, Pod, Pool, Removal,
-    Sandbox, Storage, Volume, VolumePhase, Wiped,
+    Agent, SandboxOwner, Claim, ContainerState, Cwd, NodeHealth, SandboxPhase, Mount, MountPoint, Node, Pod, Pool, EmptyDirRemoval,
+    Sandbox, FileServer, Volume, VolumePhase, Wiped,
 };
-pub use api::rule::{About, Refusal, Rule, Source};
+pub use api::rule::{ObjectRefs, Rejection, Rule, Source};
 pub use api::spec::{
-    Access, Cascade, ClaimId, ClaimSpec, Mark, Mode, Owner, PodId, Propagation, Runtime, SandboxId, Shutdown,
-    Strategy, Tamper, Target, Template, VolumeId, VolumeSpec,
+    MountMethod, Cascade, ClaimId, ClaimSpec, ReadyLocation, MountMode, FileOwner, PodId, MountPropagation, Runtime, SandboxId, ShutdownPolicy,
+    UpdateStrategy, TamperAction, MountTarget, Template, VolumeId, VolumeSpec,
 };
-pub use state::harm::{HARMS, Harm};
-pub use state::visibility::Sight;
+pub use state::harm::{HARM_SLUGS, Harm};
+pub use state::visibility::MountView;
 pub use state::world::{Setup, World};

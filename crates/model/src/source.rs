@@ -6,5 +6,5 @@ pub struct Source {
     /// The specification or component.
     pub document: &'static str,
     /// The section, or the file and function.
-    pub place: &'static str,
+    pub location: &'static str,
 }

@@ -7,5 +7,5 @@ use alloc::vec::Vec;
 pub trait Explorable: Model {
     /// Returns the commands that are relevant in the current state, in a fixed order. Some of them
     /// may be rejected.
-    fn offers(&self) -> Vec<Self::Command>;
+    fn candidate_commands(&self) -> Vec<Self::Command>;
 }

@@ -20,7 +20,7 @@ pub struct Timing {
     /// The best case.
     pub earliest: Millis,
     /// The typical case.
-    pub usual: Millis,
+    pub typical: Millis,
     /// The worst case.
     pub latest: Millis,
 }
@@ -32,7 +32,7 @@ pub enum Pace {
     Earliest,
     /// The typical case.
     #[default]
-    Usual,
+    Typical,
     /// The worst case.
     Latest,
 }
@@ -94,13 +94,13 @@ impl Timing {
     /// Creates a timing that does not vary.
     #[must_use]
     pub const fn exact(time: Millis) -> Timing {
-        Timing { earliest: time, usual: time, latest: time }
+        Timing { earliest: time, typical: time, latest: time }
     }
 
     /// Creates a timing from seconds, in ascending order.
     #[must_use]
-    pub const fn secs(earliest: u64, usual: u64, latest: u64) -> Timing {
-        Timing { earliest: Millis::secs(earliest), usual: Millis::secs(usual), latest: Millis::secs(latest) }
+    pub const fn secs(earliest: u64, typical: u64, latest: u64) -> Timing {
+        Timing { earliest: Millis::secs(earliest), typical: Millis::secs(typical), latest: Millis::secs(latest) }
     }
 
     /// Returns the duration for the given pace.
@@ -116,7 +116,7 @@ impl Timing {
     pub const fn at(self, pace: Pace) -> Millis {
         match pace {
             Pace::Earliest => self.earliest,
-            Pace::Usual => self.usual,
+            Pace::Typical => self.typical,
             Pace::Latest => self.latest,
         }
     }
@@ -132,7 +132,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn time_has_two_ends() {
+    fn arithmetic_saturates() {
         assert_eq!(Millis::secs(1) - Millis::secs(2), Millis::ZERO);
         assert_eq!(Millis(u64::MAX) + Millis::hours(1), Millis(u64::MAX));
     }

@@ -9,7 +9,7 @@ pub struct Step<M: Model> {
     /// The command.
     pub command: M::Command,
     /// The events, or the reason why the command was rejected.
-    pub outcome: Result<Vec<M::Event>, M::Refusal>,
+    pub outcome: Result<Vec<M::Event>, M::Rejection>,
 }
 
 impl<M: Model> Step<M> {
@@ -18,13 +18,13 @@ impl<M: Model> Step<M> {
     pub fn slug(&self) -> &'static str {
         match &self.outcome {
             Ok(_) => "ok",
-            Err(refusal) => M::slug(refusal),
+            Err(rejection) => M::slug(rejection),
         }
     }
 
     /// Returns the rejection, if the command was rejected.
     #[must_use]
-    pub fn refusal(&self) -> Option<&M::Refusal> {
+    pub fn rejection(&self) -> Option<&M::Rejection> {
         self.outcome.as_ref().err()
     }
 }
@@ -33,11 +33,11 @@ impl<M: Model> Step<M> {
 /// page that starts from its settings does not need the code to clone a state, which saves 0.7 kB.
 pub trait Start<M> {
     /// Returns the state before the first step.
-    fn afresh(&self) -> M;
+    fn initial_state(&self) -> M;
 }
 
 impl<M: Model> Start<M> for M {
-    fn afresh(&self) -> M {
+    fn initial_state(&self) -> M {
         self.clone()
     }
 }
@@ -58,7 +58,7 @@ impl<M: Model> Timeline<M> {
     /// Creates an empty timeline.
     #[must_use]
     pub fn new(start: M) -> Timeline<M> {
-        Timeline::of(start)
+        Timeline::from_start(start)
     }
 
     /// Creates a timeline by applying the commands in order. Rejected commands become steps too.
@@ -75,8 +75,8 @@ impl<M: Model> Timeline<M> {
 impl<M: Model, S: Start<M>> Timeline<M, S> {
     /// Creates an empty timeline from anything that can build its initial state.
     #[must_use]
-    pub fn of(start: S) -> Timeline<M, S> {
-        Timeline { now: start.afresh(), start, steps: Vec::new(), cursor: 0 }
+    pub fn from_start(start: S) -> Timeline<M, S> {
+        Timeline { now: start.initial_state(), start, steps: Vec::new(), cursor: 0 }
     }
 
     /// Returns the source of the initial state.
@@ -94,41 +94,41 @@ impl<M: Model, S: Start<M>> Timeline<M, S> {
             outcome.as_ref().map_or(true, |events| !events.is_empty()),
             "an accepted command must emit at least one event"
         );
-        self.end_here();
+        self.discard_future();
         self.steps.push(Step { command, outcome });
         self.cursor += 1;
         &self.steps[self.cursor - 1]
     }
 
     /// Discards the steps after the current position.
-    pub fn end_here(&mut self) {
+    pub fn discard_future(&mut self) {
         self.steps.truncate(self.cursor);
     }
 
     /// Goes back one step. Returns `false` at the start.
     pub fn undo(&mut self) -> bool {
-        let can = self.cursor > 0;
+        let moved = self.cursor > 0;
         self.seek(self.cursor.saturating_sub(1));
-        can
+        moved
     }
 
     /// Goes forward one step. Returns `false` at the end.
     pub fn redo(&mut self) -> bool {
-        let can = self.cursor < self.steps.len();
+        let moved = self.cursor < self.steps.len();
         self.seek(self.cursor + 1);
-        can
+        moved
     }
 
     /// Moves to the state after this many steps, or to the end if there are fewer.
     pub fn seek(&mut self, step: usize) {
         let step = step.min(self.steps.len());
         if step < self.cursor {
-            self.now = self.start.afresh();
+            self.now = self.start.initial_state();
             self.cursor = 0;
         }
-        for known in &self.steps[self.cursor..step] {
-            let again = self.now.apply(&known.command);
-            debug_assert!(again == known.outcome, "a replayed command must have the same outcome");
+        for recorded in &self.steps[self.cursor..step] {
+            let replayed = self.now.apply(&recorded.command);
+            debug_assert!(replayed == recorded.outcome, "a replayed command must have the same outcome");
         }
         self.cursor = step;
     }

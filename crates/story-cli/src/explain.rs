@@ -6,13 +6,13 @@ use anstyle::Style;
 use std::path::Path;
 use tsunagu_story::{Line, LineKind};
 use tsunagu_words::Lang;
-use tsunagu_words::explain::Head;
+use tsunagu_words::explain::LinePrefix;
 
 /// Failed expectations are shown, but unlike in `run` they do not affect the exit code.
 pub(crate) fn explain(file: &Path, lang: Lang, show_time: bool) -> Result<Output, InputError> {
     let report = input::read_story(file)?.run(lang)?;
     let lines = report.explain(lang);
-    let visible = lines.iter().filter(|line| show_time || line.label != Head::Time.text(lang));
+    let visible = lines.iter().filter(|line| show_time || line.label != LinePrefix::Time.text(lang));
     Ok(Output::success(visible.map(|line| render(line, lang)).collect()))
 }
 

@@ -21,7 +21,7 @@ pub(crate) fn link(file: &Path, base: Option<&str>) -> Result<Output, InputError
 
 /// Encodes a script as a URL fragment, and checks that it decodes to the same script.
 fn encode(script: &Script) -> Result<String, String> {
-    let fragment = script.link();
+    let fragment = script.permalink();
     match permalink::decode(&fragment).and_then(|(_, body)| Script::read(body)) {
         Ok(decoded) if decoded == *script => Ok(fragment),
         Ok(_) => Err("the link would open a different story".to_owned()),

@@ -8,7 +8,7 @@ use std::fmt::Write;
 use std::path::PathBuf;
 use std::sync::mpsc;
 use std::time::Duration;
-use tsunagu_lab::Programs;
+use tsunagu_lab::Binaries;
 use tsunagu_lab::stories::{self, Comparison, Script};
 use tsunagu_words::Lang;
 
@@ -22,7 +22,7 @@ pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<
         for file in input::expand(path)? {
             let story = input::read_story(&file)?;
             story.run(Lang::En)?;
-            match Script::of(&story, Duration::from_secs(60) * max_minutes) {
+            match Script::from_story(&story, Duration::from_secs(60) * max_minutes) {
                 Ok(script) => scripts.push(script),
                 Err(reason) => {
                     skipped.insert(story.file, reason.to_string());
@@ -30,11 +30,11 @@ pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<
             }
         }
     }
-    let Some(duration) = scripts.iter().map(Script::length).max() else {
+    let Some(duration) = scripts.iter().map(Script::duration).max() else {
         let errors = skipped.iter().map(|(file, reason)| InputError::new(file, format!("skipped: {reason}")));
         return Ok(Output::from_errors(&errors.collect::<Vec<_>>()));
     };
-    let binaries = Programs::find().map_err(|missing| InputError::new("--on-cluster", missing))?;
+    let binaries = Binaries::find().map_err(|missing| InputError::new("--on-cluster", missing))?;
     let version = binaries.version();
     anstream::eprintln!(
         "Running {} on Kubernetes {version}; this takes about {} min",
@@ -43,7 +43,7 @@ pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<
     );
 
     let (sender, results) = mpsc::channel();
-    stories::play(&binaries, &scripts, |script, recording| {
+    stories::run(&binaries, &scripts, |script, recording| {
         anstream::eprintln!("  finished: {}", script.file);
         let _ = sender.send((&script.file, recording.and_then(|recording| script.compare(&recording))));
     });
@@ -58,7 +58,7 @@ pub(crate) fn run(paths: &[PathBuf], max_minutes: u32, as_json: bool) -> Result<
         }
     }
 
-    let passed = comparisons.values().all(|comparison| comparison.all_departures().next().is_none());
+    let passed = comparisons.values().all(|comparison| comparison.all_discrepancies().next().is_none());
     let stdout = if as_json {
         format!("{:#}\n", json!({"kubernetes": version, "played": comparisons, "unplayed": skipped}))
     } else {
@@ -74,7 +74,7 @@ fn render(version: &str, comparisons: &ByFile<Comparison>, skipped: &ByFile<Stri
     for (file, comparison) in comparisons {
         let mut rows = vec![["STEP", "FACT", "MODEL", "CLUSTER"].map(String::from)];
         rows.extend(
-            comparison.all_departures().map(|row| [row.step.to_string(), row.path, row.model, row.cluster]),
+            comparison.all_discrepancies().map(|row| [row.step.to_string(), row.path, row.model, row.cluster]),
         );
         discrepancies += rows.len() - 1;
         if rows.len() > 1 {

@@ -20,7 +20,7 @@ fn render_text<'m>(models: impl Iterator<Item = &'m ModelInfo>, lang: Lang) -> S
         for rule in model.rules(lang) {
             let _ = writeln!(text, "\n{:>3}. {CYAN}{}{CYAN:#}", rule.precedence, rule.slug);
             let _ = writeln!(text, "     {}", rule.description);
-            let _ = writeln!(text, "     {DIM}{}, {}{DIM:#}", rule.source.document, rule.source.place);
+            let _ = writeln!(text, "     {DIM}{}, {}{DIM:#}", rule.source.document, rule.source.location);
         }
     }
     text
@@ -34,7 +34,7 @@ fn render_json<'m>(models: impl Iterator<Item = &'m ModelInfo>, lang: Lang) -> S
                 "slug": rule.slug,
                 "precedence": rule.precedence,
                 "sentence": rule.description,
-                "source": { "document": rule.source.document, "place": rule.source.place },
+                "source": { "document": rule.source.document, "place": rule.source.location },
             })
         })
     });

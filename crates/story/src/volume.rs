@@ -26,5 +26,5 @@ fn build_script(title: Title, scenario: &Scenario<Adapter>) -> Result<Script> {
     let expectation =
         |check: &Check| Expectation { step: check.step.unwrap_or(steps.len()), text: check.to_string() };
     let expectations = trace.checks.iter().map(expectation).collect();
-    Ok(Script { title, given: model_given(&scenario.given, setup)?, steps, expectations })
+    Ok(Script { title, initial_state: model_given(&scenario.given, setup)?, steps, expectations })
 }

@@ -6,35 +6,35 @@ pub(crate) mod waits;
 use crate::Lang;
 use crate::fill::fill;
 use crate::texts::texts;
-use happened::Happened;
-use tsunagu_model::cluster::{About, Actor, Ends, Event, Link, Refusal, Rule, What, World};
+use happened::EventText;
+use tsunagu_model::cluster::{ObjectRefs, Actor, Resolution, Event, Blocker, Rejection, Rule, EventKind, World};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
-use waits::{Reason, Stands};
+use waits::{Reason, BlockerText};
 
 /// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
-    let mut told = named(world, &event.about, happened(event.what).text(lang));
-    if let Some(rule) = event.about.rule.filter(|_| says_why(event.what)) {
-        told += Joint::Space.text(lang);
-        told += &named(world, &event.about, waits(rule).text(lang));
+    let mut output = fill_names(world, &event.refs, happened(event.kind).text(lang));
+    if let Some(rule) = event.refs.rule.filter(|_| includes_reason(event.kind)) {
+        output += Fragment::Space.text(lang);
+        output += &fill_names(world, &event.refs, waits(rule).text(lang));
     }
-    told
+    output
 }
 
 /// Returns whether events of this kind are followed by their reason.
-fn says_why(what: What) -> bool {
+fn includes_reason(kind: EventKind) -> bool {
     matches!(
-        what,
-        What::AttachFailed
-            | What::DetachFailed
-            | What::ProvisioningFailed
-            | What::GrowthFailed
-            | What::SnapshotWaits
-            | What::ClaimWaits
-            | What::Unschedulable
-            | What::VolumeStays
+        kind,
+        EventKind::AttachFailed
+            | EventKind::DetachFailed
+            | EventKind::ProvisioningFailed
+            | EventKind::VolumeResizeFailed
+            | EventKind::SnapshotPending
+            | EventKind::ClaimPending
+            | EventKind::Unschedulable
+            | EventKind::VolumeNotDeleted
     )
 }
 
@@ -42,43 +42,43 @@ fn says_why(what: What) -> bool {
 /// same in both languages.
 #[must_use]
 pub fn calls(world: &World, event: &Event) -> Vec<String> {
-    let mut told: Vec<String> = Vec::new();
-    for call in world.calls(event) {
-        let one = format!("{} {}", call.rpc.as_str(), call.code.as_str());
-        if !told.contains(&one) {
-            told.push(one);
+    let mut output: Vec<String> = Vec::new();
+    for call in world.csi_calls(event) {
+        let line = format!("{} {}", call.rpc.as_str(), call.code.as_str());
+        if !output.contains(&line) {
+            output.push(line);
         }
     }
-    told
+    output
 }
 
 /// Explains why a command was rejected, naming the objects involved.
 #[must_use]
-pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
-    named(world, &refusal.about, waits(refusal.rule).text(lang))
+pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
+    fill_names(world, &rejection.refs, waits(rejection.rule).text(lang))
 }
 
 /// Describes one blocker in the chain from symptom to root cause, and when it resolves.
 #[must_use]
-pub fn link(world: &World, link: &Link, lang: Lang) -> String {
-    let stands = match link.rule {
+pub fn blocker(world: &World, blocker: &Blocker, lang: Lang) -> String {
+    let status = match blocker.rule {
         // A pending PVC names its StorageClass, so the message can too.
-        Rule::UnknownClass => Joint::NoClass.text(lang),
+        Rule::StorageClassNotFound => Fragment::NoClass.text(lang),
         rule => waits(rule).text(lang),
     };
-    let mut told = named(world, &link.about, stands);
-    let when = match link.ends {
-        Ends::WithNext => return told,
-        Ends::Never => Joint::Never.text(lang).to_string(),
-        Ends::Between(from, to) => {
+    let mut output = fill_names(world, &blocker.refs, status);
+    let when = match blocker.resolution {
+        Resolution::WithNext => return output,
+        Resolution::Never => Fragment::Never.text(lang).to_string(),
+        Resolution::Between(from, to) => {
             let now = world.now();
-            let [from, to] = [from - now, to - now].map(|time| length(time, lang));
-            let joint = if from == to { Joint::In } else { Joint::Within };
-            fill(joint.text(lang), &[("from", &from), ("to", &to)])
+            let [from, to] = [from - now, to - now].map(|time| format_duration(time, lang));
+            let fragment = if from == to { Fragment::In } else { Fragment::Within };
+            fill(fragment.text(lang), &[("from", &from), ("to", &to)])
         }
     };
-    told += Joint::Space.text(lang);
-    told + &when
+    output += Fragment::Space.text(lang);
+    output + &when
 }
 
 /// Returns the rationale for a rule.
@@ -90,79 +90,79 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 /// Returns the name of an actor.
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
-    Who::ALL[actor as usize].text(lang)
+    ActorName::ALL[actor as usize].text(lang)
 }
 
 /// Formats a duration in minutes and seconds, rounded up to a whole second.
 #[must_use]
-pub fn length(time: Millis, lang: Lang) -> String {
+pub fn format_duration(time: Millis, lang: Lang) -> String {
     let seconds = time.0.div_ceil(1000);
     let [minutes, rest] = [seconds / 60, seconds % 60].map(|part| part.to_string());
-    let joint = match (seconds / 60, seconds % 60) {
-        (0, _) => Joint::Seconds,
-        (_, 0) => Joint::Minutes,
-        _ => Joint::MinutesSeconds,
+    let fragment = match (seconds / 60, seconds % 60) {
+        (0, _) => Fragment::Seconds,
+        (_, 0) => Fragment::Minutes,
+        _ => Fragment::MinutesSeconds,
     };
-    fill(joint.text(lang), &[("minutes", &minutes), ("seconds", &rest)])
+    fill(fragment.text(lang), &[("minutes", &minutes), ("seconds", &rest)])
 }
 
-fn happened(what: What) -> Happened {
-    Happened::ALL[what as usize]
+fn happened(kind: EventKind) -> EventText {
+    EventText::ALL[kind as usize]
 }
 
-fn waits(rule: Rule) -> Stands {
-    Stands::ALL[rule as usize]
+fn waits(rule: Rule) -> BlockerText {
+    BlockerText::ALL[rule as usize]
 }
 
 // Each table has one text per variant. The test below checks that the order matches.
-const _: () = assert!(Stands::ALL.len() == Rule::ALL.len() && Reason::ALL.len() == Rule::ALL.len());
-const _: () = assert!(Happened::ALL.len() == What::ALL.len());
-const _: () = assert!(Who::ALL.len() == Actor::ALL.len());
+const _: () = assert!(BlockerText::ALL.len() == Rule::ALL.len() && Reason::ALL.len() == Rule::ALL.len());
+const _: () = assert!(EventText::ALL.len() == EventKind::ALL.len());
+const _: () = assert!(ActorName::ALL.len() == Actor::ALL.len());
 
 /// The name shown for an ID that is not in this cluster.
-const NOBODY: &str = "?";
+const UNKNOWN_NAME: &str = "?";
 
 /// Fills a template with the names of the referenced objects.
-fn named(world: &World, about: &About, template: &str) -> String {
+fn fill_names(world: &World, refs: &ObjectRefs, template: &str) -> String {
     let node = |id: Option<NodeId>| id.and_then(|id| world.node(id)).map(|node| &node.spec.name);
     let pod = |id: Option<_>| id.and_then(|id| world.pod(id)).map(|pod| &pod.name);
-    let volume = about.volume.and_then(|id| world.volume(id)).map(|volume| &volume.spec.name);
-    let claim = about.claim.and_then(|id| world.claim(id)).map(|claim| &claim.spec.name);
-    let class = about.claim.and_then(|id| world.claim(id)).and_then(|claim| claim.spec.class.as_ref());
-    let snapshot = about.snapshot.and_then(|id| world.snapshot(id)).map(|one| &one.spec.name);
-    let workload = about.workload.and_then(|id| world.workload(id)).map(|workload| workload.name());
-    let text = |name: Option<&Name>| name.map_or(NOBODY, Name::as_str).to_string();
+    let volume = refs.volume.and_then(|id| world.volume(id)).map(|volume| &volume.spec.name);
+    let claim = refs.claim.and_then(|id| world.claim(id)).map(|claim| &claim.spec.name);
+    let class = refs.claim.and_then(|id| world.claim(id)).and_then(|claim| claim.spec.class.as_ref());
+    let snapshot = refs.snapshot.and_then(|id| world.snapshot(id)).map(|item| &item.spec.name);
+    let workload = refs.workload.and_then(|id| world.workload(id)).map(|workload| workload.name());
+    let text = |name: Option<&Name>| name.map_or(UNKNOWN_NAME, Name::as_str).to_string();
     fill(
         template,
         &[
-            ("pod", &text(pod(about.pod))),
-            ("other", &text(pod(about.other))),
-            ("node", &text(node(about.node))),
-            ("holder", &text(node(about.holder))),
+            ("pod", &text(pod(refs.pod))),
+            ("other", &text(pod(refs.other_pod))),
+            ("node", &text(node(refs.node))),
+            ("holder", &text(node(refs.other_node))),
             ("volume", &text(volume)),
             ("claim", &text(claim)),
             ("class", &text(class)),
             ("snapshot", &text(snapshot)),
             ("workload", &text(workload)),
-            ("name", &text(about.name.as_ref())),
-            ("count", &about.count.to_string()),
+            ("name", &text(refs.name.as_ref())),
+            ("count", &refs.count.to_string()),
         ],
     )
 }
 
 texts! {
     /// The actor names, in the order of [`Actor`].
-    enum Who {
-        Person: "ユーザー", "the user";
-        Nature: "マシン", "the machines";
+    enum ActorName {
+        User: "ユーザー", "the user";
+        Environment: "マシン", "the machines";
         Clock: "時間経過", "the clock";
-        Workloads: "Deployment / StatefulSet コントローラー", "the Deployment and StatefulSet controllers";
-        Volumes: "PersistentVolume コントローラー", "the PersistentVolume controller";
+        WorkloadController: "Deployment / StatefulSet コントローラー", "the Deployment and StatefulSet controllers";
+        PvController: "PersistentVolume コントローラー", "the PersistentVolume controller";
         Provisioner: "external-provisioner", "the external-provisioner";
         Resizer: "external-resizer", "the external-resizer";
         Snapshotter: "csi-snapshotter", "the csi-snapshotter";
         Scheduler: "スケジューラー", "the scheduler";
-        AttachDetach: "attach/detach コントローラー", "the attach/detach controller";
+        AttachDetachController: "attach/detach コントローラー", "the attach/detach controller";
         Attacher: "external-attacher", "the external-attacher";
         Kubelet: "ノードの kubelet", "the node's kubelet";
         NodeLifecycle: "ノードライフサイクルコントローラー", "the node lifecycle controller";
@@ -173,7 +173,7 @@ texts! {
 
 texts! {
     /// Fragments and separators for composing messages.
-    enum Joint {
+    enum Fragment {
         NoClass: "StorageClass {class} は存在しない。", "StorageClass {class} does not exist.";
         Space: "", " ";
         Never: "対処しない限り復旧しない。", "This will not recover without action.";
@@ -190,22 +190,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_text_is_of_its_own() {
-        let named = |one: &dyn std::fmt::Debug| format!("{one:?}");
-        for (rule, (stands, reason)) in Rule::ALL.iter().zip(Stands::ALL.iter().zip(Reason::ALL)) {
-            assert_eq!([named(rule), named(rule)], [named(stands), named(reason)]);
+    fn texts_match_variant_order() {
+        let debug_name = |item: &dyn std::fmt::Debug| format!("{item:?}");
+        for (rule, (status, reason)) in Rule::ALL.iter().zip(BlockerText::ALL.iter().zip(Reason::ALL)) {
+            assert_eq!([debug_name(rule), debug_name(rule)], [debug_name(status), debug_name(reason)]);
         }
-        for (what, text) in What::ALL.iter().zip(Happened::ALL) {
-            assert_eq!(named(what), named(text));
+        for (kind, text) in EventKind::ALL.iter().zip(EventText::ALL) {
+            assert_eq!(debug_name(kind), debug_name(text));
         }
-        for (actor, who) in Actor::ALL.iter().zip(Who::ALL) {
-            assert_eq!(named(actor), named(who));
+        for (actor, who) in Actor::ALL.iter().zip(ActorName::ALL) {
+            assert_eq!(debug_name(actor), debug_name(who));
         }
     }
 
     #[test]
-    fn times_are_told_in_whole_seconds() {
-        let told = [0, 1, 59_001, 60_000, 360_200].map(|time| length(Millis(time), Lang::En));
-        assert_eq!(told, ["0 s", "1 s", "1 min", "1 min", "6 min 1 s"]);
+    fn durations_round_up_to_whole_seconds() {
+        let formatted = [0, 1, 59_001, 60_000, 360_200].map(|time| format_duration(Millis(time), Lang::En));
+        assert_eq!(formatted, ["0 s", "1 s", "1 min", "1 min", "6 min 1 s"]);
     }
 }

@@ -7,14 +7,14 @@
 /// by its name.
 pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
     let mut text = String::new();
-    for (at, piece) in split(template, |letter| matches!(letter, '{' | '}')).enumerate() {
-        let mut said = piece;
+    for (index, piece) in split(template, |ch| matches!(ch, '{' | '}')).enumerate() {
+        let mut replacement = piece;
         for (name, value) in values {
-            if at % 2 == 1 && *name == piece {
-                said = value;
+            if index % 2 == 1 && *name == piece {
+                replacement = value;
             }
         }
-        text.push_str(said);
+        text.push_str(replacement);
     }
     text
 }
@@ -22,7 +22,7 @@ pub(crate) fn fill(template: &str, values: &[(&str, &str)]) -> String {
 /// Like `fill`, for a fixed set of names. This avoids generating code to build the name-value pairs
 /// at each call site.
 pub(crate) fn fill_in<const N: usize>(template: &str, names: &[&str; N], values: [&str; N]) -> String {
-    let pairs: [(&str, &str); N] = std::array::from_fn(|at| (names[at], values[at]));
+    let pairs: [(&str, &str); N] = std::array::from_fn(|index| (names[index], values[index]));
     fill(template, &pairs)
 }
 
@@ -30,24 +30,24 @@ pub(crate) fn fill_in<const N: usize>(template: &str, names: &[&str; N], values:
 ///
 /// All callers share this function to keep the binary small: each pattern type generates its own
 /// code, and a `char` pattern would pull in a byte search.
-pub(crate) fn split(text: &str, ends: fn(char) -> bool) -> impl Iterator<Item = &str> {
-    text.split(ends)
+pub(crate) fn split(text: &str, is_separator: fn(char) -> bool) -> impl Iterator<Item = &str> {
+    text.split(is_separator)
 }
 
 /// The maximum number of events listed for one command.
-const TOLD: usize = 6;
+const MAX_LISTED_EVENTS: usize = 6;
 
 /// Joins the events of one command into a line. Events beyond the limit are summarized as a count.
-pub(crate) fn told(events: usize, next: &str, more: &str, event: &dyn Fn(usize) -> String) -> String {
+pub(crate) fn join_events(events: usize, separator: &str, more: &str, event: &dyn Fn(usize) -> String) -> String {
     let mut line = String::new();
-    for at in 0..events {
-        if at > 0 {
-            line += next;
+    for index in 0..events {
+        if index > 0 {
+            line += separator;
         }
-        if at == TOLD {
-            return line + &fill(more, &[("count", &(events - TOLD).to_string())]);
+        if index == MAX_LISTED_EVENTS {
+            return line + &fill(more, &[("count", &(events - MAX_LISTED_EVENTS).to_string())]);
         }
-        line += &event(at);
+        line += &event(index);
     }
     line
 }
@@ -55,9 +55,9 @@ pub(crate) fn told(events: usize, next: &str, more: &str, event: &dyn Fn(usize) 
 /// Joins names into a list such as `a, b and c`.
 pub(crate) fn list(names: &[&str], comma: &str, and: &str) -> String {
     let mut text = String::new();
-    for (at, name) in names.iter().enumerate() {
-        let separator = match names.len() - at {
-            _ if at == 0 => "",
+    for (index, name) in names.iter().enumerate() {
+        let separator = match names.len() - index {
+            _ if index == 0 => "",
             1 => and,
             _ => comma,
         };
@@ -72,14 +72,14 @@ mod tests {
     use super::{fill, list};
 
     #[test]
-    fn each_name_gets_its_value() {
+    fn fill_substitutes_every_placeholder() {
         let values = [("a", "1"), ("b", "2")];
         assert_eq!(fill("{b}と{a}、{b}", &values), "2と1、2");
         assert_eq!(fill("nothing", &values), "nothing");
     }
 
     #[test]
-    fn lists_end_as_the_language_wants() {
+    fn list_uses_the_final_conjunction() {
         assert_eq!(list(&[], "、", " と "), "");
         assert_eq!(list(&["a"], "、", " と "), "a");
         assert_eq!(list(&["a", "b", "c"], "、", " と "), "a、b と c");

@@ -12,7 +12,7 @@ texts! {
         Copy: "コピー", "Copy";
         CopyLink: "リンクをコピー", "Copy link";
         Copied: "コピー済み", "Copied";
-        CopyByHand: "ここからコピー", "Copy from here";
+        CopyManually: "ここからコピー", "Copy from here";
         Terminal: "ターミナルでの表示", "Terminal view";
         Log: "ログ", "Log";
     }

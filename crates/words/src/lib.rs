@@ -38,7 +38,7 @@ mod link;
 mod texts;
 
 pub use label::{Label, Listing};
-pub use link::{bad_link, unknown_lesson};
+pub use link::{invalid_link, unknown_lesson};
 pub use texts::Labelled;
 
 /// A display language.

@@ -6,7 +6,7 @@ use crate::texts::texts;
 use tsunagu_lessons::permalink::{LinkError, MAX_LEN};
 
 texts! {
-    pub(crate) enum Broken {
+    pub(crate) enum LinkErrorText {
         NotALink:
             "リンクの形式が正しくないため、初期状態から始める。",
             "This is not a Tsunagu link, so the lesson was reset.";
@@ -30,24 +30,24 @@ texts! {
 
 /// Explains why a link cannot be opened, and what is shown instead.
 #[must_use]
-pub fn bad_link(bad: &LinkError, lang: Lang) -> String {
-    let broken = match bad {
-        LinkError::NotALink => Broken::NotALink,
-        LinkError::UnsupportedVersion { .. } => Broken::Newer,
-        LinkError::TooLong => Broken::TooLong,
-        LinkError::ChecksumMismatch => Broken::Damaged,
-        LinkError::InvalidState => Broken::Unknown,
+pub fn invalid_link(error: &LinkError, lang: Lang) -> String {
+    let template = match error {
+        LinkError::NotALink => LinkErrorText::NotALink,
+        LinkError::UnsupportedVersion { .. } => LinkErrorText::Newer,
+        LinkError::TooLong => LinkErrorText::TooLong,
+        LinkError::ChecksumMismatch => LinkErrorText::Damaged,
+        LinkError::InvalidState => LinkErrorText::Unknown,
     };
-    let number = match bad {
+    let number = match error {
         LinkError::UnsupportedVersion { version } => usize::from(*version),
         LinkError::TooLong => MAX_LEN,
         LinkError::NotALink | LinkError::ChecksumMismatch | LinkError::InvalidState => 0,
     };
-    fill(broken.text(lang), &[("number", &number.to_string())])
+    fill(template.text(lang), &[("number", &number.to_string())])
 }
 
 /// Reports that no lesson is called `name`.
 #[must_use]
 pub fn unknown_lesson(name: &str, lang: Lang) -> String {
-    fill(Broken::NoLesson.text(lang), &[("name", name)])
+    fill(LinkErrorText::NoLesson.text(lang), &[("name", name)])
 }

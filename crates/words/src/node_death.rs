@@ -3,9 +3,9 @@
 use crate::fill::fill;
 use crate::texts::texts;
 use crate::{Lang, Tone};
-use tsunagu_lessons::node_death::history::{Course, Scenes, Wait};
+use tsunagu_lessons::node_death::history::{TimeSeries, OutageTrace, WaitReason};
 use tsunagu_lessons::node_death::{GUESSES, Saved};
-use tsunagu_model::cluster::small::{Failure, Outcome, Remedy, Workload};
+use tsunagu_model::cluster::small::{Failure, Outcome, Fix, Workload};
 use tsunagu_model::cluster::{Damage, Rule};
 use tsunagu_model::time::Millis;
 
@@ -19,8 +19,8 @@ texts! {
         Guess: "予想", "Your guess";
         Never: "戻らない", "never";
         Picture: "node-a と node-b で起きること", "What happens on node-a and node-b";
-        Moment: "対処する時刻", "When you act";
-        Remedies: "対処方法", "What you can do";
+        ActionTime: "対処する時刻", "When you act";
+        Fixes: "対処方法", "What you can do";
         Workload: "Pod の所有者", "Pod owner";
         Volume: "ボリューム", "Volume";
         Failure: "障害の種類", "Failure";
@@ -32,12 +32,12 @@ texts! {
         RunsOn: "✓ {pod} は動き続けている", "✓ {pod} still runs";
         Off: "✕ 停止", "✕ off";
         OffAttached: "✕ 停止。アタッチされたまま", "✕ off, volume still attached";
-        Silent: "✕ 応答なし", "✕ unreachable";
+        Unreachable: "✕ 応答なし", "✕ unreachable";
         Free: "空きあり。{pod} はここでも動ける", "free: {pod} could run here";
         Both: "✕ 二重書き込み", "✕ two writers";
         Grace: "退避まで {span}", "{span} toleration";
-        Word: "確認待ち", "unconfirmed";
-        WordEver: "node-a の確認を待ち続ける", "waits for node-a forever";
+        Unconfirmed: "確認待ち", "unconfirmed";
+        UnconfirmedForever: "node-a の確認を待ち続ける", "waits for node-a forever";
         Held: "デタッチ待ち {span}", "{span} to detach";
         Cleared: "Pod GC", "pod GC";
         Misplaced: "node-a に配置", "back on node-a";
@@ -52,8 +52,8 @@ texts! {
         DeleteNode: "Node を削除", "Delete the Node";
         PowerOn: "電源を入れる", "Power it on";
         Reconnect: "通信を戻す", "Reconnect it";
-        Perhaps: "間に合えば", "maybe";
-        Already: "不要", "no need";
+        Uncertain: "間に合えば", "maybe";
+        NotNeeded: "不要", "no need";
         Safe: "データは無事", "data is safe";
         SafeIfOff: "本当に停止していれば無事", "safe only if it is off";
         TwoWriters: "二重書き込み", "two writers at once";
@@ -81,11 +81,11 @@ texts! {
         NeverAgain: "{pod} は、待っていても復旧しない。", "{pod} never recovers on its own.";
         NeverElsewhere: "{pod} は、待っていても node-b では動かない。", "{pod} will not move to node-b on its own.";
         NeverThen: "それでも {pod} は復旧しない。", "{pod} still does not recover.";
-        ByItself: "{pod} は{span}で自動的に復旧する。", "{pod} recovers on its own in {span}.";
+        RecoversAutomatically: "{pod} は{span}で自動的に復旧する。", "{pod} recovers on its own in {span}.";
         After: "{pod} が {node} で動くまで、対処から {span}。", "{pod} runs on {node} {span} after you act.";
         MayReturn: "{pod} は、間に合えば復旧する。", "{pod} may recover.";
         TwoWrite: "2 つの Pod が同じディスクに書き込む。", "Two pods write to the same disk.";
-        Torn: "実行中の Pod からデタッチされる。", "A running pod loses its volume.";
+        DetachedWhileRunning: "実行中の Pod からデタッチされる。", "A running pod loses its volume.";
         WhyOne:
             "{pod} は同時に 1 つだけ。古い Pod の停止を確認できるのは node-a だけだが、応答がない。",
             "Only one {pod} may exist. Only node-a can confirm that the old one stopped, and it is unreachable.";
@@ -122,7 +122,7 @@ texts! {
             "Pod の退避前に node-a が復帰すれば、復旧する。",
             "It does if node-a returns before the pod is evicted.";
         WhyAlive: "node-a は応答しないだけで、古い Pod は実行中。データが破損しうる。", "node-a was only unreachable, and its old pod still runs. Data can be corrupted.";
-        WhyTorn: "node-a は応答しないだけだった。書きかけは失われ、Pod も再作成されない。", "node-a was only unreachable. Unflushed data is lost, and the pod is not recreated.";
+        WhyDetachedWhileRunning: "node-a は応答しないだけだった。書きかけは失われ、Pod も再作成されない。", "node-a was only unreachable. Unflushed data is lost, and the pod is not recreated.";
     }
 }
 
@@ -139,7 +139,7 @@ pub struct Verdict {
 
 /// Renders a label with the name of a pod.
 #[must_use]
-pub fn of_pod(label: Label, pod: &str, lang: Lang) -> String {
+pub fn with_pod(label: Label, pod: &str, lang: Lang) -> String {
     fill(label.text(lang), &[("pod", pod)])
 }
 
@@ -154,75 +154,75 @@ pub const fn failure(failure: Failure) -> Label {
 
 /// Returns the label for the state of node-a after the failure.
 #[must_use]
-pub const fn left(failure: Failure, disk: bool) -> Label {
+pub const fn failed_node_label(failure: Failure, disk: bool) -> Label {
     match (failure, disk) {
         (Failure::Power, true) => Label::OffAttached,
         (Failure::Power, false) => Label::Off,
-        (Failure::Network, _) => Label::Silent,
+        (Failure::Network, _) => Label::Unreachable,
     }
 }
 
 /// Formats a guess in minutes, where `None` means never.
 #[must_use]
 pub fn guess(minutes: Option<u64>, lang: Lang) -> String {
-    minutes.map_or_else(|| Label::Never.text(lang).into(), |minutes| length(Millis::minutes(minutes), lang))
+    minutes.map_or_else(|| Label::Never.text(lang).into(), |minutes| format_minutes(Millis::minutes(minutes), lang))
 }
 
 /// Formats a duration to the nearest minute.
 #[must_use]
-pub fn length(time: Millis, lang: Lang) -> String {
-    fill(Label::Minutes.text(lang), &[("m", &nearest(time).to_string())])
+pub fn format_minutes(time: Millis, lang: Lang) -> String {
+    fill(Label::Minutes.text(lang), &[("m", &nearest_minute(time).to_string())])
 }
 
 /// Formats a range of durations.
 #[must_use]
 pub fn span(from: Millis, to: Millis, lang: Lang) -> String {
-    let (label, minutes) = match (nearest(from), nearest(to)) {
+    let (label, minutes) = match (nearest_minute(from), nearest_minute(to)) {
         (0, _) => (Label::Within, to.0.div_ceil(60_000).max(1)),
         (a, b) if a == b => (Label::About, b),
         (_, b) => (Label::Between, b),
     };
-    fill(label.text(lang), &[("from", &nearest(from).to_string()), ("m", &minutes.to_string())])
+    fill(label.text(lang), &[("from", &nearest_minute(from).to_string()), ("m", &minutes.to_string())])
 }
 
-fn nearest(time: Millis) -> u64 {
+fn nearest_minute(time: Millis) -> u64 {
     (time.0 + 30_000) / 60_000
 }
 
 /// Formats the time from the reader's action until the pod runs again.
 #[must_use]
-pub fn back(saved: &Saved, outcome: &Outcome, lang: Lang) -> String {
-    match outcome.back {
+pub fn recovery_time(saved: &Saved, outcome: &Outcome, lang: Lang) -> String {
+    match outcome.recovery {
         None => Label::Never.text(lang).into(),
-        Some(_) if !outcome.sure => Label::Perhaps.text(lang).into(),
-        Some((from, to)) if saved.outage.remedy == Remedy::Wait => span(from, to, lang),
-        Some((_, to)) if to < saved.outage.acts => Label::Already.text(lang).into(),
-        Some((from, to)) => span(from - saved.outage.acts, to - saved.outage.acts, lang),
+        Some(_) if !outcome.certain => Label::Uncertain.text(lang).into(),
+        Some((from, to)) if saved.outage.fix == Fix::Wait => span(from, to, lang),
+        Some((_, to)) if to < saved.outage.fix_delay => Label::NotNeeded.text(lang).into(),
+        Some((from, to)) => span(from - saved.outage.fix_delay, to - saved.outage.fix_delay, lang),
     }
 }
 
 /// Returns the label for a fix.
 #[must_use]
-pub const fn remedy(remedy: Remedy, failure: Failure) -> Label {
-    match (remedy, failure) {
-        (Remedy::Wait, _) => Label::Wait,
-        (Remedy::ForceDelete, _) => Label::ForceDelete,
-        (Remedy::Taint, _) => Label::Taint,
-        (Remedy::DeleteNode, _) => Label::DeleteNode,
-        (Remedy::Repair, Failure::Power) => Label::PowerOn,
-        (Remedy::Repair, Failure::Network) => Label::Reconnect,
+pub const fn fix(fix: Fix, failure: Failure) -> Label {
+    match (fix, failure) {
+        (Fix::Wait, _) => Label::Wait,
+        (Fix::ForceDelete, _) => Label::ForceDelete,
+        (Fix::Taint, _) => Label::Taint,
+        (Fix::DeleteNode, _) => Label::DeleteNode,
+        (Fix::Repair, Failure::Power) => Label::PowerOn,
+        (Fix::Repair, Failure::Network) => Label::Reconnect,
     }
 }
 
 /// Returns the risk label for a fix, given its actual outcome and the outcome if the node were
 /// still running.
 #[must_use]
-pub const fn risk(now: &Outcome, unseen: &Outcome) -> Label {
-    match (now.damage, unseen.damage) {
-        (Some(Damage::TwoWriters), _) => Label::TwoWriters,
-        (Some(Damage::Cut), _) => Label::Cut,
+pub const fn risk(now: &Outcome, if_partitioned: &Outcome) -> Label {
+    match (now.damage, if_partitioned.damage) {
+        (Some(Damage::ConcurrentWriters), _) => Label::TwoWriters,
+        (Some(Damage::DetachedWhileMounted), _) => Label::Cut,
         _ if now.writers > 1 => Label::TwoPods,
-        (None, None) if unseen.writers < 2 => Label::Safe,
+        (None, None) if if_partitioned.writers < 2 => Label::Safe,
         (None, _) => Label::SafeIfOff,
     }
 }
@@ -230,40 +230,40 @@ pub const fn risk(now: &Outcome, unseen: &Outcome) -> Label {
 /// Returns the command that applies a fix or, if the fix is not a command, one that shows whether
 /// it worked.
 #[must_use]
-pub fn command(remedy: Remedy, pod: &str) -> String {
-    match remedy {
-        Remedy::Wait => format!("kubectl get pod {pod} --watch"),
-        Remedy::ForceDelete => format!("kubectl delete pod {pod} --force --grace-period=0"),
-        Remedy::Taint => {
+pub fn command(fix: Fix, pod: &str) -> String {
+    match fix {
+        Fix::Wait => format!("kubectl get pod {pod} --watch"),
+        Fix::ForceDelete => format!("kubectl delete pod {pod} --force --grace-period=0"),
+        Fix::Taint => {
             "kubectl taint node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute".into()
         }
-        Remedy::DeleteNode => "kubectl delete node node-a".into(),
-        Remedy::Repair => "kubectl get node node-a --watch".into(),
+        Fix::DeleteNode => "kubectl delete node node-a".into(),
+        Fix::Repair => "kubectl get node node-a --watch".into(),
     }
 }
 
 /// Returns a short label for what the pod is waiting on. Waits of only a few seconds have an empty
 /// label.
 #[must_use]
-pub fn wait(wait: Wait, lasts: Option<Millis>, lang: Lang) -> String {
+pub fn wait(wait: WaitReason, duration: Option<Millis>, lang: Lang) -> String {
     let label = match wait {
-        Wait::For(Rule::Tolerated) => Label::Grace,
-        Wait::For(Rule::UnconfirmedEnd) if lasts.is_none() => Label::WordEver,
-        Wait::For(Rule::UnconfirmedEnd) => Label::Word,
-        Wait::For(Rule::StillInUse) => Label::Held,
-        Wait::For(Rule::NodeGone) => Label::Cleared,
-        Wait::For(Rule::NodeSilent) => Label::Misplaced,
-        Wait::Unmanaged => Label::Unmanaged,
-        Wait::For(_) | Wait::Over => return String::new(),
+        WaitReason::Blocked(Rule::TaintTolerated) => Label::Grace,
+        WaitReason::Blocked(Rule::TerminationUnconfirmed) if duration.is_none() => Label::UnconfirmedForever,
+        WaitReason::Blocked(Rule::TerminationUnconfirmed) => Label::Unconfirmed,
+        WaitReason::Blocked(Rule::StillInUse) => Label::Held,
+        WaitReason::Blocked(Rule::NodeDeleted) => Label::Cleared,
+        WaitReason::Blocked(Rule::NodeUnreachable) => Label::Misplaced,
+        WaitReason::Unmanaged => Label::Unmanaged,
+        WaitReason::Blocked(_) | WaitReason::Ready => return String::new(),
     };
-    fill(label.text(lang), &[("span", &lasts.map(|lasts| length(lasts, lang)).unwrap_or_default())])
+    fill(label.text(lang), &[("span", &duration.map(|duration| format_minutes(duration, lang)).unwrap_or_default())])
 }
 
 /// Formats the time at which the reader acts.
 #[must_use]
-pub fn acts(after: Millis, lang: Lang) -> String {
+pub fn action_time(after: Millis, lang: Lang) -> String {
     let label = if after == Millis::ZERO { Label::ActsAtOnce } else { Label::Acts };
-    fill(label.text(lang), &[("span", &length(after, lang))])
+    fill(label.text(lang), &[("span", &format_minutes(after, lang))])
 }
 
 /// Returns the outcome of an outage and its reason. `pod` is the pod that recovers, and `node` is
@@ -272,64 +272,64 @@ pub fn acts(after: Millis, lang: Lang) -> String {
 pub fn verdict(
     saved: &Saved,
     outcome: &Outcome,
-    scenes: &Scenes,
+    scenes: &OutageTrace,
     [pod, node]: [&str; 2],
     lang: Lang,
 ) -> Verdict {
     use Label as L;
     let outage = &saved.outage;
-    let waited = |rule| scenes.waits.iter().any(|(_, wait)| *wait == Wait::For(rule));
-    let early = outcome.back.is_some_and(|(_, to)| to < outage.acts);
+    let waited = |rule| scenes.wait_reasons.iter().any(|(_, wait)| *wait == WaitReason::Blocked(rule));
+    let early = outcome.recovery.is_some_and(|(_, to)| to < outage.fix_delay);
     if saved.guess.is_none() {
-        let asks = if outage.workload == Workload::StatefulSet { L::WhereOfSet } else { L::Where };
-        let [sentence, reason] = [L::Before, asks].map(|label| of_pod(label, pod, lang));
+        let question = if outage.workload == Workload::StatefulSet { L::WhereOfSet } else { L::Where };
+        let [sentence, reason] = [L::Before, question].map(|label| with_pod(label, pod, lang));
         return Verdict { tone: Tone::Plain, sentence, reason };
     }
-    let eleven = saved.guess.is_some_and(|guess| GUESSES[guess] == Some(11));
-    let (tone, sentence, reason) = match (outcome.damage, outcome.back, outage.remedy) {
-        (Some(Damage::TwoWriters), ..) => (Tone::Danger, L::TwoWrite, L::WhyAlive),
-        (Some(Damage::Cut), ..) => (Tone::Danger, L::Torn, L::WhyTorn),
-        (None, None, remedy) => {
-            let sentence = match (remedy, outage.failure) {
-                (Remedy::Wait, Failure::Power) => L::NeverAgain,
-                (Remedy::Wait, Failure::Network) => L::NeverElsewhere,
+    let guessed_eleven = saved.guess.is_some_and(|guess| GUESSES[guess] == Some(11));
+    let (tone, sentence, reason) = match (outcome.damage, outcome.recovery, outage.fix) {
+        (Some(Damage::ConcurrentWriters), ..) => (Tone::Danger, L::TwoWrite, L::WhyAlive),
+        (Some(Damage::DetachedWhileMounted), ..) => (Tone::Danger, L::DetachedWhileRunning, L::WhyDetachedWhileRunning),
+        (None, None, fix) => {
+            let sentence = match (fix, outage.failure) {
+                (Fix::Wait, Failure::Power) => L::NeverAgain,
+                (Fix::Wait, Failure::Network) => L::NeverElsewhere,
                 _ => L::NeverThen,
             };
             let reason = match outage.workload {
                 Workload::Pod => L::WhyUnmanaged,
-                _ if waited(Rule::NodeSilent) => L::WhyTooEarly,
-                _ if eleven && !outage.shared => L::WhyEleven,
+                _ if waited(Rule::NodeUnreachable) => L::WhyTooEarly,
+                _ if guessed_eleven && !outage.shared => L::WhyEleven,
                 Workload::StatefulSet => L::WhyOne,
                 Workload::Deployment => L::WhyHeld,
             };
             (Tone::Plain, sentence, reason)
         }
-        (None, Some(_), _) if !outcome.sure => (Tone::Danger, L::MayReturn, L::WhyRace),
-        (None, Some(_), remedy) if early || remedy == Remedy::Wait => {
+        (None, Some(_), _) if !outcome.certain => (Tone::Danger, L::MayReturn, L::WhyRace),
+        (None, Some(_), fix) if early || fix == Fix::Wait => {
             let reason = if outcome.writers > 1 { L::WhyBoth } else { L::WhyShared };
-            (Tone::Works, L::ByItself, reason)
+            (Tone::Works, L::RecoversAutomatically, reason)
         }
-        (None, Some(_), remedy) => {
-            let reason = match remedy {
+        (None, Some(_), fix) => {
+            let reason = match fix {
                 _ if outcome.writers > 1 => L::WhyBoth,
-                Remedy::ForceDelete if outage.shared => L::WhyForcedShared,
-                Remedy::ForceDelete => L::WhyForced,
-                Remedy::DeleteNode if outage.shared => L::WhyDeletedShared,
-                Remedy::DeleteNode => L::WhyDeleted,
-                Remedy::Repair if !waited(Rule::UnconfirmedEnd) => L::WhyInTime,
-                Remedy::Repair => L::WhyRepaired,
-                Remedy::Taint | Remedy::Wait => L::WhyTainted,
+                Fix::ForceDelete if outage.shared => L::WhyForcedShared,
+                Fix::ForceDelete => L::WhyForced,
+                Fix::DeleteNode if outage.shared => L::WhyDeletedShared,
+                Fix::DeleteNode => L::WhyDeleted,
+                Fix::Repair if !waited(Rule::TerminationUnconfirmed) => L::WhyInTime,
+                Fix::Repair => L::WhyRepaired,
+                Fix::Taint | Fix::Wait => L::WhyTainted,
             };
             (Tone::Works, L::After, reason)
         }
     };
-    let span = match outcome.back {
+    let span = match outcome.recovery {
         Some((from, to)) if early => span(from, to, lang),
-        _ => back(saved, outcome, lang),
+        _ => recovery_time(saved, outcome, lang),
     };
-    let [grace, held] = [Rule::Tolerated, Rule::StillInUse].map(|rule| {
-        let lasts = lasting(&scenes.waits, Wait::For(rule));
-        lasts.map(|lasts| length(lasts, lang)).unwrap_or_default()
+    let [grace, held] = [Rule::TaintTolerated, Rule::StillInUse].map(|rule| {
+        let duration = duration_of(&scenes.wait_reasons, WaitReason::Blocked(rule));
+        duration.map(|duration| format_minutes(duration, lang)).unwrap_or_default()
     });
     let values = [("pod", pod), ("node", node), ("span", &span), ("grace", &grace), ("held", &held)];
     let [sentence, reason] = [sentence, reason].map(|label| fill(label.text(lang), &values));
@@ -337,9 +337,9 @@ pub fn verdict(
 }
 
 /// Returns how long a state lasts, or `None` if it never ends.
-fn lasting(course: &Course<Wait>, state: Wait) -> Option<Millis> {
-    let at = course.iter().position(|(_, one)| *one == state)?;
-    Some(course.get(at + 1)?.0 - course[at].0)
+fn duration_of(course: &TimeSeries<WaitReason>, state: WaitReason) -> Option<Millis> {
+    let index = course.iter().position(|(_, other)| *other == state)?;
+    Some(course.get(index + 1)?.0 - course[index].0)
 }
 
 #[cfg(test)]
@@ -347,11 +347,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_range_is_told_in_minutes() {
-        let told = |from, to| span(Millis::secs(from), Millis::secs(to), Lang::En);
-        assert_eq!(told(3, 60), "within 1 min");
-        assert_eq!(told(11, 130), "within 3 min");
-        assert_eq!(told(341, 370), "about 6 min");
-        assert_eq!(told(363, 400), "6–7 min");
+    fn ranges_are_formatted_in_minutes() {
+        let render = |from, to| span(Millis::secs(from), Millis::secs(to), Lang::En);
+        assert_eq!(render(3, 60), "within 1 min");
+        assert_eq!(render(11, 130), "within 3 min");
+        assert_eq!(render(341, 370), "about 6 min");
+        assert_eq!(render(363, 400), "6–7 min");
     }
 }

@@ -9,18 +9,18 @@ use crate::Lang;
 use crate::fill::{fill, list};
 pub use answers::{answers, runbook};
 pub use label::Label;
-pub use sentences::Departure;
-use sentences::{Advice, Happened, Name, Reason, Refused, Stands};
-use tsunagu_lessons::quorum::Text;
+pub use sentences::Discrepancy;
+use sentences::{Advice, EventText, Name, Reason, RejectionText, StatusText};
+use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::quorum::{
-    Actor, Change, DomainId, Domains, Event, Kind, MemberId, Members, Pause, Refusal, Rule, Work, World,
+    Actor, PlacementChange, DomainId, Domains, Event, DomainKind, MemberId, Members, WritePause, Rejection, Rule, ClusterFunction, World,
 };
 use tsunagu_model::time::{Millis, Timing};
-pub use verdict::{began, changed, needed, verdict, weakness};
+pub use verdict::{intro, changed, needed, verdict, weakness};
 
 /// The values that fill the placeholders of an event or rejection message.
 #[derive(Default)]
-struct Named<'e> {
+struct TemplateArgs<'e> {
     domains: Domains,
     member: Option<MemberId>,
     leader: Option<MemberId>,
@@ -35,123 +35,123 @@ struct Named<'e> {
 /// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
-    let mut named = Named::default();
+    let mut args = TemplateArgs::default();
     let mut number = String::new();
     let timers = world.settings().timers;
     let sentence = match event {
-        Event::Failed(domain) => named.domain(Happened::Failed, *domain),
-        Event::AlreadyFailed(domain) => named.domain(Happened::AlreadyFailed, *domain),
-        Event::Repaired(domain) => named.domain(Happened::Repaired, *domain),
-        Event::NotFailed(domain) => named.domain(Happened::NotFailed, *domain),
-        Event::Down(member) => named.member(Happened::Down, *member),
-        Event::Up(member) => named.member(Happened::Up, *member),
-        Event::DiskLost(member) => named.member(Happened::DiskLost, *member),
-        Event::LeaderDied(member) => named.member(Happened::LeaderDied, *member),
-        Event::LeaderCutOff(member) => named.member(Happened::LeaderCutOff, *member),
-        Event::Appended { holders } => named.members(Happened::Appended, *holders),
+        Event::DomainFailed(domain) => args.domain(EventText::Failed, *domain),
+        Event::AlreadyFailed(domain) => args.domain(EventText::AlreadyFailed, *domain),
+        Event::DomainRepaired(domain) => args.domain(EventText::Repaired, *domain),
+        Event::NotFailed(domain) => args.domain(EventText::NotFailed, *domain),
+        Event::MemberDown(member) => args.member(EventText::Down, *member),
+        Event::MemberUp(member) => args.member(EventText::Up, *member),
+        Event::DiskLost(member) => args.member(EventText::DiskLost, *member),
+        Event::LeaderDown(member) => args.member(EventText::LeaderDied, *member),
+        Event::LeaderPartitioned(member) => args.member(EventText::LeaderCutOff, *member),
+        Event::UncommittedAppended { replicas: holders } => args.members(EventText::Appended, *holders),
         Event::Elected { leader, pause } => {
-            named.timing = Some(pause.lasts(timers));
+            args.timing = Some(pause.duration(timers));
             let sentence = match pause {
-                Pause::LeaseBlocked => Happened::ElectedBlocked,
-                Pause::Returned | Pause::Kept => Happened::ElectedAgain,
-                Pause::Free | Pause::Disturbed => Happened::ElectedFree,
+                WritePause::LeaseBlocked => EventText::ElectedBlocked,
+                WritePause::QuorumRestored | WritePause::LeaderKept => EventText::ElectedAgain,
+                WritePause::Election | WritePause::Disrupted => EventText::ElectedFree,
             };
-            named.member(sentence, *leader)
+            args.member(sentence, *leader)
         }
         Event::NoQuorum { up, quorum } => {
-            named.count = u32::from(*up);
+            args.count = u32::from(*up);
             number = quorum.to_string();
-            Happened::NoQuorum
+            EventText::NoQuorum
         }
-        Event::LogsBlock { possible } => named.members(Happened::LogsBlock, *possible),
-        Event::Disturbed { by } => named.member(Happened::Disturbed, *by),
+        Event::ElectionBlockedByLogs { candidates: possible } => args.members(EventText::LogsBlock, *possible),
+        Event::LeaderDisrupted { by } => args.member(EventText::Disturbed, *by),
         Event::CaughtUp { member, dropped } => {
-            named.count = *dropped;
-            let sentence = if *dropped == 0 { Happened::CaughtUp } else { Happened::Dropped };
-            named.member(sentence, *member)
+            args.count = *dropped;
+            let sentence = if *dropped == 0 { EventText::CaughtUp } else { EventText::Dropped };
+            args.member(sentence, *member)
         }
-        Event::Committed { holders } => named.members(Happened::Committed, *holders),
-        Event::HandedOut { holders } => named.members(Happened::HandedOut, *holders),
-        Event::Added { member, learner: false, .. } => named.member(Happened::Added, *member),
-        Event::Added { member, .. } => named.member(Happened::AddedLearner, *member),
-        Event::Started(member) => named.member(Happened::Started, *member),
-        Event::AlreadyStarted(member) => named.member(Happened::AlreadyStarted, *member),
-        Event::Promoted(member) => named.member(Happened::Promoted, *member),
-        Event::Removed(member) => named.member(Happened::Removed, *member),
-        Event::Moved(member) => named.member(Happened::Moved, *member),
-        Event::AlreadyLeads(member) => named.member(Happened::AlreadyLeads, *member),
+        Event::Committed { replicas: holders } => args.members(EventText::Committed, *holders),
+        Event::ReplicatedUncommitted { replicas: holders } => args.members(EventText::HandedOut, *holders),
+        Event::MemberAdded { member, learner: false, .. } => args.member(EventText::Added, *member),
+        Event::MemberAdded { member, .. } => args.member(EventText::AddedLearner, *member),
+        Event::MemberStarted(member) => args.member(EventText::Started, *member),
+        Event::AlreadyStarted(member) => args.member(EventText::AlreadyStarted, *member),
+        Event::MemberPromoted(member) => args.member(EventText::Promoted, *member),
+        Event::MemberRemoved(member) => args.member(EventText::Removed, *member),
+        Event::LeaderTransferred(member) => args.member(EventText::Moved, *member),
+        Event::AlreadyLeader(member) => args.member(EventText::AlreadyLeads, *member),
         Event::SnapshotTaken { member, writes } => {
-            named.count = *writes;
-            named.member(Happened::SnapshotTaken, *member)
+            args.count = *writes;
+            args.member(EventText::SnapshotTaken, *member)
         }
-        Event::Forced { survivor, lost } => {
-            named.count = *lost;
-            named.member(Happened::Forced, *survivor)
+        Event::NewClusterForced { survivor, lost_writes: lost } => {
+            args.count = *lost;
+            args.member(EventText::Forced, *survivor)
         }
-        Event::Restored { onto, lost } => {
-            named.count = *lost;
-            named.members(Happened::Restored, *onto)
+        Event::SnapshotRestored { members: onto, lost_writes: lost } => {
+            args.count = *lost;
+            args.members(EventText::Restored, *onto)
         }
-        Event::TwoHistories { leaders } => named.members(Happened::TwoHistories, *leaders),
+        Event::SplitBrain { leaders } => args.members(EventText::SplitBrain, *leaders),
     };
     if !number.is_empty() {
-        named.other = &number;
+        args.other = &number;
     }
-    named.fill(sentence.text(lang), world, lang)
+    args.fill(sentence.text(lang), world, lang)
 }
 
 /// Describes the events of one command in a single line.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     let mut line = String::new();
-    for one in events {
+    for item in events {
         if !line.is_empty() {
-            line += Stands::Space.text(lang);
+            line += StatusText::Space.text(lang);
         }
-        line += &event(world, one, lang);
+        line += &event(world, item, lang);
     }
     line
 }
 
 /// Explains why a command was rejected, with the names and counts involved.
 #[must_use]
-pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
-    let mut named = Named::default();
+pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
+    let mut args = TemplateArgs::default();
     let mut number = String::new();
-    let sentence = match refusal {
-        Refusal::UnknownDomain { name: Some(name) } => named.other(Refused::UnknownDomain, name),
-        Refusal::UnknownDomain { name: None } => Refused::NoSuchDomain,
-        Refusal::UnknownMember { name: Some(name) } => named.other(Refused::UnknownMember, name),
-        Refusal::UnknownMember { name: None } => Refused::NoSuchMember,
-        Refusal::MemberExists { member } => named.member(Refused::MemberExists, *member),
-        Refusal::TooManyMembers => Refused::TooManyMembers,
-        Refusal::MemberDown { member } => named.member(Refused::MemberDown, *member),
-        Refusal::LearnerOnlyReads { member } => named.member(Refused::LearnerOnlyReads, *member),
-        Refusal::NoLeader { up, voters } => {
-            named.count = u32::from(*up);
+    let sentence = match rejection {
+        Rejection::UnknownDomain { name: Some(name) } => args.other(RejectionText::UnknownDomain, name),
+        Rejection::UnknownDomain { name: None } => RejectionText::NoSuchDomain,
+        Rejection::UnknownMember { name: Some(name) } => args.other(RejectionText::UnknownMember, name),
+        Rejection::UnknownMember { name: None } => RejectionText::NoSuchMember,
+        Rejection::MemberExists { member } => args.member(RejectionText::MemberExists, *member),
+        Rejection::TooManyMembers => RejectionText::TooManyMembers,
+        Rejection::MemberDown { member } => args.member(RejectionText::MemberDown, *member),
+        Rejection::LearnerOnlyReads { member } => args.member(RejectionText::LearnerOnlyReads, *member),
+        Rejection::NoLeader { up, voters } => {
+            args.count = u32::from(*up);
             number = voters.to_string();
-            Refused::NoLeader
+            RejectionText::NoLeader
         }
-        Refusal::LeaderNotReached { member, leader } => {
-            named.leader = Some(*leader);
-            named.member(Refused::LeaderNotReached, *member)
+        Rejection::LeaderUnreachable { member, leader } => {
+            args.leader = Some(*leader);
+            args.member(RejectionText::LeaderNotReached, *member)
         }
-        Refusal::NotALearner { member } => named.member(Refused::NotALearner, *member),
-        Refusal::NotAVoter { member } => named.member(Refused::NotAVoter, *member),
-        Refusal::TooManyLearners { learner } => named.member(Refused::TooManyLearners, *learner),
-        Refusal::LearnerNotReady { member } => named.member(Refused::LearnerNotReady, *member),
-        Refusal::NotEnoughStarted { started, quorum } => {
-            named.count = u32::from(*started);
+        Rejection::NotALearner { member } => args.member(RejectionText::NotALearner, *member),
+        Rejection::NotAVoter { member } => args.member(RejectionText::NotAVoter, *member),
+        Rejection::TooManyLearners { learner } => args.member(RejectionText::TooManyLearners, *learner),
+        Rejection::LearnerNotReady { member } => args.member(RejectionText::LearnerNotReady, *member),
+        Rejection::NotEnoughStartedMembers { started, quorum } => {
+            args.count = u32::from(*started);
             number = quorum.to_string();
-            Refused::NotEnoughStarted
+            RejectionText::NotEnoughStarted
         }
-        Refusal::UnhealthyCluster { silent } => named.members(Refused::UnhealthyCluster, *silent),
-        Refusal::NoSnapshot => Refused::NoSnapshot,
+        Rejection::UnhealthyCluster { unreachable: silent } => args.members(RejectionText::UnhealthyCluster, *silent),
+        Rejection::NoSnapshot => RejectionText::NoSnapshot,
     };
     if !number.is_empty() {
-        named.other = &number;
+        args.other = &number;
     }
-    named.fill(sentence.text(lang), world, lang)
+    args.fill(sentence.text(lang), world, lang)
 }
 
 /// Returns the rationale for a rule.
@@ -165,12 +165,12 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::MemberDown => Reason::MemberDown,
         Rule::LearnerOnlyReads => Reason::LearnerOnlyReads,
         Rule::NoLeader => Reason::NoLeader,
-        Rule::LeaderNotReached => Reason::LeaderNotReached,
+        Rule::LeaderUnreachable => Reason::LeaderNotReached,
         Rule::NotALearner => Reason::NotALearner,
         Rule::NotAVoter => Reason::NotAVoter,
         Rule::TooManyLearners => Reason::TooManyLearners,
         Rule::LearnerNotReady => Reason::LearnerNotReady,
-        Rule::NotEnoughStarted => Reason::NotEnoughStarted,
+        Rule::NotEnoughStartedMembers => Reason::NotEnoughStarted,
         Rule::UnhealthyCluster => Reason::UnhealthyCluster,
         Rule::NoSnapshot => Reason::NoSnapshot,
     };
@@ -180,40 +180,40 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 /// Returns the name of an actor.
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
-    let who = match actor {
-        Actor::Fate => Name::Fate,
+    let name = match actor {
+        Actor::Environment => Name::Failure,
         Actor::Client => Name::Client,
         Actor::Operator => Name::Operator,
     };
-    who.text(lang)
+    name.text(lang)
 }
 
 /// Returns the name of a kind of failure domain.
 #[must_use]
-pub fn kind(kind: Kind, lang: Lang) -> &'static str {
+pub fn kind(kind: DomainKind, lang: Lang) -> &'static str {
     let name = match kind {
-        Kind::Site => Name::Site,
-        Kind::Host => Name::Host,
-        Kind::Rack => Name::Rack,
-        Kind::Power => Name::Power,
-        Kind::Switch => Name::Switch,
-        Kind::Storage => Name::Storage,
-        Kind::Link => Name::Link,
-        Kind::Software => Name::Software,
+        DomainKind::Site => Name::Site,
+        DomainKind::Host => Name::Host,
+        DomainKind::Rack => Name::Rack,
+        DomainKind::Power => Name::Power,
+        DomainKind::Switch => Name::Switch,
+        DomainKind::Storage => Name::Storage,
+        DomainKind::Link => Name::Link,
+        DomainKind::Software => Name::Software,
     };
     name.text(lang)
 }
 
 /// Returns the name of one of the article's example placements.
 #[must_use]
-pub fn picture(text: Text, lang: Lang) -> &'static str {
+pub fn placement_name(text: Preset, lang: Lang) -> &'static str {
     let name = match text {
-        Text::TwoSites => Name::TwoSites,
-        Text::SharedHypervisor => Name::SharedHypervisor,
-        Text::OneHypervisor => Name::OneHypervisor,
-        Text::ThreeSites => Name::ThreeSites,
-        Text::HubAndSpoke => Name::HubAndSpoke,
-        Text::FourVoters => Name::FourVoters,
+        Preset::TwoSites => Name::TwoSites,
+        Preset::SharedHypervisor => Name::SharedHypervisor,
+        Preset::OneHypervisor => Name::OneHypervisor,
+        Preset::ThreeSites => Name::ThreeSites,
+        Preset::HubAndSpoke => Name::HubAndSpoke,
+        Preset::FourVoters => Name::FourVoters,
     };
     name.text(lang)
 }
@@ -221,21 +221,21 @@ pub fn picture(text: Text, lang: Lang) -> &'static str {
 /// Lists the names of failure domains.
 #[must_use]
 pub fn domains(world: &World, domains: Domains, lang: Lang) -> String {
-    Named { domains, ..Named::default() }.fill("{domains}", world, lang)
+    TemplateArgs { domains, ..TemplateArgs::default() }.fill("{domains}", world, lang)
 }
 
 /// Describes a kind of Kubernetes activity.
 #[must_use]
-pub fn work(work: Work, lang: Lang) -> &'static str {
+pub fn work(work: ClusterFunction, lang: Lang) -> &'static str {
     let name = match work {
-        Work::RunningPods => Name::RunningPods,
-        Work::ContainerRestarts => Name::ContainerRestarts,
-        Work::ServicesAsTheyStood => Name::ServicesAsTheyStood,
-        Work::NewPods => Name::NewPods,
-        Work::EndpointUpdates => Name::EndpointUpdates,
-        Work::NodeFailures => Name::NodeFailures,
-        Work::Volumes => Name::Volumes,
-        Work::Credentials => Name::Credentials,
+        ClusterFunction::RunningPods => Name::RunningPods,
+        ClusterFunction::ContainerRestarts => Name::ContainerRestarts,
+        ClusterFunction::ExistingServices => Name::ServicesAsTheyStood,
+        ClusterFunction::NewPods => Name::NewPods,
+        ClusterFunction::EndpointUpdates => Name::EndpointUpdates,
+        ClusterFunction::NodeFailures => Name::NodeFailures,
+        ClusterFunction::VolumeOperations => Name::Volumes,
+        ClusterFunction::CredentialRenewal => Name::Credentials,
     };
     name.text(lang)
 }
@@ -245,23 +245,23 @@ pub fn work(work: Work, lang: Lang) -> &'static str {
 #[must_use]
 pub fn single_points(world: &World, lang: Lang) -> Option<String> {
     let cuts = world.placement().minimal_cuts(world.failed(), 1);
-    let domains = cuts.iter().fold(Domains::EMPTY, |all, &cut| all.and(cut));
-    let named = Named { domains, ..Named::default() };
-    (!domains.is_empty()).then(|| named.fill(Stands::Single.text(lang), world, lang))
+    let domains = cuts.iter().fold(Domains::EMPTY, |all, &cut| all.union(cut));
+    let args = TemplateArgs { domains, ..TemplateArgs::default() };
+    (!domains.is_empty()).then(|| args.fill(StatusText::Single.text(lang), world, lang))
 }
 
 /// Recommends how to survive the loss of any one site or, if no sites are defined, of any one host.
 #[must_use]
 pub fn advice(world: &World, lang: Lang) -> String {
     let placement = world.placement();
-    let kind = if placement.of_kind(Kind::Site).is_empty() { Kind::Host } else { Kind::Site };
-    change(world, kind, placement.change_for(kind), lang)
+    let kind = if placement.of_kind(DomainKind::Site).is_empty() { DomainKind::Host } else { DomainKind::Site };
+    change(world, kind, placement.recommend_change(kind), lang)
 }
 
 /// Describes the changes needed to survive the loss of any one failure domain of the given kind.
 #[must_use]
-pub fn change(world: &World, of: Kind, change: Option<Change>, lang: Lang) -> String {
-    let kind = kind(of, lang);
+pub fn change(world: &World, domain_kind: DomainKind, change: Option<PlacementChange>, lang: Lang) -> String {
+    let kind = kind(domain_kind, lang);
     let Some(change) = change else { return fill(Advice::Survives.text(lang), &[("kind", kind)]) };
     let parts = [
         (Advice::Move, change.moved),
@@ -269,22 +269,22 @@ pub fn change(world: &World, of: Kind, change: Option<Change>, lang: Lang) -> St
         (Advice::Remove, change.removed),
         (Advice::New, change.new_domains),
     ];
-    let mut said = vec![fill(Advice::ToSurvive.text(lang), &[("kind", kind)])];
+    let mut sentences = vec![fill(Advice::ToSurvive.text(lang), &[("kind", kind)])];
     for (advice, count) in parts {
         if count > 0 {
-            said.push(fill(advice.text(lang), &[("kind", kind), ("count", &count.to_string())]));
+            sentences.push(fill(advice.text(lang), &[("kind", kind), ("count", &count.to_string())]));
         }
     }
-    if !change.carrying.is_empty() {
-        let named = Named { domains: change.carrying, ..Named::default() };
-        said.push(named.fill(Advice::Carrying.text(lang), world, lang));
+    if !change.transit_domains.is_empty() {
+        let args = TemplateArgs { domains: change.transit_domains, ..TemplateArgs::default() };
+        sentences.push(args.fill(Advice::Carrying.text(lang), world, lang));
     }
-    said.join(Stands::Space.text(lang))
+    sentences.join(StatusText::Space.text(lang))
 }
 
-impl<'e> Named<'e> {
+impl<'e> TemplateArgs<'e> {
     fn domain<T>(&mut self, sentence: T, domain: DomainId) -> T {
-        self.domains = Domains::one(domain);
+        self.domains = Domains::singleton(domain);
         sentence
     }
 
@@ -308,20 +308,20 @@ impl<'e> Named<'e> {
         let member =
             |id: Option<MemberId>| id.and_then(|id| placement.member(id)).map_or("?", |member| &member.name);
         let joined = |names: Vec<&str>| match names.is_empty() {
-            true => String::from(Stands::Nobody.text(lang)),
-            false => list(&names, Stands::Comma.text(lang), Stands::And.text(lang)),
+            true => String::from(StatusText::Nobody.text(lang)),
+            false => list(&names, StatusText::Comma.text(lang), StatusText::And.text(lang)),
         };
         let domains = self.domains.iter().filter_map(|id| placement.domain(id));
         let domains = joined(domains.map(|domain| &*domain.name).collect());
         let members = joined(self.members.iter().map(|id| member(Some(id))).collect());
-        let at =
+        let format_time =
             |time: fn(Timing) -> Millis| self.timing.map_or(String::new(), |timing| seconds(time(timing)));
-        let down = world.settings().timers.step_down();
+        let step_down = world.settings().timers.step_down();
         fill(
             template,
             &[
-                ("since", &seconds(down.earliest)),
-                ("until", &seconds(down.latest)),
+                ("since", &seconds(step_down.earliest)),
+                ("until", &seconds(step_down.latest)),
                 ("domain", &domains),
                 ("domains", &domains),
                 ("member", member(self.member)),
@@ -331,9 +331,9 @@ impl<'e> Named<'e> {
                 ("all", self.all),
                 ("needed", self.needed),
                 ("other", self.other),
-                ("earliest", &at(|timing| timing.earliest)),
-                ("usual", &at(|timing| timing.usual)),
-                ("latest", &at(|timing| timing.latest)),
+                ("earliest", &format_time(|timing| timing.earliest)),
+                ("usual", &format_time(|timing| timing.typical)),
+                ("latest", &format_time(|timing| timing.latest)),
             ],
         )
     }

@@ -4,9 +4,9 @@ use crate::fill::fill;
 use crate::texts::texts;
 pub use crate::volume::Verdict;
 use crate::{Lang, Tone};
-use tsunagu_lessons::rule_book::Press;
+use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{
-    Answer, Field, Fit, Outcome, Preference, Request, VOLUMES,
+    MatchResult, Field, VolumeMatch, Outcome, Preference, Request, VOLUMES,
 };
 use tsunagu_model::cluster::Rule;
 
@@ -17,7 +17,7 @@ texts! {
         Title: "バインド先はどの PV？", "Which PV does this PVC bind to?";
         Claim: "PVC", "PVC";
         Volumes: "PV", "PVs";
-        LeftOut: "省略", "omitted";
+        Omitted: "省略", "omitted";
         NoClass: "クラスなし", "no class";
         Later: "バインド後の動作", "After binding";
         NewDisk: "新しいディスク", "a new disk";
@@ -28,10 +28,10 @@ texts! {
     /// Notes on what happens to a PV after binding, for the article below the lesson.
     #[allow(missing_docs, reason = "the texts document the variants")]
     pub enum Later {
-        Grows:
+        Expansion:
             "ボリュームは後から拡張できる。StorageClass で allowVolumeExpansion が有効なら、Pod を動かしたままでよい。",
             "A volume can be expanded while its pod is running, if its StorageClass sets allowVolumeExpansion.";
-        GrowthFails:
+        ExpansionFails:
             "大きすぎて拡張に失敗したら、要求サイズを減らせる。ただし、現在の容量より小さくはできない。",
             "If expansion fails, you can request a smaller size, but not less than the current capacity: volumes cannot shrink.";
         Snapshot:
@@ -44,7 +44,7 @@ texts! {
         NeverAttached:
             "1 つの PVC に ReadWriteOnce と ReadOnlyMany を両方指定すると、バインドはされるがアタッチできない。",
             "A PVC that lists both ReadWriteOnce and ReadOnlyMany is bound, but its volume is never attached.";
-        NobodyChecks:
+        AccessModeNotEnforced:
             "ファイル共有にはアタッチの操作がないため、ReadWriteOnce でも 2 つのノードから書き込めてしまう。",
             "A file share has no attach step, so two nodes can write to it even with ReadWriteOnce.";
         Contents:
@@ -65,9 +65,9 @@ texts! {
         Labels: "ラベルがない", "label missing";
         Taken: "予約済み", "reserved";
         OutOfReach: "ノード外", "wrong node";
-        Made: "新規作成", "provisioned";
+        Provisioned: "新規作成", "provisioned";
         NotNeeded: "不要", "not needed";
-        NotMade: "作成不可", "not possible";
+        NotProvisioned: "作成不可", "not possible";
     }
 }
 
@@ -89,7 +89,7 @@ texts! {
         Stuck:
             "{claim} は {volume} にバインド済みだが、web は {node} で動けない。",
             "{claim} is bound, but web cannot start on {node}.";
-        Made: "{asked} の PV が新たにプロビジョニングされる。", "A new {asked} PV is provisioned.";
+        Provisioned: "{asked} の PV が新たにプロビジョニングされる。", "A new {asked} PV is provisioned.";
         Pending: "合う PV がなく、{claim} は Pending のまま。", "No PV matches, so {claim} stays Pending.";
         Invalid: "PVC 自体が拒否される。", "The PVC itself is rejected.";
         Unreadable: "「{asked}」はサイズとして無効で、PVC は拒否される。", "Invalid quantity \"{asked}\": PVC rejected.";
@@ -120,18 +120,18 @@ texts! {
 
 /// Returns the note shown next to a PV.
 #[must_use]
-pub fn note(fit: Fit, lang: Lang) -> &'static str {
+pub fn note(fit: VolumeMatch, lang: Lang) -> &'static str {
     let note = match fit {
-        Fit::Unseen => return "",
-        Fit::Chosen => Note::Chosen,
-        Fit::After(_) => Note::After,
-        Fit::Mismatch(rule) => match rule {
+        VolumeMatch::NotChecked => return "",
+        VolumeMatch::Chosen => Note::Chosen,
+        VolumeMatch::Outranked(_) => Note::After,
+        VolumeMatch::Mismatch(rule) => match rule {
             Rule::VolumeTooSmall => Note::Small,
-            Rule::ClassMismatch => Note::Class,
+            Rule::StorageClassMismatch => Note::Class,
             Rule::VolumeModeMismatch => Note::VolumeMode,
             Rule::AccessModesMismatch => Note::Modes,
             Rule::LabelsMismatch => Note::Labels,
-            Rule::VolumeAffinity => Note::OutOfReach,
+            Rule::VolumeNodeAffinityConflict => Note::OutOfReach,
             _ => Note::Taken,
         },
     };
@@ -142,116 +142,116 @@ pub fn note(fit: Fit, lang: Lang) -> &'static str {
 #[must_use]
 pub fn note_on_new_disk(outcome: Outcome, lang: Lang) -> &'static str {
     let note = match outcome {
-        Outcome::Unreadable(_) | Outcome::Invalid(_) => return "",
+        Outcome::InvalidQuantity(_) | Outcome::Invalid(_) => return "",
         Outcome::Bound(_) => Note::NotNeeded,
-        Outcome::Provisioned => Note::Made,
-        Outcome::Pending(_) => Note::NotMade,
+        Outcome::Provisioned => Note::Provisioned,
+        Outcome::Pending(_) => Note::NotProvisioned,
     };
     note.text(lang)
 }
 
 /// The source of a verdict's reason.
-enum Why {
-    Said(Reason),
+enum Explanation {
+    Text(Reason),
     /// The rationale of a cluster rule.
     Rule(Rule),
 }
 
 /// Returns the verdict after the last user action.
 #[must_use]
-pub fn verdict(request: &Request, answer: &Answer, last: Option<&Press>, lang: Lang) -> Verdict {
+pub fn verdict(request: &Request, answer: &MatchResult, last: Option<&UserAction>, lang: Lang) -> Verdict {
     let asked = match last {
         // The lesson opens with a question about the first PV.
         None => Some(0),
-        Some(&Press::Ask(at)) => Some(at),
+        Some(&UserAction::Guess(index)) => Some(index),
         _ => None,
     };
     let chosen = match answer.outcome {
-        Outcome::Bound(at) => Some(at),
+        Outcome::Bound(index) => Some(index),
         _ => None,
     };
-    let (tone, told, why) = match asked.and_then(|at| about(answer.fits[at])) {
-        _ if last.is_none() => (Tone::Plain, Sentence::Question, Why::Said(Reason::Question)),
-        Some(about) => about,
-        None => becomes(request, answer),
+    let (tone, sentence, explanation) = match asked.and_then(|index| volume_verdict(answer.matches[index])) {
+        _ if last.is_none() => (Tone::Plain, Sentence::Question, Explanation::Text(Reason::Question)),
+        Some(volume_verdict) => volume_verdict,
+        None => claim_verdict(request, answer),
     };
     let volume = &VOLUMES[asked.or(chosen).unwrap_or_default()];
-    let bytes = |size: Option<i64>| size.map(thousands).unwrap_or_default();
+    let bytes = |size: Option<i64>| size.map(group_digits).unwrap_or_default();
     let values = [
-        ("PVC", request.written(Field::Name)),
+        ("PVC", request.value_of(Field::Name)),
         ("asked", request.size.trim()),
         ("volume", volume.name),
         ("size", volume.size),
         ("owner", volume.claim),
         ("home", volume.node),
-        ("node", request.written(Field::Node)),
-        ("chosen", chosen.map_or("", |at| VOLUMES[at].name)),
+        ("node", request.value_of(Field::Node)),
+        ("chosen", chosen.map_or("", |index| VOLUMES[index].name)),
         ("have", &bytes(volume.quantity().value())),
         ("want", &bytes(request.quantity().ok().and_then(|size| size.value()))),
     ];
-    let reason = match why {
-        Why::Said(reason) => fill(reason.text(lang), &values),
-        Why::Rule(rule) => crate::cluster::rule(rule, lang).to_owned(),
+    let reason = match explanation {
+        Explanation::Text(reason) => fill(reason.text(lang), &values),
+        Explanation::Rule(rule) => crate::cluster::rule(rule, lang).to_owned(),
     };
-    Verdict { tone, sentence: fill(told.text(lang), &values), reason }
+    Verdict { tone, sentence: fill(sentence.text(lang), &values), reason }
 }
 
 /// Returns the verdict on a PV that the reader asked about.
-fn about(fit: Fit) -> Option<(Tone, Sentence, Why)> {
-    let (told, why) = match fit {
-        Fit::Unseen => return None,
-        Fit::Chosen => return Some((Tone::Works, Sentence::Yes, Why::Said(Reason::Whole))),
-        Fit::After(first) => (Sentence::After, Why::Said(comes_first(first))),
-        Fit::Mismatch(rule) => match rule {
-            Rule::VolumeTooSmall => (Sentence::Small, Why::Said(Reason::Small)),
-            Rule::ClassMismatch => (Sentence::Class, Why::Said(Reason::Class)),
-            Rule::VolumeModeMismatch => (Sentence::VolumeMode, Why::Rule(rule)),
-            Rule::AccessModesMismatch => (Sentence::Modes, Why::Rule(rule)),
-            Rule::LabelsMismatch => (Sentence::Labels, Why::Rule(rule)),
-            Rule::VolumeAffinity => (Sentence::OutOfReach, Why::Rule(rule)),
-            _ => (Sentence::Taken, Why::Said(Reason::Taken)),
+fn volume_verdict(fit: VolumeMatch) -> Option<(Tone, Sentence, Explanation)> {
+    let (sentence, explanation) = match fit {
+        VolumeMatch::NotChecked => return None,
+        VolumeMatch::Chosen => return Some((Tone::Works, Sentence::Yes, Explanation::Text(Reason::Whole))),
+        VolumeMatch::Outranked(first) => (Sentence::After, Explanation::Text(preference_reason(first))),
+        VolumeMatch::Mismatch(rule) => match rule {
+            Rule::VolumeTooSmall => (Sentence::Small, Explanation::Text(Reason::Small)),
+            Rule::StorageClassMismatch => (Sentence::Class, Explanation::Text(Reason::Class)),
+            Rule::VolumeModeMismatch => (Sentence::VolumeMode, Explanation::Rule(rule)),
+            Rule::AccessModesMismatch => (Sentence::Modes, Explanation::Rule(rule)),
+            Rule::LabelsMismatch => (Sentence::Labels, Explanation::Rule(rule)),
+            Rule::VolumeNodeAffinityConflict => (Sentence::OutOfReach, Explanation::Rule(rule)),
+            _ => (Sentence::Taken, Explanation::Text(Reason::Taken)),
         },
     };
-    Some((Tone::Plain, told, why))
+    Some((Tone::Plain, sentence, explanation))
 }
 
 /// Returns the verdict on the PVC and the pod that uses it.
-fn becomes(request: &Request, answer: &Answer) -> (Tone, Sentence, Why) {
-    let (told, why) = match answer.outcome {
-        Outcome::Bound(_) if answer.pod.is_err() => (Sentence::Stuck, Why::Said(Reason::Stuck)),
-        Outcome::Bound(at) => {
-            let exactly = request.quantity().is_ok_and(|size| size == VOLUMES[at].quantity());
-            let reason = match (request.waits(), exactly) {
-                _ if !VOLUMES[at].claim.is_empty() => Reason::Reserved,
+fn claim_verdict(request: &Request, answer: &MatchResult) -> (Tone, Sentence, Explanation) {
+    let (sentence, explanation) = match answer.outcome {
+        Outcome::Bound(_) if answer.pod.is_err() => (Sentence::Stuck, Explanation::Text(Reason::Stuck)),
+        Outcome::Bound(index) => {
+            let exactly = request.quantity().is_ok_and(|size| size == VOLUMES[index].quantity());
+            let reason = match (request.waits_for_consumer(), exactly) {
+                _ if !VOLUMES[index].claim.is_empty() => Reason::Reserved,
                 (true, _) => Reason::Waited,
                 (_, true) => Reason::Fits,
                 (_, false) => Reason::Whole,
             };
-            let told = if exactly { Sentence::GetsExactly } else { Sentence::Gets };
-            return (Tone::Works, told, Why::Said(reason));
+            let sentence = if exactly { Sentence::GetsExactly } else { Sentence::Gets };
+            return (Tone::Works, sentence, Explanation::Text(reason));
         }
         Outcome::Provisioned => {
-            let default = request.written(Field::Class).is_empty();
+            let default = request.value_of(Field::Class).is_empty();
             return (
                 Tone::Works,
-                Sentence::Made,
-                Why::Said(if default { Reason::Default } else { Reason::Driver }),
+                Sentence::Provisioned,
+                Explanation::Text(if default { Reason::Default } else { Reason::Driver }),
             );
         }
-        Outcome::Pending(rule) => (Sentence::Pending, Why::Rule(rule)),
-        Outcome::Invalid(rule) => (Sentence::Invalid, Why::Rule(rule)),
-        Outcome::Unreadable(_) => (Sentence::Unreadable, Why::Said(Reason::Unreadable)),
+        Outcome::Pending(rule) => (Sentence::Pending, Explanation::Rule(rule)),
+        Outcome::Invalid(rule) => (Sentence::Invalid, Explanation::Rule(rule)),
+        Outcome::InvalidQuantity(_) => (Sentence::Unreadable, Explanation::Text(Reason::Unreadable)),
     };
-    (Tone::Plain, told, why)
+    (Tone::Plain, sentence, explanation)
 }
 
 /// Explains why one matching PV is preferred over the others.
 #[must_use]
 pub fn preference(first: Preference, lang: Lang) -> &'static str {
-    comes_first(first).text(lang)
+    preference_reason(first).text(lang)
 }
 
-fn comes_first(first: Preference) -> Reason {
+fn preference_reason(first: Preference) -> Reason {
     match first {
         Preference::Reserved => Reason::Reserved,
         Preference::FewerModes => Reason::FewerModes,
@@ -260,11 +260,11 @@ fn comes_first(first: Preference) -> Reason {
 }
 
 /// Formats a number with thousands separators.
-fn thousands(count: i64) -> String {
+fn group_digits(count: i64) -> String {
     let digits = count.to_string();
     let mut text = String::new();
-    for (at, digit) in digits.chars().enumerate() {
-        if at > 0 && (digits.len() - at).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             text.push(',');
         }
         text.push(digit);

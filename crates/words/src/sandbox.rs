@@ -3,44 +3,44 @@
 pub(crate) mod guide;
 pub(crate) mod sentences;
 
-use crate::fill::{fill, told};
+use crate::fill::{fill, join_events};
 use crate::{Lang, Tone};
-pub use guide::{Departure, Label, Note, outcome, step};
-use sentences::{Acts, Happened, Harmed, Helps, Part, Reason, Refused, Rests, Stands, Teardown};
-use tsunagu_lessons::late_binding::latency::{Basis, Stretch};
-use tsunagu_lessons::late_binding::matrix::{Help, Route};
+pub use guide::{Discrepancy, Label, Note, outcome, step};
+use sentences::{ActorName, EventText, HarmText, FinalizerEffectText, PhaseName, Reason, RejectionText, BasisText, StatusText, Teardown};
+use tsunagu_lessons::late_binding::latency::{Basis, Phase};
+use tsunagu_lessons::late_binding::matrix::{FinalizerEffect, TerminationPath};
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
-    About, Actor, Agent, Cascade, ClaimId, Containers, Cwd, Event, Harm, Mark, PodId, Refusal, Rule, Tamper,
-    Target, Volume, VolumePhase, World,
+    ObjectRefs, Actor, Agent, Cascade, ClaimId, ContainerState, Cwd, Event, Harm, ReadyLocation, PodId, Rejection, Rule, TamperAction,
+    MountTarget, Volume, VolumePhase, World,
 };
 
 /// The name shown for a missing ID, or one that is not in this simulation.
-const NOBODY: &str = "?";
+const UNKNOWN_NAME: &str = "?";
 
-fn tell(template: &str, world: &World, about: &About, guard: &str) -> String {
-    let text = |name: Option<&Name>| name.map_or(NOBODY, Name::as_str).to_owned();
-    let claim = about.claim.and_then(|id| world.claims().get(id.index()));
-    let sandbox = about.sandbox.and_then(|id| world.sandboxes().get(id.index()));
+fn render(template: &str, world: &World, refs: &ObjectRefs, guard: &str) -> String {
+    let text = |name: Option<&Name>| name.map_or(UNKNOWN_NAME, Name::as_str).to_owned();
+    let claim = refs.claim.and_then(|id| world.claims().get(id.index()));
+    let sandbox = refs.sandbox.and_then(|id| world.sandboxes().get(id.index()));
     let pod = |id: Option<PodId>| {
         let pod = id.and_then(|id| world.pods().get(id.index()))?;
         world.sandboxes().get(pod.sandbox.index()).map(|sandbox| &sandbox.name)
     };
-    let volume = about.volume.and_then(|id| world.volumes().get(id.index()));
-    let node = about.node.and_then(|id| world.nodes().get(id.index()));
+    let volume = refs.volume.and_then(|id| world.volumes().get(id.index()));
+    let node = refs.node.and_then(|id| world.nodes().get(id.index()));
     fill(
         template,
         &[
             ("claim", &text(claim.map(|claim| &claim.spec.name))),
             ("sandbox", &text(sandbox.map(|sandbox| &sandbox.name))),
-            ("pod", &text(pod(about.pod))),
-            ("other", &text(pod(about.other))),
+            ("pod", &text(pod(refs.pod))),
+            ("other", &text(pod(refs.other_pod))),
             ("volume", &text(volume.map(|volume| &volume.spec.name))),
             ("node", &text(node.map(|node| &node.name))),
-            ("name", &text(about.name.as_ref())),
+            ("name", &text(refs.name.as_ref())),
             ("pool", world.pool().name.as_str()),
-            ("count", &about.count.to_string()),
-            ("uid", &about.pod.map_or(0, |pod| pod.index() + 1).to_string()),
+            ("count", &refs.count.to_string()),
+            ("uid", &refs.pod.map_or(0, |pod| pod.index() + 1).to_string()),
             ("guard", guard),
         ],
     )
@@ -50,103 +50,103 @@ fn tell(template: &str, world: &World, about: &About, guard: &str) -> String {
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     let sentence = match event {
-        Event::Passing { past: true, .. } => Happened::Passing,
-        Event::Passing { past: false, .. } => Happened::Heeding,
-        Event::WentPast { .. } => Happened::WentPast,
-        Event::NothingToDo => Happened::NothingToDo,
-        Event::TemplateEdited { rolls: true, .. } => Happened::TemplateRolls,
-        Event::TemplateEdited { rolls: false, .. } => Happened::TemplateEdited,
-        Event::PoolEdited { .. } => Happened::PoolEdited,
-        Event::PoolDeleted => Happened::PoolDeleted,
-        Event::MemberMade { .. } => Happened::MemberMade,
-        Event::DiskMade { .. } => Happened::DiskMade,
-        Event::MemberDropped { .. } => Happened::MemberDropped,
-        Event::ClaimCreated { .. } => Happened::ClaimCreated,
-        Event::WaitsForMember { .. } => Happened::WaitsForMember,
-        Event::Picked { .. } => Happened::Picked,
-        Event::Adopted { .. } => Happened::Adopted,
-        Event::AdoptionConflict { .. } => Happened::AdoptionConflict,
-        Event::ColdStarted { .. } => Happened::ColdStarted,
-        Event::ClaimDeleting { cascade: Cascade::Background, .. } => Happened::ClaimDeleting,
-        Event::ClaimDeleting { cascade: Cascade::Foreground, .. } => Happened::ClaimGoesLast,
-        Event::ClaimReleased { .. } => Happened::ClaimReleased,
-        Event::ClaimGone { .. } => Happened::ClaimGone,
-        Event::ClaimExpired { .. } => Happened::ClaimExpired,
-        Event::VolumeRequested { .. } => Happened::VolumeRequested,
-        Event::VolumeWaits { .. } => Happened::VolumeWaits,
-        Event::VolumeBound { .. } => Happened::VolumeBound,
-        Event::Selected { .. } => Happened::Selected,
-        Event::VolumeReleased { .. } => Happened::VolumeReleased,
-        Event::VolumeDeleted { mounted: false, .. } => Happened::VolumeDeleted,
-        Event::VolumeDeleted { mounted: true, .. } => Happened::VolumeDestroyed,
-        Event::PodMade { .. } => Happened::PodMade,
-        Event::PodPlaced { .. } => Happened::PodPlaced,
-        Event::PodRuns { .. } => Happened::PodRuns,
-        Event::Protected { .. } => Happened::Protected,
-        Event::PodReleased { .. } => Happened::PodReleased,
-        Event::PodDeleting { .. } => Happened::PodDeleting,
-        Event::Failed { .. } => Happened::Failed,
-        Event::Restarted { copy: None, .. } => Happened::Restarted,
-        Event::Restarted { copy: Some(_), .. } => Happened::RestartedWithCopy,
-        Event::Stopped { .. } => Happened::Stopped,
-        Event::PodGone { .. } => Happened::PodGone,
-        Event::Mounted { mount, .. } => match mount.place {
-            Target::Subdirectory => Happened::Mounted,
-            Target::Root => Happened::MountedOver,
-            Target::HostPath => Happened::MountedOnHost,
+        Event::GuardBypassChanged { bypass: true, .. } => EventText::GuardDisabled,
+        Event::GuardBypassChanged { bypass: false, .. } => EventText::GuardEnabled,
+        Event::GuardBypassed { .. } => EventText::GuardBypassed,
+        Event::NothingToDo => EventText::NothingToDo,
+        Event::TemplateEdited { makes_stale: true, .. } => EventText::TemplateRolls,
+        Event::TemplateEdited { makes_stale: false, .. } => EventText::TemplateEdited,
+        Event::PoolEdited { .. } => EventText::PoolEdited,
+        Event::PoolDeleted => EventText::PoolDeleted,
+        Event::PoolMemberCreated { .. } => EventText::MemberCreated,
+        Event::DiskCreated { .. } => EventText::DiskProvisioned,
+        Event::PoolMemberDeleted { .. } => EventText::MemberDropped,
+        Event::ClaimCreated { .. } => EventText::ClaimCreated,
+        Event::WaitingForPoolMember { .. } => EventText::WaitsForMember,
+        Event::SandboxPicked { .. } => EventText::Picked,
+        Event::SandboxAdopted { .. } => EventText::Adopted,
+        Event::AdoptionConflict { .. } => EventText::AdoptionConflict,
+        Event::ColdStarted { .. } => EventText::ColdStarted,
+        Event::ClaimTerminating { cascade: Cascade::Background, .. } => EventText::ClaimDeleting,
+        Event::ClaimTerminating { cascade: Cascade::Foreground, .. } => EventText::ClaimGoesLast,
+        Event::ClaimFinalizerRemoved { .. } => EventText::ClaimReleased,
+        Event::ClaimDeleted { .. } => EventText::ClaimGone,
+        Event::ClaimExpired { .. } => EventText::ClaimExpired,
+        Event::VolumeRequested { .. } => EventText::VolumeRequested,
+        Event::WaitForFirstConsumer { .. } => EventText::VolumeWaits,
+        Event::VolumeBound { .. } => EventText::VolumeBound,
+        Event::VolumeSelected { .. } => EventText::Selected,
+        Event::VolumeReleased { .. } => EventText::VolumeReleased,
+        Event::VolumeDeleted { mounted: false, .. } => EventText::VolumeDeleted,
+        Event::VolumeDeleted { mounted: true, .. } => EventText::VolumeDestroyed,
+        Event::PodCreated { .. } => EventText::PodCreated,
+        Event::PodScheduled { .. } => EventText::PodScheduled,
+        Event::PodRunning { .. } => EventText::PodRuns,
+        Event::PodFinalizerAdded { .. } => EventText::Protected,
+        Event::PodFinalizerRemoved { .. } => EventText::PodReleased,
+        Event::PodTerminating { .. } => EventText::PodDeleting,
+        Event::PodFailed { .. } => EventText::Failed,
+        Event::ContainerRestarted { private_mount: None, .. } => EventText::Restarted,
+        Event::ContainerRestarted { private_mount: Some(_), .. } => EventText::RestartedWithCopy,
+        Event::ContainersStopped { .. } => EventText::Stopped,
+        Event::PodDeleted { .. } => EventText::PodGone,
+        Event::Mounted { mount, .. } => match mount.location {
+            MountTarget::Subdirectory => EventText::Mounted,
+            MountTarget::Root => EventText::MountedOver,
+            MountTarget::HostPath => EventText::MountedOnHost,
         },
-        Event::AlreadyMounted { .. } => Happened::AlreadyMounted,
-        Event::Chowned { files: 0, .. } => Happened::Chowned,
-        Event::Chowned { .. } => Happened::ChownedFiles,
-        Event::ChownRefused { .. } => Happened::ChownRefused,
-        Event::Signalled { onto: None, mark: Mark::Directory, .. } => Happened::Signalled,
-        Event::Signalled { onto: None, .. } => Happened::SignalledNowhere,
-        Event::Signalled { onto: Some(_), .. } => Happened::SignalledOnto,
-        Event::Woke { cwd: Cwd::Volume(..), late: false, .. } => Happened::Woke,
-        Event::Woke { cwd: Cwd::Volume(..), late: true, .. } => Happened::WokeLate,
-        Event::Woke { cwd: Cwd::Directory, .. } => Happened::WokeBeside,
-        Event::Verified { .. } => Happened::Verified,
-        Event::AgentEnded { .. } => Happened::AgentEnded,
-        Event::Unmounted { lingers: true, .. } => Happened::UnmountedUnder,
-        Event::Unmounted { left: 0, .. } => Happened::Unmounted,
-        Event::Unmounted { .. } => Happened::UnmountedTop,
-        Event::NothingMounted { .. } => Happened::NothingMounted,
-        Event::Wrote { .. } => Happened::Wrote,
-        Event::WroteLocally { .. } => Happened::WroteLocally,
-        Event::Hangs { .. } => Happened::Hangs,
-        Event::FilesRemoved { .. } => Happened::FilesRemoved,
-        Event::Tampered { how: Tamper::Link, .. } => Happened::Linked,
-        Event::Tampered { how: Tamper::Own, .. } => Happened::Owned,
-        Event::Tampered { how: Tamper::Remove, .. } => Happened::RemovedMountPoint,
-        Event::MountLost { .. } => Happened::MountLost,
-        Event::UnmountedInside { .. } => Happened::UnmountedInside,
-        Event::Suspended { .. } => Happened::Suspended,
-        Event::Resumed { .. } => Happened::Resumed,
-        Event::SandboxExpired { .. } => Happened::SandboxExpired,
-        Event::SandboxGone { .. } => Happened::SandboxGone,
-        Event::RemovalBegan { volume: None, .. } => Happened::RemovalBegan,
-        Event::RemovalBegan { volume: Some(_), .. } => Happened::RemovalInside,
-        Event::Wiped { .. } => Happened::Wiped,
-        Event::PartlyWiped { .. } => Happened::PartlyWiped,
-        Event::Spared { .. } => Happened::Spared,
-        Event::RemovalStuck { .. } => Happened::RemovalStuck,
-        Event::Removed { lost: false, .. } => Happened::Removed,
-        Event::Removed { lost: true, .. } => Happened::RemovedWithWork,
-        Event::NodeDied { .. } => Happened::NodeDied,
-        Event::NodeCutOff { .. } => Happened::NodeCutOff,
-        Event::NodeRevived { .. } => Happened::NodeRevived,
-        Event::Fenced { .. } => Happened::Fenced,
-        Event::Cordoned { .. } => Happened::Cordoned,
-        Event::DaemonStopped { .. } => Happened::DaemonStopped,
-        Event::DaemonStarted { .. } => Happened::DaemonStarted,
-        Event::StorageFailed => Happened::StorageFailed,
-        Event::StorageRecovered => Happened::StorageRecovered,
+        Event::AlreadyMounted { .. } => EventText::AlreadyMounted,
+        Event::Chowned { files: 0, .. } => EventText::Chowned,
+        Event::Chowned { .. } => EventText::ChownedFiles,
+        Event::ChownDenied { .. } => EventText::ChownRefused,
+        Event::ReadySignaled { on_volume: None, mark: ReadyLocation::Directory, .. } => EventText::Signalled,
+        Event::ReadySignaled { on_volume: None, .. } => EventText::SignalledNowhere,
+        Event::ReadySignaled { on_volume: Some(_), .. } => EventText::SignalledOnto,
+        Event::AgentStarted { cwd: Cwd::Volume(..), delayed_by_cache: false, .. } => EventText::Woke,
+        Event::AgentStarted { cwd: Cwd::Volume(..), delayed_by_cache: true, .. } => EventText::WokeLate,
+        Event::AgentStarted { cwd: Cwd::Directory, .. } => EventText::WokeBeside,
+        Event::MountVerified { .. } => EventText::Verified,
+        Event::AgentExited { .. } => EventText::AgentEnded,
+        Event::Unmounted { lingers: true, .. } => EventText::UnmountedUnder,
+        Event::Unmounted { remaining: 0, .. } => EventText::Unmounted,
+        Event::Unmounted { .. } => EventText::UnmountedTop,
+        Event::NothingMounted { .. } => EventText::NothingMounted,
+        Event::Wrote { .. } => EventText::Wrote,
+        Event::WroteLocally { .. } => EventText::WroteLocally,
+        Event::WriteBlocked { .. } => EventText::Hangs,
+        Event::FilesRemoved { .. } => EventText::FilesRemoved,
+        Event::Tampered { action: TamperAction::Symlink, .. } => EventText::Linked,
+        Event::Tampered { action: TamperAction::OwnDirectory, .. } => EventText::Owned,
+        Event::Tampered { action: TamperAction::Remove, .. } => EventText::RemovedMountPoint,
+        Event::MountLost { .. } => EventText::MountLost,
+        Event::UnmountedInside { .. } => EventText::UnmountedInside,
+        Event::Suspended { .. } => EventText::Suspended,
+        Event::Resumed { .. } => EventText::Resumed,
+        Event::SandboxExpired { .. } => EventText::SandboxExpired,
+        Event::SandboxDeleted { .. } => EventText::SandboxGone,
+        Event::EmptyDirRemovalStarted { volume: None, .. } => EventText::RemovalBegan,
+        Event::EmptyDirRemovalStarted { volume: Some(_), .. } => EventText::RemovalInside,
+        Event::VolumeWiped { .. } => EventText::Wiped,
+        Event::VolumePartlyWiped { .. } => EventText::PartlyWiped,
+        Event::VolumeSpared { .. } => EventText::Spared,
+        Event::EmptyDirRemovalStuck { .. } => EventText::RemovalStuck,
+        Event::EmptyDirRemoved { work_lost: false, .. } => EventText::Removed,
+        Event::EmptyDirRemoved { work_lost: true, .. } => EventText::RemovedWithWork,
+        Event::NodePoweredOff { .. } => EventText::NodeDied,
+        Event::NodeDisconnected { .. } => EventText::NodeCutOff,
+        Event::NodeRestored { .. } => EventText::NodeRevived,
+        Event::NodeFenced { .. } => EventText::Fenced,
+        Event::NodeCordoned { .. } => EventText::Cordoned,
+        Event::DaemonStopped { .. } => EventText::DaemonStopped,
+        Event::DaemonStarted { .. } => EventText::DaemonStarted,
+        Event::StorageFailed => EventText::StorageFailed,
+        Event::StorageRecovered => EventText::StorageRecovered,
     };
     let guard = match event {
-        Event::Passing { guard, .. } | Event::WentPast { guard } => guard.as_str(),
+        Event::GuardBypassChanged { guard, .. } | Event::GuardBypassed { guard } => guard.as_str(),
         _ => "",
     };
-    tell(sentence.text(lang), world, &event.about(), guard)
+    render(sentence.text(lang), world, &event.object_refs(), guard)
 }
 
 /// Describes the events of one command in a single line. In a long list, routine controller events
@@ -156,83 +156,83 @@ pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
     let routine = |event: &Event| {
         matches!(
             event,
-            Event::Picked { .. }
-                | Event::PodMade { .. }
-                | Event::PodPlaced { .. }
-                | Event::PodRuns { .. }
-                | Event::ClaimReleased { .. }
-                | Event::PodReleased { .. }
-                | Event::PodDeleting { .. }
-                | Event::RemovalBegan { .. }
+            Event::SandboxPicked { .. }
+                | Event::PodCreated { .. }
+                | Event::PodScheduled { .. }
+                | Event::PodRunning { .. }
+                | Event::ClaimFinalizerRemoved { .. }
+                | Event::PodFinalizerRemoved { .. }
+                | Event::PodTerminating { .. }
+                | Event::EmptyDirRemovalStarted { .. }
         )
     };
-    let all = events.len() <= FEW;
-    let mut told_ones = Vec::new();
-    for (at, event) in events.iter().enumerate() {
-        if all || at == 0 || !routine(event) {
-            told_ones.push(event);
+    let all = events.len() <= MAX_UNFILTERED_EVENTS;
+    let mut listed = Vec::new();
+    for (index, event) in events.iter().enumerate() {
+        if all || index == 0 || !routine(event) {
+            listed.push(event);
         }
     }
-    told(told_ones.len(), Stands::Next.text(lang), Happened::More.text(lang), &|at| {
-        event(world, told_ones[at], lang)
+    join_events(listed.len(), StatusText::Next.text(lang), EventText::More.text(lang), &|index| {
+        event(world, listed[index], lang)
     })
 }
 
 /// The longest list of events that keeps its routine events.
-const FEW: usize = 3;
+const MAX_UNFILTERED_EVENTS: usize = 3;
 
 /// Explains why a command was rejected, naming the objects involved.
 #[must_use]
-pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
-    let nameless = |given: bool, one: Refused, other: Refused| if given { one } else { other };
-    let about = &refusal.about;
-    let sentence = match refusal.rule {
-        Rule::UnknownClaim => nameless(about.claim.is_some(), Refused::UnknownClaim, Refused::NoClaim),
+pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
+    let choose = |has_name: bool, named: RejectionText, unnamed: RejectionText| if has_name { named } else { unnamed };
+    let refs = &rejection.refs;
+    let sentence = match rejection.rule {
+        Rule::UnknownClaim => choose(refs.claim.is_some(), RejectionText::UnknownClaim, RejectionText::NoClaim),
         Rule::UnknownSandbox => {
-            nameless(about.sandbox.is_some(), Refused::UnknownSandbox, Refused::NoSandbox)
+            choose(refs.sandbox.is_some(), RejectionText::UnknownSandbox, RejectionText::NoSandbox)
         }
-        Rule::UnknownPod => nameless(about.pod.is_some(), Refused::UnknownPod, Refused::NoPod),
-        Rule::UnknownVolume => nameless(about.volume.is_some(), Refused::UnknownVolume, Refused::NoVolume),
-        Rule::UnknownNode => Refused::UnknownNode,
-        Rule::ClaimExists => Refused::ClaimExists,
-        Rule::VolumeExists => Refused::VolumeExists,
-        Rule::NoBidirectional => Refused::NoBidirectional,
-        Rule::PoolMissing => Refused::PoolMissing,
-        Rule::NotDue => Refused::NotDue,
-        Rule::PoolNotProgressing => Refused::PoolNotProgressing,
-        Rule::PodDeleting => Refused::PodDeleting,
-        Rule::PvcNotBound => Refused::PvcNotBound,
-        Rule::NodeSilent => Refused::NodeSilent,
-        Rule::NodeAnswers => Refused::NodeAnswers,
-        Rule::NoDaemonOnNode => nameless(about.node.is_some(), Refused::NoDaemonOnNode, Refused::NoNodeYet),
-        Rule::StorageUnreachable => Refused::StorageUnreachable,
-        Rule::AgentNotRunning => Refused::AgentNotRunning,
-        Rule::StaleHandle => Refused::StaleHandle,
-        Rule::ReadOnly => Refused::ReadOnly,
+        Rule::UnknownPod => choose(refs.pod.is_some(), RejectionText::UnknownPod, RejectionText::NoPod),
+        Rule::UnknownVolume => choose(refs.volume.is_some(), RejectionText::UnknownVolume, RejectionText::NoVolume),
+        Rule::UnknownNode => RejectionText::UnknownNode,
+        Rule::ClaimExists => RejectionText::ClaimExists,
+        Rule::VolumeExists => RejectionText::VolumeExists,
+        Rule::BidirectionalUnsupported => RejectionText::NoBidirectional,
+        Rule::PoolNotFound => RejectionText::PoolMissing,
+        Rule::NotDue => RejectionText::NotDue,
+        Rule::PoolNotProgressing => RejectionText::PoolNotProgressing,
+        Rule::PodTerminating => RejectionText::PodDeleting,
+        Rule::PvcNotBound => RejectionText::PvcNotBound,
+        Rule::NodeUnreachable => RejectionText::NodeUnreachable,
+        Rule::NodeStillReachable => RejectionText::NodeReachable,
+        Rule::NoDaemonOnNode => choose(refs.node.is_some(), RejectionText::NoDaemonOnNode, RejectionText::NoNodeYet),
+        Rule::StorageUnreachable => RejectionText::StorageUnreachable,
+        Rule::AgentNotRunning => RejectionText::AgentNotRunning,
+        Rule::StaleHandle => RejectionText::StaleHandle,
+        Rule::ReadOnly => RejectionText::ReadOnly,
         Rule::PermissionDenied => {
-            nameless(about.volume.is_some(), Refused::NotItsFiles, Refused::PermissionDenied)
+            choose(refs.volume.is_some(), RejectionText::NotItsFiles, RejectionText::PermissionDenied)
         }
-        Rule::Busy => Refused::Busy,
-        Rule::NotVisible => nameless(about.volume.is_some(), Refused::NotVisible, Refused::NothingVisible),
+        Rule::Busy => RejectionText::Busy,
+        Rule::NotVisible => choose(refs.volume.is_some(), RejectionText::NotVisible, RejectionText::NothingVisible),
         Rule::ClaimFinalizer => {
-            nameless(about.claim.is_some(), Refused::NoFinalizerLeft, Refused::ClaimFinalizer)
+            choose(refs.claim.is_some(), RejectionText::NoFinalizerLeft, RejectionText::ClaimFinalizer)
         }
-        Rule::MountBeforeOwnership => Refused::MountBeforeOwnership,
-        Rule::PodUnprotected => Refused::PodUnprotected,
-        Rule::MountOnRoot => Refused::MountOnRoot,
-        Rule::MountPointOutside => Refused::MountPointOutside,
-        Rule::UnfitTemplate => Refused::UnfitTemplate,
-        Rule::AlreadyMounted => Refused::AlreadyMounted,
-        Rule::VolumeHasLiveWriter => Refused::VolumeHasLiveWriter,
-        Rule::SignalBeforeMount => Refused::SignalBeforeMount,
-        Rule::ReadyOnVolume => Refused::ReadyOnVolume,
-        Rule::StopWritersFirst => Refused::StopWritersFirst,
-        Rule::FinalizerBeforeUnmount => Refused::FinalizerBeforeUnmount,
-        Rule::UnmountFirst => Refused::UnmountFirst,
-        Rule::NodeNotFenced => Refused::NodeNotFenced,
-        Rule::VolumeInUse => Refused::VolumeInUse,
+        Rule::MountBeforeOwnership => RejectionText::MountBeforeOwnership,
+        Rule::PodUnprotected => RejectionText::PodUnprotected,
+        Rule::MountOnRoot => RejectionText::MountOnRoot,
+        Rule::MountPointOutside => RejectionText::MountPointOutside,
+        Rule::IncompatibleTemplate => RejectionText::UnfitTemplate,
+        Rule::AlreadyMounted => RejectionText::AlreadyMounted,
+        Rule::VolumeHasLiveWriter => RejectionText::VolumeHasLiveWriter,
+        Rule::SignalBeforeMount => RejectionText::SignalBeforeMount,
+        Rule::ReadyOnVolume => RejectionText::ReadyOnVolume,
+        Rule::StopWritersFirst => RejectionText::StopWritersFirst,
+        Rule::FinalizerBeforeUnmount => RejectionText::FinalizerBeforeUnmount,
+        Rule::UnmountFirst => RejectionText::UnmountFirst,
+        Rule::NodeNotFenced => RejectionText::NodeNotFenced,
+        Rule::VolumeInUse => RejectionText::VolumeInUse,
     };
-    tell(sentence.text(lang), world, about, "")
+    render(sentence.text(lang), world, refs, "")
 }
 
 /// Returns the rationale for a rule. For a guard, this says what happens if it is bypassed.
@@ -246,14 +246,14 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::UnknownNode => Reason::UnknownNode,
         Rule::ClaimExists => Reason::ClaimExists,
         Rule::VolumeExists => Reason::VolumeExists,
-        Rule::NoBidirectional => Reason::NoBidirectional,
-        Rule::PoolMissing => Reason::PoolMissing,
+        Rule::BidirectionalUnsupported => Reason::NoBidirectional,
+        Rule::PoolNotFound => Reason::PoolMissing,
         Rule::NotDue => Reason::NotDue,
         Rule::PoolNotProgressing => Reason::PoolNotProgressing,
-        Rule::PodDeleting => Reason::PodDeleting,
+        Rule::PodTerminating => Reason::PodDeleting,
         Rule::PvcNotBound => Reason::PvcNotBound,
-        Rule::NodeSilent => Reason::NodeSilent,
-        Rule::NodeAnswers => Reason::NodeAnswers,
+        Rule::NodeUnreachable => Reason::NodeUnreachable,
+        Rule::NodeStillReachable => Reason::NodeReachable,
         Rule::NoDaemonOnNode => Reason::NoDaemonOnNode,
         Rule::StorageUnreachable => Reason::StorageUnreachable,
         Rule::AgentNotRunning => Reason::AgentNotRunning,
@@ -267,7 +267,7 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::PodUnprotected => Reason::PodUnprotected,
         Rule::MountOnRoot => Reason::MountOnRoot,
         Rule::MountPointOutside => Reason::MountPointOutside,
-        Rule::UnfitTemplate => Reason::UnfitTemplate,
+        Rule::IncompatibleTemplate => Reason::UnfitTemplate,
         Rule::AlreadyMounted => Reason::AlreadyMounted,
         Rule::VolumeHasLiveWriter => Reason::VolumeHasLiveWriter,
         Rule::SignalBeforeMount => Reason::SignalBeforeMount,
@@ -285,89 +285,89 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 #[must_use]
 pub fn harm(world: &World, harm: Harm, lang: Lang) -> String {
     let (sentence, pod, volume) = match harm {
-        Harm::FilesWiped(volume) => (Harmed::FilesWiped, None, Some(volume)),
-        Harm::Destroyed(volume) => (Harmed::Destroyed, None, Some(volume)),
-        Harm::TwoWriters(volume) => (Harmed::TwoWriters, None, Some(volume)),
-        Harm::StaleReady(volume) => (Harmed::StaleReady, None, Some(volume)),
-        Harm::ForeignVolume(pod) => (Harmed::ForeignVolume, Some(pod), None),
-        Harm::Stacked(pod) => (Harmed::Stacked, Some(pod), None),
-        Harm::Astray(pod) => (Harmed::Astray, Some(pod), None),
-        Harm::BesideVolume(pod) => (Harmed::BesideVolume, Some(pod), None),
-        Harm::WaitsForEver(pod) => (Harmed::WaitsForEver, Some(pod), None),
-        Harm::WorkLost(pod) => (Harmed::WorkLost, Some(pod), None),
-        Harm::Stuck(pod) => (Harmed::Stuck, Some(pod), None),
+        Harm::FilesWiped(volume) => (HarmText::FilesWiped, None, Some(volume)),
+        Harm::DeletedWhileMounted(volume) => (HarmText::Destroyed, None, Some(volume)),
+        Harm::ConcurrentWriters(volume) => (HarmText::TwoWriters, None, Some(volume)),
+        Harm::StaleReady(volume) => (HarmText::StaleReady, None, Some(volume)),
+        Harm::ForeignVolume(pod) => (HarmText::ForeignVolume, Some(pod), None),
+        Harm::StackedMounts(pod) => (HarmText::Stacked, Some(pod), None),
+        Harm::MountOutsidePod(pod) => (HarmText::Astray, Some(pod), None),
+        Harm::WorkingOutsideVolume(pod) => (HarmText::BesideVolume, Some(pod), None),
+        Harm::ReadyNotVisible(pod) => (HarmText::WaitsForever, Some(pod), None),
+        Harm::WorkLost(pod) => (HarmText::WorkLost, Some(pod), None),
+        Harm::EmptyDirStuck(pod) => (HarmText::Stuck, Some(pod), None),
     };
-    tell(sentence.text(lang), world, &About { pod, volume, ..About::default() }, "")
+    render(sentence.text(lang), world, &ObjectRefs { pod, volume, ..ObjectRefs::default() }, "")
 }
 
 /// Returns the name of the actor that performs an action in a real cluster.
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
-    let acts = match actor {
-        Actor::Everybody => Acts::Everybody,
-        Actor::Person => Acts::Person,
-        Actor::Orchestrator => Acts::Orchestrator,
-        Actor::Agent => Acts::Agent,
-        Actor::Fault => Acts::Fault,
-        Actor::Provisioner => Acts::Provisioner,
-        Actor::ClaimController => Acts::ClaimController,
-        Actor::PoolController => Acts::PoolController,
-        Actor::SandboxController => Acts::SandboxController,
-        Actor::Scheduler => Acts::Scheduler,
-        Actor::Kubelet => Acts::Kubelet,
-        Actor::Collector => Acts::Collector,
+    let name = match actor {
+        Actor::Any => ActorName::Everybody,
+        Actor::User => ActorName::Person,
+        Actor::Orchestrator => ActorName::Orchestrator,
+        Actor::Agent => ActorName::Agent,
+        Actor::Environment => ActorName::Fault,
+        Actor::Provisioner => ActorName::Provisioner,
+        Actor::ClaimController => ActorName::ClaimController,
+        Actor::PoolController => ActorName::PoolController,
+        Actor::SandboxController => ActorName::SandboxController,
+        Actor::Scheduler => ActorName::Scheduler,
+        Actor::Kubelet => ActorName::Kubelet,
+        Actor::GarbageCollector => ActorName::Collector,
     };
-    acts.text(lang)
+    name.text(lang)
 }
 
 /// Returns the name of a teardown route for a pod.
 #[must_use]
-pub fn route(route: Route, lang: Lang) -> &'static str {
-    let way = match route {
-        Route::DeleteClaim => Teardown::DeleteClaim,
-        Route::ExpireDelete => Teardown::ExpireDelete,
-        Route::DeleteForeground => Teardown::DeleteForeground,
-        Route::ExpireForeground => Teardown::ExpireForeground,
-        Route::ExpireRetain => Teardown::ExpireRetain,
-        Route::ExpireSandbox => Teardown::ExpireSandbox,
-        Route::Suspend => Teardown::Suspend,
-        Route::DeleteSandbox => Teardown::DeleteSandbox,
-        Route::DeletePod => Teardown::DeletePod,
-        Route::Drain => Teardown::Drain,
-        Route::Evict => Teardown::Evict,
-        Route::NodeDeath => Teardown::NodeDeath,
-        Route::Restart => Teardown::Restart,
+pub fn route(route: TerminationPath, lang: Lang) -> &'static str {
+    let name = match route {
+        TerminationPath::DeleteClaim => Teardown::DeleteClaim,
+        TerminationPath::ExpireDelete => Teardown::ExpireDelete,
+        TerminationPath::DeleteForeground => Teardown::DeleteForeground,
+        TerminationPath::ExpireForeground => Teardown::ExpireForeground,
+        TerminationPath::ExpireRetain => Teardown::ExpireRetain,
+        TerminationPath::ExpireSandbox => Teardown::ExpireSandbox,
+        TerminationPath::Suspend => Teardown::Suspend,
+        TerminationPath::DeleteSandbox => Teardown::DeleteSandbox,
+        TerminationPath::DeletePod => Teardown::DeletePod,
+        TerminationPath::Drain => Teardown::Drain,
+        TerminationPath::Evict => Teardown::Evict,
+        TerminationPath::NodeFailure => Teardown::NodeDeath,
+        TerminationPath::Restart => Teardown::Restart,
     };
-    way.text(lang)
+    name.text(lang)
 }
 
 /// Summarizes whether a finalizer helps on a teardown route.
 #[must_use]
-pub fn help(help: Help, lang: Lang) -> &'static str {
-    let helps = match help {
-        Help::Yes => Helps::Yes,
-        Help::ObjectOnly => Helps::ObjectOnly,
-        Help::No => Helps::No,
-        Help::NotNeeded => Helps::NotNeeded,
+pub fn help(help: FinalizerEffect, lang: Lang) -> &'static str {
+    let label = match help {
+        FinalizerEffect::KeepsRunning => FinalizerEffectText::Yes,
+        FinalizerEffect::KeepsObject => FinalizerEffectText::ObjectOnly,
+        FinalizerEffect::NoEffect => FinalizerEffectText::No,
+        FinalizerEffect::NotNeeded => FinalizerEffectText::NotNeeded,
     };
-    helps.text(lang)
+    label.text(lang)
 }
 
 /// Returns the name of one phase between creating the claim and using the volume.
 #[must_use]
-pub fn stretch(stretch: Stretch, lang: Lang) -> &'static str {
+pub fn stretch(stretch: Phase, lang: Lang) -> &'static str {
     let part = match stretch {
-        Stretch::Schedule => Part::Schedule,
-        Stretch::Provision => Part::Provision,
-        Stretch::Pull => Part::Pull,
-        Stretch::Start => Part::Start,
-        Stretch::Adopt => Part::Adopt,
-        Stretch::Protect => Part::Protect,
-        Stretch::Call => Part::Call,
-        Stretch::Mount => Part::Mount,
-        Stretch::Chown => Part::Chown,
-        Stretch::Poll => Part::Poll,
-        Stretch::Cache => Part::Cache,
+        Phase::Schedule => PhaseName::Schedule,
+        Phase::Provision => PhaseName::Provision,
+        Phase::Pull => PhaseName::Pull,
+        Phase::Start => PhaseName::Start,
+        Phase::Adopt => PhaseName::Adopt,
+        Phase::AddFinalizer => PhaseName::Protect,
+        Phase::CallDaemon => PhaseName::Call,
+        Phase::Mount => PhaseName::Mount,
+        Phase::Chown => PhaseName::Chown,
+        Phase::Poll => PhaseName::Poll,
+        Phase::NegativeCache => PhaseName::Cache,
     };
     part.text(lang)
 }
@@ -375,67 +375,67 @@ pub fn stretch(stretch: Stretch, lang: Lang) -> &'static str {
 /// Describes where a timing figure comes from.
 #[must_use]
 pub fn basis(basis: Basis, lang: Lang) -> &'static str {
-    let rests = match basis {
-        Basis::Measured => Rests::Measured,
-        Basis::Reported => Rests::Reported,
-        Basis::Illustrative => Rests::Illustrative,
+    let label = match basis {
+        Basis::Measured => BasisText::Measured,
+        Basis::Reported => BasisText::Reported,
+        Basis::Illustrative => BasisText::Illustrative,
     };
-    rests.text(lang)
+    label.text(lang)
 }
 
 /// Returns the status of a claim: any harm to its pod or volume, or otherwise its progress.
 #[must_use]
 pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> (Tone, String) {
-    let Some(known) = world.claims().get(claim.index()) else {
-        return (Tone::Plain, Stands::Nothing.text(lang).to_owned());
+    let Some(claim_state) = world.claims().get(claim.index()) else {
+        return (Tone::Plain, StatusText::Nothing.text(lang).to_owned());
     };
     let pod = world.pod_of(claim);
-    let of_it = |one: &Harm| match *one {
+    let affects_claim = |candidate: &Harm| match *candidate {
         Harm::FilesWiped(volume)
-        | Harm::Destroyed(volume)
-        | Harm::TwoWriters(volume)
-        | Harm::StaleReady(volume) => known.volume == Some(volume),
+        | Harm::DeletedWhileMounted(volume)
+        | Harm::ConcurrentWriters(volume)
+        | Harm::StaleReady(volume) => claim_state.volume == Some(volume),
         Harm::ForeignVolume(other)
-        | Harm::Stacked(other)
-        | Harm::Astray(other)
-        | Harm::BesideVolume(other)
-        | Harm::WaitsForEver(other)
+        | Harm::StackedMounts(other)
+        | Harm::MountOutsidePod(other)
+        | Harm::WorkingOutsideVolume(other)
+        | Harm::ReadyNotVisible(other)
         | Harm::WorkLost(other)
-        | Harm::Stuck(other) => pod == Some(other),
+        | Harm::EmptyDirStuck(other) => pod == Some(other),
     };
-    if let Some(first) = world.harms().into_iter().find(of_it) {
+    if let Some(first) = world.harms().into_iter().find(affects_claim) {
         return (Tone::Danger, harm(world, first, lang));
     }
-    let found = pod.and_then(|pod| world.pods().get(pod.index()));
-    let mounted = found.is_some_and(|pod| !pod.mounts.is_empty());
-    let pending = known.volume.and_then(|id| world.volumes().get(id.index()));
-    let kept = |volume: &Volume| volume.phase == VolumePhase::Bound && !volume.written.is_empty();
-    let stands = match (known.deleting, found) {
-        _ if known.gone && !mounted && pending.is_some_and(kept) => Stands::OverKept,
-        _ if known.gone => Stands::Over,
-        _ if known.expired => Stands::Expired,
-        (Some(_), _) if mounted => Stands::EndsMounted,
-        (Some(_), _) => Stands::EndsUnmounted,
-        (None, None) => Stands::Claiming,
-        (None, Some(pod)) if pod.containers == Containers::Stopped => Stands::Stopped,
-        (None, Some(pod)) if pod.containers != Containers::Running => Stands::Starting,
+    let pod_state = pod.and_then(|pod| world.pods().get(pod.index()));
+    let mounted = pod_state.is_some_and(|pod| !pod.mounts.is_empty());
+    let pending = claim_state.volume.and_then(|id| world.volumes().get(id.index()));
+    let kept = |volume: &Volume| volume.phase == VolumePhase::Bound && !volume.written_by.is_empty();
+    let status = match (claim_state.deletion, pod_state) {
+        _ if claim_state.removed && !mounted && pending.is_some_and(kept) => StatusText::OverKept,
+        _ if claim_state.removed => StatusText::Over,
+        _ if claim_state.expired => StatusText::Expired,
+        (Some(_), _) if mounted => StatusText::EndsMounted,
+        (Some(_), _) => StatusText::EndsUnmounted,
+        (None, None) => StatusText::Claiming,
+        (None, Some(pod)) if pod.containers == ContainerState::Stopped => StatusText::Stopped,
+        (None, Some(pod)) if pod.containers != ContainerState::Running => StatusText::Starting,
         (None, Some(pod)) => match pod.agent {
-            Agent::Working(Cwd::Volume(..)) if pod.hung => Stands::Hanging,
-            Agent::Working(Cwd::Volume(..)) => Stands::Working,
-            _ if mounted && pod.told => Stands::Signalled,
-            _ if mounted => Stands::Mounted,
-            _ if pending.is_some_and(|volume| volume.phase == VolumePhase::Pending) => Stands::Pending,
-            _ if pod.finalizer => Stands::Protected,
-            _ => Stands::Assigned,
+            Agent::Working(Cwd::Volume(..)) if pod.write_blocked => StatusText::Hanging,
+            Agent::Working(Cwd::Volume(..)) => StatusText::Working,
+            _ if mounted && pod.signaled => StatusText::Signalled,
+            _ if mounted => StatusText::Mounted,
+            _ if pending.is_some_and(|volume| volume.phase == VolumePhase::Pending) => StatusText::Pending,
+            _ if pod.finalizer => StatusText::Protected,
+            _ => StatusText::Assigned,
         },
     };
-    let tone = if stands == Stands::Working { Tone::Works } else { Tone::Plain };
+    let tone = if status == StatusText::Working { Tone::Works } else { Tone::Plain };
     // Name the volume that the pod actually uses or has mounted, even if it is not the intended
     // one.
-    let volume = found.and_then(|pod| match pod.agent {
+    let volume = pod_state.and_then(|pod| match pod.agent {
         Agent::Working(Cwd::Volume(volume, _)) => Some(volume),
         _ => pod.mounts.last().map(|mount| mount.volume),
     });
-    let about = About { claim: Some(claim), pod, volume: volume.or(known.volume), ..About::default() };
-    (tone, tell(stands.text(lang), world, &about, ""))
+    let refs = ObjectRefs { claim: Some(claim), pod, volume: volume.or(claim_state.volume), ..ObjectRefs::default() };
+    (tone, render(status.text(lang), world, &refs, ""))
 }

@@ -25,10 +25,10 @@ macro_rules! texts {
             /// Returns the text in the given language.
             #[must_use]
             $vis const fn text(self, lang: $crate::Lang) -> &'static str {
-                let both = match self {
+                let translations = match self {
                     $($name::$one => [$ja, $en],)*
                 };
-                both[lang as usize]
+                translations[lang as usize]
             }
         }
 

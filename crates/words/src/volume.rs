@@ -5,155 +5,155 @@ mod named;
 pub(crate) mod sentences;
 mod state;
 
-use crate::fill::{fill, told};
+use crate::fill::{fill, join_events};
 use crate::texts::texts;
 use crate::{Lang, Tone};
 pub use label::{Label, StoryLabel};
-use named::Named;
-use sentences::{Changed, Happened, Punctuation, Reason, Refused, Who};
+use named::TemplateArgs;
+use sentences::{Changed, EventText, Punctuation, Reason, RejectionText, ActorName};
 use state::State;
 use tsunagu_model::Step;
 use tsunagu_model::place::{Name, Zone};
-use tsunagu_model::volume::{Actor, ClaimId, Event, Refusal, Rule, World};
+use tsunagu_model::volume::{Actor, ClaimId, Event, Rejection, Rule, World};
 
 /// Describes an event.
 #[must_use]
 pub fn event(world: &World, event: &Event, lang: Lang) -> String {
     let sentence = match event {
-        Event::ClaimCreated { .. } => Happened::ClaimCreated,
-        Event::WaitsForFirstConsumer { .. } => Happened::WaitsForFirstConsumer,
-        Event::Provisioned { zone: Some(_), .. } => Happened::ProvisionedIn,
-        Event::Provisioned { zone: None, .. } => Happened::Provisioned,
-        Event::Bound { .. } => Happened::Bound,
-        Event::Attached { .. } => Happened::Attached,
-        Event::AlreadyAttached { .. } => Happened::AlreadyAttached,
-        Event::Mounted { beside: 0, .. } => Happened::Mounted,
-        Event::Mounted { .. } => Happened::MountedAsWell,
-        Event::AlreadyMounted { .. } => Happened::AlreadyMounted,
-        Event::TwoMayWrite { rivals: 1, .. } => Happened::OneRival,
-        Event::TwoMayWrite { .. } => Happened::Rivals,
-        Event::Answered { .. } => Happened::Answered,
-        Event::Unmounted { .. } => Happened::Unmounted,
-        Event::NothingMounted { .. } => Happened::NothingMounted,
-        Event::Detached { .. } => Happened::Detached,
-        Event::ForceDetached { .. } => Happened::ForceDetached,
-        Event::LeftUnconfirmed { .. } => Happened::LeftUnconfirmed,
-        Event::NothingAttached { .. } => Happened::NothingAttached,
-        Event::Terminating { pods: 1, .. } => Happened::KeptByOne,
-        Event::Terminating { .. } => Happened::KeptByMany,
-        Event::ClaimDeleted { .. } => Happened::ClaimDeleted,
-        Event::Released { .. } => Happened::Released,
-        Event::VolumeDeleted { .. } => Happened::VolumeDeleted,
-        Event::MadeAvailable { .. } => Happened::MadeAvailable,
+        Event::ClaimCreated { .. } => EventText::ClaimCreated,
+        Event::WaitForFirstConsumer { .. } => EventText::WaitsForFirstConsumer,
+        Event::Provisioned { zone: Some(_), .. } => EventText::ProvisionedIn,
+        Event::Provisioned { zone: None, .. } => EventText::Provisioned,
+        Event::Bound { .. } => EventText::Bound,
+        Event::Attached { .. } => EventText::Attached,
+        Event::AlreadyAttached { .. } => EventText::AlreadyAttached,
+        Event::Mounted { other_pods: 0, .. } => EventText::Mounted,
+        Event::Mounted { .. } => EventText::MountedAsWell,
+        Event::AlreadyMounted { .. } => EventText::AlreadyMounted,
+        Event::ConcurrentWritersPossible { conflicts: 1, .. } => EventText::OneRival,
+        Event::ConcurrentWritersPossible { .. } => EventText::Rivals,
+        Event::PodConfirmed { .. } => EventText::Answered,
+        Event::Unmounted { .. } => EventText::Unmounted,
+        Event::NothingMounted { .. } => EventText::NothingMounted,
+        Event::Detached { .. } => EventText::Detached,
+        Event::ForceDetached { .. } => EventText::ForceDetached,
+        Event::PodUnconfirmed { .. } => EventText::LeftUnconfirmed,
+        Event::NothingAttached { .. } => EventText::NothingAttached,
+        Event::ClaimTerminating { pods: 1, .. } => EventText::KeptByOne,
+        Event::ClaimTerminating { .. } => EventText::KeptByMany,
+        Event::ClaimDeleted { .. } => EventText::ClaimDeleted,
+        Event::Released { .. } => EventText::Released,
+        Event::VolumeDeleted { .. } => EventText::VolumeDeleted,
+        Event::MadeAvailable { .. } => EventText::MadeAvailable,
     };
-    let mut named = Named::default();
+    let mut args = TemplateArgs::default();
     match event {
         Event::ClaimCreated { claim, spec, .. } => {
-            named.claim = Some(*claim);
-            (named.count, named.mode) = (spec.size_gib, spec.mode.as_str());
+            args.claim = Some(*claim);
+            (args.count, args.mode) = (spec.size_gib, spec.mode.as_str());
         }
-        Event::WaitsForFirstConsumer { claim }
+        Event::WaitForFirstConsumer { claim }
         | Event::NothingMounted { claim }
-        | Event::ClaimDeleted { claim } => named.claim = Some(*claim),
-        Event::Terminating { claim, pods } => (named.claim, named.count) = (Some(*claim), *pods),
+        | Event::ClaimDeleted { claim } => args.claim = Some(*claim),
+        Event::ClaimTerminating { claim, pods } => (args.claim, args.count) = (Some(*claim), *pods),
         Event::Provisioned { volume, zone, .. } => {
-            named.volume = Some(*volume);
-            named.zone = zone.as_ref().map_or("", Zone::as_str);
+            args.volume = Some(*volume);
+            args.zone = zone.as_ref().map_or("", Zone::as_str);
         }
-        Event::Bound { volume, claim } => (named.volume, named.claim) = (Some(*volume), Some(*claim)),
+        Event::Bound { volume, claim } => (args.volume, args.claim) = (Some(*volume), Some(*claim)),
         Event::Attached { volume, node }
         | Event::AlreadyAttached { volume, node }
         | Event::Detached { volume, node }
         | Event::ForceDetached { volume, node } => {
-            (named.volume, named.node) = (Some(*volume), Some(*node));
+            (args.volume, args.node) = (Some(*volume), Some(*node));
         }
-        Event::Mounted { volume, node, pod, beside } => {
-            (named.volume, named.node, named.pod) = (Some(*volume), Some(*node), pod.as_str());
-            named.count = beside + 1;
+        Event::Mounted { volume, node, pod, other_pods: beside } => {
+            (args.volume, args.node, args.pod) = (Some(*volume), Some(*node), pod.as_str());
+            args.count = beside + 1;
         }
         Event::AlreadyMounted { volume, node, pod }
-        | Event::Answered { volume, node, pod }
+        | Event::PodConfirmed { volume, node, pod }
         | Event::Unmounted { volume, node, pod }
-        | Event::LeftUnconfirmed { volume, node, pod } => {
-            (named.volume, named.node, named.pod) = (Some(*volume), Some(*node), pod.as_str());
+        | Event::PodUnconfirmed { volume, node, pod } => {
+            (args.volume, args.node, args.pod) = (Some(*volume), Some(*node), pod.as_str());
         }
-        Event::TwoMayWrite { volume, pod, rivals } => {
-            (named.volume, named.pod, named.count) = (Some(*volume), pod.as_str(), *rivals);
+        Event::ConcurrentWritersPossible { volume, pod, conflicts: rivals } => {
+            (args.volume, args.pod, args.count) = (Some(*volume), pod.as_str(), *rivals);
         }
         Event::NothingAttached { volume }
         | Event::Released { volume }
         | Event::VolumeDeleted { volume }
-        | Event::MadeAvailable { volume } => named.volume = Some(*volume),
+        | Event::MadeAvailable { volume } => args.volume = Some(*volume),
     }
-    named.fill(sentence.text(lang), world)
+    args.fill(sentence.text(lang), world)
 }
 
 /// Describes the events of one command in a single line.
 #[must_use]
 pub fn events(world: &World, events: &[Event], lang: Lang) -> String {
-    told(events.len(), Punctuation::Next.text(lang), Happened::More.text(lang), &|at| {
-        event(world, &events[at], lang)
+    join_events(events.len(), Punctuation::Next.text(lang), EventText::More.text(lang), &|index| {
+        event(world, &events[index], lang)
     })
 }
 
 /// Explains why a command was rejected, with the names and counts involved.
 #[must_use]
-pub fn refusal(world: &World, refusal: &Refusal, lang: Lang) -> String {
-    let sentence = match refusal {
-        Refusal::UnknownClass { .. } => Refused::UnknownClass,
-        Refusal::InvalidSize { .. } => Refused::InvalidSize,
-        Refusal::ClaimExists { .. } => Refused::ClaimExists,
-        Refusal::UnknownClaim { claim: Some(_) } => Refused::UnknownClaim,
-        Refusal::UnknownClaim { claim: None } => Refused::NoSuchClaim,
-        Refusal::UnknownNode { node: Some(_) } => Refused::UnknownNode,
-        Refusal::UnknownNode { node: None } => Refused::NoSuchNode,
-        Refusal::UnknownVolume { volume: Some(_) } => Refused::UnknownVolume,
-        Refusal::UnknownVolume { volume: None } => Refused::NoSuchVolume,
-        Refusal::ClaimTerminating { .. } => Refused::ClaimTerminating,
-        Refusal::NotProvisioned { .. } => Refused::NotProvisioned,
-        Refusal::ZoneMismatch { .. } => Refused::ZoneMismatch,
-        Refusal::AttachedElsewhere { .. } => Refused::AttachedElsewhere,
-        Refusal::NotAttachedHere { holder: Some(_), .. } => Refused::AttachedThere,
-        Refusal::NotAttachedHere { holder: None, .. } => Refused::AttachedNowhere,
-        Refusal::SinglePodOnly { .. } => Refused::SinglePodOnly,
-        Refusal::StillMounted { pods: 1, .. } => Refused::SeenByOne,
-        Refusal::StillMounted { .. } => Refused::SeenByMany,
-        Refusal::NotReleased { .. } => Refused::NotReleased,
+pub fn rejection(world: &World, rejection: &Rejection, lang: Lang) -> String {
+    let sentence = match rejection {
+        Rejection::UnknownStorageClass { .. } => RejectionText::UnknownClass,
+        Rejection::InvalidSize { .. } => RejectionText::InvalidSize,
+        Rejection::ClaimExists { .. } => RejectionText::ClaimExists,
+        Rejection::UnknownClaim { claim: Some(_) } => RejectionText::UnknownClaim,
+        Rejection::UnknownClaim { claim: None } => RejectionText::NoSuchClaim,
+        Rejection::UnknownNode { node: Some(_) } => RejectionText::UnknownNode,
+        Rejection::UnknownNode { node: None } => RejectionText::NoSuchNode,
+        Rejection::UnknownVolume { volume: Some(_) } => RejectionText::UnknownVolume,
+        Rejection::UnknownVolume { volume: None } => RejectionText::NoSuchVolume,
+        Rejection::ClaimTerminating { .. } => RejectionText::ClaimTerminating,
+        Rejection::NotProvisioned { .. } => RejectionText::NotProvisioned,
+        Rejection::ZoneMismatch { .. } => RejectionText::ZoneMismatch,
+        Rejection::AttachedElsewhere { .. } => RejectionText::AttachedElsewhere,
+        Rejection::NotAttachedToNode { attached_node: Some(_), .. } => RejectionText::AttachedThere,
+        Rejection::NotAttachedToNode { attached_node: None, .. } => RejectionText::AttachedNowhere,
+        Rejection::ReadWriteOncePodConflict { .. } => RejectionText::SinglePodOnly,
+        Rejection::StillMounted { pods: 1, .. } => RejectionText::MountedByOne,
+        Rejection::StillMounted { .. } => RejectionText::MountedByMany,
+        Rejection::NotReleased { .. } => RejectionText::NotReleased,
     };
-    let mut named = Named::default();
-    match refusal {
-        Refusal::UnknownClass { class } => named.other = class.as_str(),
-        Refusal::InvalidSize { claim } => named.other = claim.as_str(),
-        Refusal::UnknownClaim { claim: name }
-        | Refusal::UnknownNode { node: name }
-        | Refusal::UnknownVolume { volume: name } => named.other = name.as_ref().map_or("", Name::as_str),
-        Refusal::ClaimExists { claim }
-        | Refusal::ClaimTerminating { claim }
-        | Refusal::NotProvisioned { claim } => named.claim = Some(*claim),
-        Refusal::ZoneMismatch { volume, zone, node, node_zone } => {
-            (named.volume, named.node) = (Some(*volume), Some(*node));
-            (named.zone, named.other) = (zone.as_str(), node_zone.as_str());
+    let mut args = TemplateArgs::default();
+    match rejection {
+        Rejection::UnknownStorageClass { class } => args.other = class.as_str(),
+        Rejection::InvalidSize { claim } => args.other = claim.as_str(),
+        Rejection::UnknownClaim { claim: name }
+        | Rejection::UnknownNode { node: name }
+        | Rejection::UnknownVolume { volume: name } => args.other = name.as_ref().map_or("", Name::as_str),
+        Rejection::ClaimExists { claim }
+        | Rejection::ClaimTerminating { claim }
+        | Rejection::NotProvisioned { claim } => args.claim = Some(*claim),
+        Rejection::ZoneMismatch { volume, zone, node, node_zone } => {
+            (args.volume, args.node) = (Some(*volume), Some(*node));
+            (args.zone, args.other) = (zone.as_str(), node_zone.as_str());
         }
-        Refusal::AttachedElsewhere { volume, holder, node } => {
-            (named.volume, named.node, named.holder) = (Some(*volume), Some(*node), Some(*holder));
+        Rejection::AttachedElsewhere { volume, attached_node: holder, node } => {
+            (args.volume, args.node, args.holder) = (Some(*volume), Some(*node), Some(*holder));
         }
-        Refusal::NotAttachedHere { volume, node, holder } => {
-            (named.volume, named.node, named.holder) = (Some(*volume), Some(*node), *holder);
+        Rejection::NotAttachedToNode { volume, node, attached_node: holder } => {
+            (args.volume, args.node, args.holder) = (Some(*volume), Some(*node), *holder);
         }
-        Refusal::SinglePodOnly { volume, user, pod } => {
-            (named.volume, named.pod, named.other) = (Some(*volume), pod.as_str(), user.as_str());
+        Rejection::ReadWriteOncePodConflict { volume, user, pod } => {
+            (args.volume, args.pod, args.other) = (Some(*volume), pod.as_str(), user.as_str());
         }
-        Refusal::StillMounted { volume, pods } => (named.volume, named.count) = (Some(*volume), *pods),
-        Refusal::NotReleased { volume } => named.volume = Some(*volume),
+        Rejection::StillMounted { volume, pods } => (args.volume, args.count) = (Some(*volume), *pods),
+        Rejection::NotReleased { volume } => args.volume = Some(*volume),
     }
-    named.fill(sentence.text(lang), world)
+    args.fill(sentence.text(lang), world)
 }
 
 /// Returns the rationale for a rule.
 #[must_use]
 pub fn rule(rule: Rule, lang: Lang) -> &'static str {
     let reason = match rule {
-        Rule::UnknownClass => Reason::UnknownClass,
+        Rule::UnknownStorageClass => Reason::UnknownClass,
         Rule::InvalidSize => Reason::InvalidSize,
         Rule::ClaimExists => Reason::ClaimExists,
         Rule::UnknownClaim => Reason::UnknownClaim,
@@ -163,8 +163,8 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
         Rule::NotProvisioned => Reason::NotProvisioned,
         Rule::ZoneMismatch => Reason::ZoneMismatch,
         Rule::AttachedElsewhere => Reason::AttachedElsewhere,
-        Rule::NotAttachedHere => Reason::NotAttachedHere,
-        Rule::SinglePodOnly => Reason::SinglePodOnly,
+        Rule::NotAttachedToNode => Reason::NotAttachedHere,
+        Rule::ReadWriteOncePodConflict => Reason::SinglePodOnly,
         Rule::StillMounted => Reason::StillMounted,
         Rule::NotReleased => Reason::NotReleased,
     };
@@ -174,12 +174,12 @@ pub fn rule(rule: Rule, lang: Lang) -> &'static str {
 /// Returns the name of the actor that performs an action in a real cluster.
 #[must_use]
 pub fn actor(actor: Actor, lang: Lang) -> &'static str {
-    let who = match actor {
-        Actor::Person => Who::Person,
-        Actor::AttachDetach => Who::AttachDetach,
-        Actor::Kubelet => Who::Kubelet,
+    let name = match actor {
+        Actor::User => ActorName::Person,
+        Actor::AttachDetachController => ActorName::AttachDetach,
+        Actor::Kubelet => ActorName::Kubelet,
     };
-    who.text(lang)
+    name.text(lang)
 }
 
 /// A one-sentence summary of the current state, with its reason.
@@ -196,7 +196,7 @@ pub struct Verdict {
 impl Verdict {
     /// Returns the sentence followed by its reason.
     #[must_use]
-    pub fn whole(&self, lang: Lang) -> String {
+    pub fn full_text(&self, lang: Lang) -> String {
         let space = if self.reason.is_empty() { "" } else { Punctuation::Space.text(lang) };
         [&self.sentence, space, &self.reason].concat()
     }
@@ -205,8 +205,8 @@ impl Verdict {
 /// Returns the verdict on a PVC.
 #[must_use]
 pub fn verdict(world: &World, claim: ClaimId, lang: Lang) -> Verdict {
-    let state = State::of(world, claim);
-    Verdict { tone: state.tone, sentence: state.tell(state.sentence, lang), reason: state.reason(lang) }
+    let state = State::new(world, claim);
+    Verdict { tone: state.tone, sentence: state.render(state.sentence, lang), reason: state.reason(lang) }
 }
 
 /// Compares the same actions under two settings. `steps` holds the first step whose outcome
@@ -221,8 +221,8 @@ pub fn changed(
     let (sentence, reason) = match steps.map(|(before, after)| (&before.outcome, &after.outcome)) {
         None => (Changed::Same, String::new()),
         Some((Err(_), Ok(now))) => (Changed::Allowed, events(world, now, lang) + Punctuation::End.text(lang)),
-        Some((Ok(_), Err(now))) => (Changed::Refused, refusal(world, now, lang)),
-        Some((_, Err(now))) => (Changed::OtherRule, refusal(world, now, lang)),
+        Some((Ok(_), Err(now))) => (Changed::Rejected, rejection(world, now, lang)),
+        Some((_, Err(now))) => (Changed::OtherRule, rejection(world, now, lang)),
         Some((_, Ok(_))) => (Changed::Same, String::new()),
     };
     let sentence = fill(sentence.text(lang), &[("before", before), ("after", after)]);
@@ -232,14 +232,14 @@ pub fn changed(
 /// Returns a short status badge: the volume and the nodes that it is attached to.
 #[must_use]
 pub fn badge(world: &World, claim: ClaimId, lang: Lang) -> String {
-    let state = State::of(world, claim);
-    state.tell(state.badge, lang)
+    let state = State::new(world, claim);
+    state.render(state.badge, lang)
 }
 
 texts! {
     /// A deliberate difference between the page and the book's chapter. DESIGN.md also lists the
     /// differences in the model.
-    pub enum Departure {
+    pub enum Discrepancy {
         /// A volume is attached to a set of nodes.
         ManyNodes:
             "実体（PV）は複数のノードに同時に繋がり、Pod はノードごとに数える。章のデモでは、ReadWriteMany でも 2 台目に繋ぐと 1 台目から外れる。",

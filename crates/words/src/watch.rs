@@ -9,7 +9,7 @@ texts! {
     pub enum Label {
         AllNamespaces: "すべての Namespace", "all namespaces";
         Save: "記録を保存", "Save recording";
-        Moment: "表示する時刻", "Time shown";
+        Time: "表示する時刻", "Time shown";
         Live: "ライブ", "Live";
         Offline: "切断中", "Offline";
         Recorded: "記録", "Recording";
@@ -30,12 +30,12 @@ texts! {
         IfZoneLost: "ゾーンごと", "zone lost";
         Close: "閉じる", "Close";
         History: "履歴", "History";
-        Began: "が待機を開始", "started waiting";
+        StartedWaiting: "が待機を開始", "started waiting";
         Changed: "の診断が変化", "has a new diagnosis";
-        Ceased: "の待機が終了", "stopped waiting";
+        StoppedWaiting: "の待機が終了", "stopped waiting";
         Before: "直前を表示", "Just before";
         RunsNever: "起動しない", "never";
-        RunsPerhaps: "場合による", "maybe";
+        RunsMaybe: "場合による", "maybe";
         RunsUnknown: "判定不能", "cannot tell";
         RunsEventually: "起動する", "would run";
         DataLoss: "データ損失", "data loss";
@@ -100,10 +100,10 @@ pub fn forecast(later: &str, lang: Lang) -> String {
 
 /// Reports that the connection to the cluster has been lost since the given time of day.
 #[must_use]
-pub fn lost(since: &str, why: &str, lang: Lang) -> String {
+pub fn disconnected(since: &str, reason: &str, lang: Lang) -> String {
     match lang {
-        Lang::Ja => format!("{since} からクラスターに接続できません（{why}）。再接続しています。"),
-        Lang::En => format!("No connection to the cluster since {since} ({why}). Retrying."),
+        Lang::Ja => format!("{since} からクラスターに接続できません（{reason}）。再接続しています。"),
+        Lang::En => format!("No connection to the cluster since {since} ({reason}). Retrying."),
     }
 }
 

@@ -26,12 +26,12 @@ texts! {
             "解析できませんでした。ページを再読み込みするか、ターミナルで `tsunagu why` に渡してください。",
             "The input could not be analyzed. Reload the page, or pipe it to `tsunagu why` in a terminal.";
         More: "続きはここに貼れます。", "Paste more here.";
-        PastKubernetes:
+        OutsideKubernetes:
             "このボリュームは Kubernetes を経由せずにマウントされています。ファイルが消えても、kubectl で分かるのは Pod が Terminating のまま残ることくらいです。",
             "This volume was mounted outside Kubernetes. If its files are lost, kubectl shows at most a pod stuck in Terminating.";
         Objects: "待機中の対象", "Waiting";
         Evidence: "根拠となる行", "Evidence";
-        WaysOut: "対処（安全な順）", "Fixes, safest first";
+        Fixes: "対処（安全な順）", "Fixes, safest first";
         Now: "現在の状態", "Current state";
         SeeIt: "動かして見る", "See it happen";
         Elsewhere: "別のノード", "another node";
@@ -40,12 +40,12 @@ texts! {
         Storage: "ストレージ", "storage";
         Time: "時間", "Time";
         Runs: "起動", "runs";
-        ForEver: "対処しない限りこのまま", "will not recover without action";
+        Forever: "対処しない限りこのまま", "will not recover without action";
         IfAllRun: "起動済みのメンバーがすべて応答していれば：", "If every started member responds:";
         InLesson: "このメンバー構成で停止と復旧を試す", "Try stopping and starting these members";
-        Silent: "応答なし", "NotReady";
+        Unreachable: "応答なし", "NotReady";
         Gone: "削除済み", "deleted";
-        NotSeen: "次のステップ", "Next step";
+        NextStep: "次のステップ", "Next step";
         PasteNext: "実行して出力をこのページに貼ると、これまでの入力に追加されます。", "Run it and paste the output here to add it to your input.";
         Copied: "コピー済み", "Copied";
         Ticket: "チケット用にコピー", "Copy for a ticket";
@@ -66,7 +66,7 @@ texts! {
         Pending: "PVC が Pending のまま", "A PVC stays Pending";
         Zone: "ディスクが別のゾーンにある", "The disk is in another zone";
         Terminating: "PVC が Terminating のまま", "A PVC stays Terminating";
-        Tonight: "拠点が 1 つ停止", "A whole site is down";
+        SiteDown: "拠点が 1 つ停止", "A whole site is down";
         Etcd: "etcd にリーダーがいない", "etcd has no leader";
     }
 }

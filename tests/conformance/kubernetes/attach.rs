@@ -4,29 +4,29 @@
 use super::{array, modes, text};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use tsunagu_model::cluster::attach::{AttachDetach, Blocker, Call, Kind, Wish};
-use tsunagu_model::cluster::{Modes, PodId, VolumeId};
+use tsunagu_model::cluster::attach::{AttachDetachController, MultiAttachCause, AttachOperation, OperationKind, ScheduledPod};
+use tsunagu_model::cluster::{AccessModes, PodId, VolumeId};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
 /// The duration of a call, and of each read of a Node.
-const CALL: Millis = Millis(10);
-const LOOP: Millis = Millis(100);
+const CALL_LATENCY: Millis = Millis(10);
+const LOOP_PERIOD: Millis = Millis(100);
 
 /// Checks that, over all node iteration orders, the results are exactly those in `allowed`.
 pub(crate) fn trace(row: &Value, allowed: &[Value]) -> Result<(), String> {
     let nodes: Vec<&str> = array(&row["nodes"]).iter().map(text).collect();
     let orders =
         if allowed.len() == 1 { vec![(0..nodes.len()).collect()] } else { permutations(nodes.len()) };
-    let seen: Vec<Value> = orders.iter().map(|order| run(row, order)).collect();
-    for one in &seen {
-        if !allowed.contains(one) {
-            let near = array(&allowed[0]);
-            let at = (0..near.len()).find(|&at| near[at] != one[at]).unwrap_or(0);
-            return Err(format!("pass {at}\n expected {}\n   actual {}", near[at], one[at]));
+    let actual: Vec<Value> = orders.iter().map(|order| run(row, order)).collect();
+    for outcome in &actual {
+        if !allowed.contains(outcome) {
+            let expected = array(&allowed[0]);
+            let index = (0..expected.len()).find(|&index| expected[index] != outcome[index]).unwrap_or(0);
+            return Err(format!("pass {index}\n expected {}\n   actual {}", expected[index], outcome[index]));
         }
     }
-    match allowed.iter().find(|one| !seen.contains(one)) {
+    match allowed.iter().find(|outcome| !actual.contains(outcome)) {
         Some(missed) => Err(format!("no node order produces {missed}")),
         None => Ok(()),
     }
@@ -37,19 +37,19 @@ fn permutations(count: usize) -> Vec<Vec<usize>> {
         return vec![Vec::new()];
     }
     let shorter = permutations(count - 1);
-    let with = |order: &Vec<usize>, at: usize| {
+    let inserted = |order: &Vec<usize>, index: usize| {
         let mut order = order.clone();
-        order.insert(at, count - 1);
+        order.insert(index, count - 1);
         order
     };
-    shorter.iter().flat_map(|order| (0..count).map(move |at| with(order, at))).collect()
+    shorter.iter().flat_map(|order| (0..count).map(move |index| inserted(order, index))).collect()
 }
 
-struct Bench<'t> {
-    controller: AttachDetach,
+struct Harness<'t> {
+    controller: AttachDetachController,
     now: Millis,
     nodes: Vec<&'t str>,
-    volumes: Vec<(&'t str, Modes)>,
+    volumes: Vec<(&'t str, AccessModes)>,
     /// The name, namespace, node and volume of each pod. A pod's index is its ID.
     pods: Vec<(&'t str, Name, NodeId, VolumeId)>,
     gone: BTreeSet<NodeId>,
@@ -64,8 +64,8 @@ struct Bench<'t> {
 fn run(row: &Value, order: &[usize]) -> Value {
     let nodes: Vec<&str> = array(&row["nodes"]).iter().map(text).collect();
     let volumes = array(&row["volumes"]).iter();
-    let mut bench = Bench {
-        controller: AttachDetach::new(row["force_detach_disabled"] == true),
+    let mut harness = Harness {
+        controller: AttachDetachController::new(row["force_detach_disabled"] == true),
         now: Millis::ZERO,
         nodes,
         volumes: volumes.map(|volume| (text(&volume["name"]), modes(&volume["modes"]))).collect(),
@@ -76,18 +76,18 @@ fn run(row: &Value, order: &[usize]) -> Value {
         disks: BTreeSet::new(),
         faults: Vec::new(),
     };
-    array(&row["steps"]).iter().filter_map(|step| bench.step(step, order)).collect()
+    array(&row["steps"]).iter().filter_map(|step| harness.step(step, order)).collect()
 }
 
-impl<'t> Bench<'t> {
+impl<'t> Harness<'t> {
     fn node(&self, step: &Value) -> NodeId {
         let found = self.nodes.iter().position(|name| step["node"] == *name);
-        NodeId::nth(found.unwrap_or_else(|| panic!("no node in {step}")) as u32)
+        NodeId::from_index(found.unwrap_or_else(|| panic!("no node in {step}")) as u32)
     }
 
     fn volume(&self, name: &Value) -> VolumeId {
         let found = self.volumes.iter().position(|volume| *name == volume.0);
-        VolumeId::nth(found.unwrap_or_else(|| panic!("no volume {name}")) as u32)
+        VolumeId::from_index(found.unwrap_or_else(|| panic!("no volume {name}")) as u32)
     }
 
     fn name(&self, volume: VolumeId, node: NodeId) -> [&'t str; 2] {
@@ -98,30 +98,30 @@ impl<'t> Bench<'t> {
         match text(&step["op"]) {
             "pod_add" => {
                 let (node, volume) = (self.node(step), self.volume(&step["volume"]));
-                let pod = PodId::nth(self.pods.len() as u32);
+                let pod = PodId::from_index(self.pods.len() as u32);
                 let namespace = Name::new(text(&step["ns"])).unwrap();
                 self.pods.push((text(&step["pod"]), namespace.clone(), node, volume));
-                let many = self.volumes[volume.index()].1.many_nodes();
-                self.controller.want(node, volume, many, Wish { pod, namespace });
+                let many = self.volumes[volume.index()].1.is_multi_attach_allowed();
+                self.controller.add_pod(node, volume, many, ScheduledPod { pod, namespace });
             }
             "pod_remove" => {
-                let at = self.pods.iter().rposition(|pod| step["pod"] == pod.0).unwrap();
-                let (_, _, node, volume) = self.pods[at];
-                self.controller.unwant(node, volume, PodId::nth(at as u32));
+                let index = self.pods.iter().rposition(|pod| step["pod"] == pod.0).unwrap();
+                let (_, _, node, volume) = self.pods[index];
+                self.controller.delete_pod(node, volume, PodId::from_index(index as u32));
             }
             op @ ("in_use" | "in_use_unseen") => {
                 let node = self.node(step);
                 let volumes: Vec<_> = array(&step["volumes"]).iter().map(|name| self.volume(name)).collect();
                 if op == "in_use" {
-                    self.controller.saw_in_use(node, &volumes);
+                    self.controller.set_volumes_in_use(node, &volumes);
                 }
                 self.in_use.insert(node, volumes);
             }
-            "node_ready" => self.controller.saw_ready(self.node(step), step["ready"] == true),
-            "taint" => self.controller.saw_taint(self.node(step), step["on"] == true),
+            "node_ready" => self.controller.set_node_ready(self.node(step), step["ready"] == true),
+            "taint" => self.controller.set_node_out_of_service(self.node(step), step["on"] == true),
             "node_delete" => {
                 let node = self.node(step);
-                self.controller.saw_gone(node);
+                self.controller.delete_node(node);
                 self.gone.insert(node);
                 self.attached.remove(&node);
             }
@@ -130,7 +130,7 @@ impl<'t> Bench<'t> {
                 let (node, volume) = (self.node(step), self.volume(&step["volume"]));
                 let kind = text(&step["kind"]);
                 let call = |kind: &str| kind.starts_with("attach");
-                self.faults.retain(|one| (one.1, one.2) != (volume, node) || call(one.0) != call(kind));
+                self.faults.retain(|fault| (fault.1, fault.2) != (volume, node) || call(fault.0) != call(kind));
                 self.faults.push((kind, volume, node, step["times"].as_u64().unwrap()));
             }
             "pass" => return Some(self.pass(order)),
@@ -141,8 +141,8 @@ impl<'t> Bench<'t> {
 
     fn pass(&mut self, order: &[usize]) -> Value {
         let start = self.now;
-        let pass = self.controller.pass(start, order.iter().map(|&at| NodeId::nth(at as u32)));
-        for (node, volumes) in pass.status {
+        let pass = self.controller.reconcile(start, order.iter().map(|&index| NodeId::from_index(index as u32)));
+        for (node, volumes) in pass.status_updates {
             if !self.gone.contains(&node) {
                 self.attached.insert(node, volumes);
             }
@@ -150,24 +150,24 @@ impl<'t> Bench<'t> {
         let (mut detach, mut attach) = (Vec::new(), Vec::new());
         for call in &pass.calls {
             let [volume, node] = self.name(call.volume, call.node);
-            if let Some(ok) = self.carry_out(call) {
-                let list = if call.kind == Kind::Attach { &mut attach } else { &mut detach };
+            if let Some(ok) = self.execute(call) {
+                let list = if call.kind == OperationKind::Attach { &mut attach } else { &mut detach };
                 list.push(json!([volume, node, ok]));
             }
         }
-        let mut told: Vec<Value> = Vec::new();
-        for event in &pass.told {
+        let mut events: Vec<Value> = Vec::new();
+        for event in &pass.multi_attach_errors {
             let [volume, node] = self.name(event.volume, event.node);
             let pod = |id: PodId| self.pods[id.index()].0;
-            let (kind, named, others) = match &event.by {
-                Blocker::Attached => ("attached_elsewhere", &[][..], 0),
-                Blocker::Pods { named, others } => ("used_by_pods", &named[..], *others),
+            let (kind, named, others) = match &event.cause {
+                MultiAttachCause::AttachedElsewhere => ("attached_elsewhere", &[][..], 0),
+                MultiAttachCause::UsedByPods { same_namespace: named, other_namespaces: others } => ("used_by_pods", &named[..], *others),
             };
             let named: BTreeSet<&str> = named.iter().map(|&id| pod(id)).collect();
-            told.push(json!({"volume": volume, "node": node, "pod": pod(event.pod), "kind": kind,
+            events.push(json!({"volume": volume, "node": node, "pod": pod(event.pod), "kind": kind,
                 "pods": named, "others": others}));
         }
-        told.sort_by_key(|event| ["volume", "node", "pod"].map(|key| text(&event[key]).to_owned()));
+        events.sort_by_key(|event| ["volume", "node", "pod"].map(|key| text(&event[key]).to_owned()));
         let of = |list: &mut Vec<Value>| list.sort_by_key(Value::to_string);
         of(&mut detach);
         of(&mut attach);
@@ -179,7 +179,7 @@ impl<'t> Bench<'t> {
         let waiting: BTreeSet<_> = entries
             .filter_map(|entry| {
                 let [volume, node] = self.name(entry.volume, entry.node);
-                entry.unwanted_since.map(|since| (volume, node, since.0))
+                entry.detach_requested_at.map(|since| (volume, node, since.0))
             })
             .collect();
         let status: BTreeMap<&str, BTreeSet<&str>> = self
@@ -190,48 +190,48 @@ impl<'t> Bench<'t> {
                 (self.nodes[node.index()], volumes.iter().map(|id| self.volumes[id.index()].0).collect())
             })
             .collect();
-        let answer = json!({"t_ms": start.0, "detach": detach, "attach": attach, "multi_attach": told,
+        let result = json!({"t_ms": start.0, "detach": detach, "attach": attach, "multi_attach": events,
             "attached": pairs(true), "uncertain": pairs(false), "waiting": waiting, "status": status});
-        self.now = start + LOOP;
-        answer
+        self.now = start + LOOP_PERIOD;
+        result
     }
 
     /// Returns whether the backend call succeeded, or `None` if re-reading the Node aborted a
     /// detach.
-    fn carry_out(&mut self, call: &Call) -> Option<bool> {
+    fn execute(&mut self, call: &AttachOperation) -> Option<bool> {
         let (volume, node) = (call.volume, call.node);
-        let mut end = self.now + CALL;
-        if call.verify {
+        let mut end = self.now + CALL_LATENCY;
+        if call.verify_safe_to_detach {
             let used = self.in_use.get(&node).is_some_and(|used| used.contains(&volume));
             if used && !self.gone.contains(&node) {
-                self.controller.ended(end, call, false);
+                self.controller.complete_operation(end, call, false);
                 return None;
             }
-            end += CALL;
+            end += CALL_LATENCY;
         }
         let fault = self.fault(call);
-        let many = self.volumes[volume.index()].1.many_nodes();
+        let many = self.volumes[volume.index()].1.is_multi_attach_allowed();
         let elsewhere = self.disks.iter().any(|disk| disk.0 == volume && disk.1 != node);
         let ok = match (call.kind, fault) {
-            (Kind::Detach, None) => {
+            (OperationKind::Detach, None) => {
                 self.disks.remove(&(volume, node));
                 true
             }
-            (Kind::Attach, None) if many || !elsewhere => self.disks.insert((volume, node)) | true,
-            (Kind::Attach, Some("attach_fail_landed")) if many || !elsewhere => {
+            (OperationKind::Attach, None) if many || !elsewhere => self.disks.insert((volume, node)) | true,
+            (OperationKind::Attach, Some("attach_fail_landed")) if many || !elsewhere => {
                 self.disks.insert((volume, node));
                 false
             }
             _ => false,
         };
-        self.controller.ended(end, call, ok);
+        self.controller.complete_operation(end, call, ok);
         Some(ok)
     }
 
-    fn fault(&mut self, call: &Call) -> Option<&'t str> {
-        let attach = call.kind == Kind::Attach;
-        let found = self.faults.iter_mut().find(|(kind, volume, node, left)| {
-            (*volume, *node) == (call.volume, call.node) && kind.starts_with("attach") == attach && *left > 0
+    fn fault(&mut self, call: &AttachOperation) -> Option<&'t str> {
+        let attach = call.kind == OperationKind::Attach;
+        let found = self.faults.iter_mut().find(|(kind, volume, node, remaining)| {
+            (*volume, *node) == (call.volume, call.node) && kind.starts_with("attach") == attach && *remaining > 0
         })?;
         found.3 -= 1;
         Some(found.0)

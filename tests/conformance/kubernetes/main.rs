@@ -12,7 +12,7 @@ mod scheduler;
 mod zones;
 
 use serde_json::Value;
-use tsunagu_model::cluster::Modes;
+use tsunagu_model::cluster::AccessModes;
 use tsunagu_model::volume::AccessMode;
 
 /// The number of lines in each built-in vector file.
@@ -33,33 +33,33 @@ const BUILT_IN: [(&str, usize); 13] = [
 ];
 
 /// Runs `check` on each line of a file. A failure reports the expected and the actual value.
-fn lines(file: &str, ask: impl Fn(&Value) -> Result<(), String>) {
-    let given = std::env::var("TSUNAGU_KUBERNETES_VECTORS").ok();
+fn check_vectors(file: &str, check: impl Fn(&Value) -> Result<(), String>) {
+    let override_dir = std::env::var("TSUNAGU_KUBERNETES_VECTORS").ok();
     let built_in = concat!(env!("CARGO_MANIFEST_DIR"), "/vectors/kubernetes");
-    let path = format!("{}/{file}.jsonl", given.as_deref().unwrap_or(built_in));
+    let path = format!("{}/{file}.jsonl", override_dir.as_deref().unwrap_or(built_in));
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
-    let (mut count, mut faults) = (0, Vec::new());
+    let (mut count, mut failures) = (0, Vec::new());
     for (line, text) in text.lines().enumerate().filter(|(_, text)| !text.trim().is_empty()) {
         let row: Value =
             serde_json::from_str(text).unwrap_or_else(|error| panic!("{path}:{}: {error}", line + 1));
         count += 1;
-        if let Err(fault) = ask(&row) {
-            faults.push(format!("{path}:{}: id {}: {fault}", line + 1, row["id"]));
+        if let Err(failure) = check(&row) {
+            failures.push(format!("{path}:{}: id {}: {failure}", line + 1, row["id"]));
         }
     }
-    println!("{file}: {} of {count} lines match", count - faults.len());
-    assert!(faults.is_empty(), "{} of {count}\n{}", faults.len(), faults[..faults.len().min(5)].join("\n"));
+    println!("{file}: {} of {count} lines match", count - failures.len());
+    assert!(failures.is_empty(), "{} of {count}\n{}", failures.len(), failures[..failures.len().min(5)].join("\n"));
     match BUILT_IN.iter().find(|(name, _)| *name == file) {
-        Some(&(_, whole)) if given.is_none() => assert_eq!(count, whole, "{path} is incomplete"),
+        Some(&(_, expected_count)) if override_dir.is_none() => assert_eq!(count, expected_count, "{path} is incomplete"),
         _ => assert!(count > 0, "{path} is empty"),
     }
 }
 
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: T, seen: T) -> Result<(), String> {
-    if expected == seen { Ok(()) } else { Err(format!("{what}\n expected {expected:?}\n   actual {seen:?}")) }
+fn check_eq<T: PartialEq + std::fmt::Debug>(label: &str, expected: T, actual: T) -> Result<(), String> {
+    if expected == actual { Ok(()) } else { Err(format!("{label}\n expected {expected:?}\n   actual {actual:?}")) }
 }
 
-fn modes(list: &Value) -> Modes {
+fn modes(list: &Value) -> AccessModes {
     let mode = |short: &Value| match short.as_str().unwrap() {
         "RWO" => AccessMode::ReadWriteOnce,
         "ROX" => AccessMode::ReadOnlyMany,
@@ -67,7 +67,7 @@ fn modes(list: &Value) -> Modes {
         "RWOP" => AccessMode::ReadWriteOncePod,
         other => panic!("unknown access mode {other}"),
     };
-    Modes::of(&array(list).iter().map(mode).collect::<Vec<_>>())
+    AccessModes::from_slice(&array(list).iter().map(mode).collect::<Vec<_>>())
 }
 
 /// Returns the items of a JSON array, or none if the value is missing.
@@ -81,71 +81,71 @@ fn text(value: &Value) -> &str {
 
 #[test]
 fn multi_attach() {
-    lines("multi_attach", |row| {
+    check_vectors("multi_attach", |row| {
         let expected = row["multi_attach_allowed"].as_bool().unwrap();
-        same("many nodes", expected, modes(&row["pv_modes"]).many_nodes())
+        check_eq("many nodes", expected, modes(&row["pv_modes"]).is_multi_attach_allowed())
     });
 }
 
 #[test]
 fn mode_superset() {
-    lines("mode_superset", |row| {
+    check_vectors("mode_superset", |row| {
         let expected = row["satisfies"].as_bool().unwrap();
-        same("satisfies", expected, modes(&row["pv_modes"]).satisfy(modes(&row["claim_modes"])))
+        check_eq("satisfies", expected, modes(&row["pv_modes"]).satisfies(modes(&row["claim_modes"])))
     });
 }
 
 #[test]
 fn quantity_parse() {
-    lines("quantity_parse", quantity::parse);
+    check_vectors("quantity_parse", quantity::parse);
 }
 
 #[test]
 fn quantity_cmp() {
-    lines("quantity_cmp", quantity::compare);
+    check_vectors("quantity_cmp", quantity::compare);
 }
 
 #[test]
 fn static_match() {
-    lines("static_match", matching::matching);
+    check_vectors("static_match", matching::matching);
 }
 
 #[test]
 fn attach_traces() {
-    lines("attach_traces", |row| attach::trace(row, std::slice::from_ref(&row["passes"])));
+    check_vectors("attach_traces", |row| attach::trace(row, std::slice::from_ref(&row["passes"])));
 }
 
 #[test]
 fn attach_faults() {
-    lines("attach_faults", |row| attach::trace(row, std::slice::from_ref(&row["passes"])));
+    check_vectors("attach_faults", |row| attach::trace(row, std::slice::from_ref(&row["passes"])));
 }
 
 #[test]
 fn attach_races() {
-    lines("attach_races", |row| attach::trace(row, array(&row["allowed"])));
+    check_vectors("attach_races", |row| attach::trace(row, array(&row["allowed"])));
 }
 
 #[test]
 fn zone_state() {
-    lines("zone_state", zones::state);
+    check_vectors("zone_state", zones::state);
 }
 
 #[test]
 fn zone_steps() {
-    lines("zone_steps", zones::steps);
+    check_vectors("zone_steps", zones::steps);
 }
 
 #[test]
 fn sched_rwop() {
-    lines("sched_rwop", scheduler::single_pod);
+    check_vectors("sched_rwop", scheduler::single_pod);
 }
 
 #[test]
 fn sched_zone() {
-    lines("sched_zone", scheduler::zone);
+    check_vectors("sched_zone", scheduler::zone);
 }
 
 #[test]
 fn sched_limits() {
-    lines("sched_limits", scheduler::limits);
+    check_vectors("sched_limits", scheduler::limits);
 }

@@ -1,23 +1,23 @@
 //! Static matching: which PV a PVC binds to, through the binder, through the scheduler, and by
 //! name. Where the upstream result depends on map order, any result listed in the row is accepted.
 
-use super::{array, modes, same, text};
+use super::{array, modes, check_eq, text};
 use serde_json::Value;
 use tsunagu_model::cluster::{
-    ClaimId, ClaimName, ClaimSpec, Label, Operator, Quantity, Requirement, Rule, Seeker, Term, Volume,
+    ClaimId, ClaimRef, ClaimSpec, Label, Operator, Quantity, Requirement, Rule, ClaimMatcher, NodeSelectorTerm, Volume,
     VolumeId, VolumePhase, VolumeSpec,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 
-fn plain(text: &str) -> Name {
+fn parse_name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
 /// Parses an optional name; null and "" mean none.
-fn maybe(value: &Value) -> Option<Name> {
-    value.as_str().filter(|text| !text.is_empty()).map(plain)
+fn optional_name(value: &Value) -> Option<Name> {
+    value.as_str().filter(|text| !text.is_empty()).map(parse_name)
 }
 
 fn labels(value: &Value) -> Vec<Label> {
@@ -25,7 +25,7 @@ fn labels(value: &Value) -> Vec<Label> {
 }
 
 fn requirement(row: &Value) -> Requirement {
-    let operator = Operator::ALL.into_iter().find(|one| one.as_str() == text(&row["op"]));
+    let operator = Operator::ALL.into_iter().find(|operator| operator.as_str() == text(&row["op"]));
     Requirement {
         key: text(&row["key"]).into(),
         operator: operator.unwrap(),
@@ -39,55 +39,55 @@ fn requirements(rows: &Value) -> Vec<Requirement> {
 
 fn claim(row: &Value) -> ClaimSpec {
     let selector = &row["selector"];
-    let mut asked: Vec<_> = labels(&selector["match_labels"]).into_iter().map(Requirement::is).collect();
-    asked.extend(requirements(&selector["match_expressions"]));
+    let mut selector_requirements: Vec<_> = labels(&selector["match_labels"]).into_iter().map(Requirement::from_label).collect();
+    selector_requirements.extend(requirements(&selector["match_expressions"]));
     ClaimSpec {
-        namespace: plain(text(&row["namespace"])),
-        name: plain(text(&row["name"])),
-        class: maybe(&row["class"]),
+        namespace: parse_name(text(&row["namespace"])),
+        name: parse_name(text(&row["name"])),
+        class: optional_name(&row["class"]),
         size: Quantity::parse(text(&row["size"])).unwrap(),
-        modes: modes(&row["modes"]),
+        access_modes: modes(&row["modes"]),
         block: row["volume_mode"] == "Block",
-        classless: row["class"] == "",
-        attributes: maybe(&row["attributes_class"]),
-        selector: asked,
-        source: None,
-        volume: None,
+        explicitly_no_class: row["class"] == "",
+        attributes_class: optional_name(&row["attributes_class"]),
+        selector: selector_requirements,
+        data_source: None,
+        volume_name: None,
     }
 }
 
-const ITSELF: ClaimId = ClaimId::nth(0);
-const ANOTHER: ClaimId = ClaimId::nth(1);
+const THIS_CLAIM: ClaimId = ClaimId::from_index(0);
+const OTHER_CLAIM: ClaimId = ClaimId::from_index(1);
 
 fn volume(row: &Value, claim: &Value) -> Volume {
-    let term = |row: &Value| Term {
+    let term = |row: &Value| NodeSelectorTerm {
         expressions: requirements(&row["expressions"]),
-        fields: !array(&row["fields"]).is_empty(),
+        has_match_fields: !array(&row["fields"]).is_empty(),
     };
     let claim_ref = Some(&row["claim_ref"]).filter(|claim_ref| claim_ref.is_object());
-    let name = claim_ref.map(|claim_ref| ClaimName {
-        namespace: plain(text(&claim_ref["namespace"])),
-        name: plain(text(&claim_ref["name"])),
+    let name = claim_ref.map(|claim_ref| ClaimRef {
+        namespace: parse_name(text(&claim_ref["namespace"])),
+        name: parse_name(text(&claim_ref["name"])),
     });
     // A different name means a different PVC, whatever its UID.
     let uid = claim_ref.filter(|claim_ref| !text(&claim_ref["uid"]).is_empty()).map(|claim_ref| {
-        let is = ["namespace", "name", "uid"].iter().all(|key| claim_ref[*key] == claim[*key]);
-        if is { ITSELF } else { ANOTHER }
+        let is_same = ["namespace", "name", "uid"].iter().all(|key| claim_ref[*key] == claim[*key]);
+        if is_same { THIS_CLAIM } else { OTHER_CLAIM }
     });
     let spec = VolumeSpec {
-        name: plain(text(&row["name"])),
-        driver: plain("drv-a"),
+        name: parse_name(text(&row["name"])),
+        driver: parse_name("drv-a"),
         handle: text(&row["name"]).into(),
-        class: maybe(&row["class"]),
+        class: optional_name(&row["class"]),
         size: Quantity::parse(text(&row["size"])).unwrap(),
-        modes: modes(&row["modes"]),
+        access_modes: modes(&row["modes"]),
         block: row["volume_mode"] == "Block",
-        attributes: maybe(&row["attributes_class"]),
+        attributes_class: optional_name(&row["attributes_class"]),
         claim_ref: name,
-        affinity: row["node_affinity"].as_array().map(|terms| terms.iter().map(term).collect()),
+        node_affinity: row["node_affinity"].as_array().map(|terms| terms.iter().map(term).collect()),
         labels: labels(&row["labels"]),
         read_only: false,
-        reclaim: Reclaim::Retain,
+        reclaim_policy: ReclaimPolicy::Retain,
     };
     let phase = match text(&row["phase"]) {
         "Available" => VolumePhase::Available,
@@ -99,15 +99,15 @@ fn volume(row: &Value, claim: &Value) -> Volume {
         other => panic!("unknown phase {other}"),
     };
     let deleted = (row["deleting"] == true).then_some(Millis::ZERO);
-    Volume { claim: uid, phase, deleted, ..Volume::new(spec) }
+    Volume { claim: uid, phase, deletion_timestamp: deleted, ..Volume::new(spec) }
 }
 
-fn told(answer: Result<(), Rule>) -> &'static str {
-    match answer {
+fn result_name(result: Result<(), Rule>) -> &'static str {
+    match result {
         Ok(()) => "ok",
         Err(Rule::VolumeDeleting) => "deleting",
         Err(Rule::VolumeTooSmall) => "too_small",
-        Err(Rule::ClassMismatch) => "class",
+        Err(Rule::StorageClassMismatch) => "class",
         Err(Rule::AttributesMismatch) => "attributes_class",
         Err(Rule::VolumeModeMismatch) => "volume_mode",
         Err(Rule::AccessModesMismatch) => "access_mode",
@@ -117,41 +117,41 @@ fn told(answer: Result<(), Rule>) -> &'static str {
 
 pub(crate) fn matching(row: &Value) -> Result<(), String> {
     let spec = claim(&row["claim"]);
-    let seeker = Seeker { id: ITSELF, spec: &spec };
+    let seeker = ClaimMatcher { id: THIS_CLAIM, spec: &spec };
     let volumes: Vec<Volume> = array(&row["pvs"]).iter().map(|pv| volume(pv, &row["claim"])).collect();
-    let all = || (0..).map(VolumeId::nth).zip(&volumes);
+    let all = || (0..).map(VolumeId::from_index).zip(&volumes);
     let node = labels(&row["node"]["labels"]);
     let of_class = all().filter(|(_, volume)| volume.spec.class == spec.class);
-    for (path, answer) in [
-        ("immediate", seeker.immediate(all(), false)),
-        ("immediate_delayed", seeker.immediate(all(), true)),
-        ("scheduler", seeker.on_node(of_class, &node)),
-        ("scheduler_all_classes", seeker.on_node(all(), &node)),
+    for (path, result) in [
+        ("immediate", seeker.find_best_match(all(), false)),
+        ("immediate_delayed", seeker.find_best_match(all(), true)),
+        ("scheduler", seeker.find_match_on_node(of_class, &node)),
+        ("scheduler_all_classes", seeker.find_match_on_node(all(), &node)),
     ] {
-        let name = answer.map(|id| volumes[id.index()].spec.name.to_string());
-        let seen = name.map_or(Value::Null, Value::from);
-        if !array(&row[path]).contains(&seen) {
-            return Err(format!("{path}: expected {}, got {seen}", row[path]));
+        let name = result.map(|id| volumes[id.index()].spec.name.to_string());
+        let actual = name.map_or(Value::Null, Value::from);
+        if !array(&row[path]).contains(&actual) {
+            return Err(format!("{path}: expected {}, got {actual}", row[path]));
         }
     }
     // The per-volume checks must agree with the search results.
-    let passes = |at: VolumeId, node| seeker.by_search(&volumes[at.index()], node).is_ok();
-    let found = seeker.immediate(all(), false);
+    let passes = |id: VolumeId, node| seeker.check_match(&volumes[id.index()], node).is_ok();
+    let found = seeker.find_best_match(all(), false);
     let any = all().any(|(id, _)| passes(id, None));
-    same("the immediate search", found.map(|id| passes(id, None)), any.then_some(true))?;
-    let found = seeker.on_node(all().filter(|(_, volume)| volume.spec.class == spec.class), &node);
+    check_eq("the immediate search", found.map(|id| passes(id, None)), any.then_some(true))?;
+    let found = seeker.find_match_on_node(all().filter(|(_, volume)| volume.spec.class == spec.class), &node);
     // A pre-bound PV that the node cannot reach is not skipped in favor of another.
-    let waits = all().any(|(_, one)| {
-        one.reserved_for(seeker) && seeker.by_search(one, Some(&node)) == Err(Rule::VolumeAffinity)
+    let waits = all().any(|(_, volume)| {
+        volume.is_reserved_for(seeker) && seeker.check_match(volume, Some(&node)) == Err(Rule::VolumeNodeAffinityConflict)
     });
     let any = all().any(|(id, _)| passes(id, Some(&node)));
     if found.is_some() || !waits {
-        same("the scheduler's search", found.map(|id| passes(id, Some(&node))), any.then_some(true))?;
+        check_eq("the scheduler's search", found.map(|id| passes(id, Some(&node))), any.then_some(true))?;
     }
     for volume in &volumes {
         let name = volume.spec.name.as_str();
-        same("node affinity", row["node_affinity_ok"][name].as_bool(), Some(volume.spec.reaches(&node)))?;
-        same(name, text(&row["named"][name]), told(seeker.by_name(volume)))?;
+        check_eq("node affinity", row["node_affinity_ok"][name].as_bool(), Some(volume.spec.is_accessible_from(&node)))?;
+        check_eq(name, text(&row["named"][name]), result_name(seeker.check_prebound(volume)))?;
     }
     Ok(())
 }

@@ -1,25 +1,25 @@
 //! The scheduler's filters, run on a state that holds only what each row specifies.
 
-use super::{array, modes, same, text};
+use super::{array, modes, check_eq, text};
 use serde_json::Value;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimSpec, Class, Command, Driver, Given, Label, Limit, Modes, NodeSpec, Pod, PodSpec, Quantity, Rule,
+    ClaimSpec, StorageClass, Command, CsiDriver, InitialState, Label, VolumeLimit, AccessModes, NodeSpec, Pod, PodSpec, Quantity, Rule,
     VolumeSpec, World,
 };
 use tsunagu_model::place::{Name, NodeId};
-use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
 
 fn name(value: &Value) -> Name {
-    Name::new(text(value)).unwrap_or_else(|bad| panic!("invalid name {value}: {bad:?}"))
+    Name::new(text(value)).unwrap_or_else(|error| panic!("invalid name {value}: {error:?}"))
 }
 
-fn plain(text: &str) -> Name {
+fn parse_name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
 fn node(name: &str) -> NodeSpec {
-    NodeSpec { room: 1000, ..NodeSpec::new(plain(name)) }
+    NodeSpec { capacity: 1000, ..NodeSpec::new(parse_name(name)) }
 }
 
 fn labels(value: &Value) -> Vec<Label> {
@@ -27,67 +27,67 @@ fn labels(value: &Value) -> Vec<Label> {
     pairs.map(|(key, value)| Label::new(key, text(value))).collect()
 }
 
-fn class(class: &str, driver: &str, binding: Binding) -> Class {
-    let (name, driver) = (plain(class), plain(driver));
-    let reclaim = Reclaim::Delete;
-    Class { name, driver, binding, reclaim, expand: false, default: false, allowed: Vec::new() }
+fn class(class: &str, driver: &str, binding: VolumeBindingMode) -> StorageClass {
+    let (name, driver) = (parse_name(class), parse_name(driver));
+    let reclaim = ReclaimPolicy::Delete;
+    StorageClass { name, driver, binding_mode: binding, reclaim_policy: reclaim, allow_volume_expansion: false, is_default: false, allowed_topologies: Vec::new() }
 }
 
 fn volume(pv: &Value) -> VolumeSpec {
     VolumeSpec {
         name: name(&pv["name"]),
-        driver: plain(pv["driver"].as_str().unwrap_or("drv-a")),
+        driver: parse_name(pv["driver"].as_str().unwrap_or("drv-a")),
         handle: text(&pv["handle"]).into(),
         class: None,
-        size: Quantity::gi(1),
-        modes: AccessMode::ReadWriteOnce.into(),
+        size: Quantity::from_gib(1),
+        access_modes: AccessMode::ReadWriteOnce.into(),
         block: false,
-        attributes: None,
+        attributes_class: None,
         claim_ref: None,
-        affinity: None,
+        node_affinity: None,
         labels: labels(&pv["labels"]),
-        reclaim: Reclaim::Delete,
+        reclaim_policy: ReclaimPolicy::Delete,
         read_only: false,
     }
 }
 
 fn claim(claim: &Value) -> ClaimSpec {
-    let given = |key: &str| claim[key].as_str().filter(|text| !text.is_empty()).map(plain);
-    let wanted = if claim["modes"].is_null() { Modes::default() } else { modes(&claim["modes"]) };
+    let optional_name = |key: &str| claim[key].as_str().filter(|text| !text.is_empty()).map(parse_name);
+    let access_modes = if claim["modes"].is_null() { AccessModes::default() } else { modes(&claim["modes"]) };
     ClaimSpec {
-        namespace: given("ns").unwrap_or_else(|| plain("default")),
+        namespace: optional_name("ns").unwrap_or_else(|| parse_name("default")),
         name: name(&claim["name"]),
-        class: given("class"),
-        size: Quantity::gi(1),
-        modes: wanted,
+        class: optional_name("class"),
+        size: Quantity::from_gib(1),
+        access_modes: access_modes,
         block: false,
-        source: None,
-        classless: false,
-        attributes: None,
+        data_source: None,
+        explicitly_no_class: false,
+        attributes_class: None,
         selector: Vec::new(),
-        volume: given("pv"),
+        volume_name: optional_name("pv"),
     }
 }
 
-fn given(row: &Value) -> Given {
-    Given {
-        drivers: ["drv-a", "drv-b", "drv-c"].map(|name| Driver::disk(plain(name))).into(),
+fn initial_state(row: &Value) -> InitialState {
+    InitialState {
+        drivers: ["drv-a", "drv-b", "drv-c"].map(|name| CsiDriver::disk(parse_name(name))).into(),
         nodes: Vec::from([node("node-a"), node("node-b"), node("node-c")]),
         volumes: array(&row["pvs"]).iter().map(volume).collect(),
         claims: array(&row["claims"]).iter().map(claim).collect(),
-        ..Given::default()
+        ..InitialState::default()
     }
 }
 
 /// Creates a pod, assigned to `node` if one is given.
-fn make(world: &mut World, pod: &Value, node: &Value) {
+fn create_pod(world: &mut World, pod: &Value, node: &Value) {
     let mut spec = PodSpec::new(name(&pod["name"]), array(&pod["claims"]).iter().map(name).collect());
-    spec.namespace = pod["ns"].as_str().map_or(spec.namespace, plain);
-    spec.node_name = Some(text(node)).filter(|text| !text.is_empty()).map(plain);
+    spec.namespace = pod["ns"].as_str().map_or(spec.namespace, parse_name);
+    spec.node_name = Some(text(node)).filter(|text| !text.is_empty()).map(parse_name);
     world.apply(&Command::CreatePod(spec)).unwrap();
 }
 
-fn last(world: &World) -> &Pod {
+fn last_pod(world: &World) -> &Pod {
     world.pods().last().unwrap().1
 }
 
@@ -95,76 +95,76 @@ fn pod_named<'w>(world: &'w World, name: &str) -> &'w Pod {
     world.pods().map(|(_, pod)| pod).find(|pod| pod.name.as_str() == name).unwrap()
 }
 
-fn told(answer: Result<(), Rule>) -> &'static str {
-    match answer {
+fn result_name(result: Result<(), Rule>) -> &'static str {
+    match result {
         Ok(()) => "ok",
-        Err(Rule::SinglePodOnly) => "unschedulable",
-        Err(Rule::VolumeZone) => "zone_mismatch",
-        Err(Rule::TooManyVolumes) => "limit",
+        Err(Rule::ReadWriteOncePodConflict) => "unschedulable",
+        Err(Rule::VolumeZoneConflict) => "zone_mismatch",
+        Err(Rule::MaxVolumeCount) => "limit",
         Err(_) => "unresolvable",
     }
 }
 
 pub(crate) fn single_pod(row: &Value) -> Result<(), String> {
-    let mut world = World::new(given(row)).unwrap();
+    let mut world = World::new(initial_state(row)).unwrap();
     for pod in array(&row["existing_pods"]) {
-        make(&mut world, pod, &pod["node"]);
+        create_pod(&mut world, pod, &pod["node"]);
         if pod["terminating"] == true {
             let id = world.pods().last().unwrap().0;
             world.apply(&Command::DeletePod(id)).unwrap();
         }
     }
-    make(&mut world, &row["pod"], &Value::Null);
-    let pod = last(&world);
-    let single = world.single_pods(pod);
-    same("result", text(&row["result"]), told(single.clone().and_then(|single| single.free())))?;
+    create_pod(&mut world, &row["pod"], &Value::Null);
+    let pod = last_pod(&world);
+    let single = world.volume_restrictions(pod);
+    check_eq("result", text(&row["result"]), result_name(single.clone().and_then(|single| single.check())))?;
     for (victim, expected) in row["after_removing"].as_object().into_iter().flatten() {
-        let without = single.clone().and_then(|single| single.without(pod_named(&world, victim)).free());
-        same(victim, text(expected), told(without))?;
+        let without = single.clone().and_then(|single| single.without_pod(pod_named(&world, victim)).check());
+        check_eq(victim, text(expected), result_name(without))?;
     }
     Ok(())
 }
 
 pub(crate) fn zone(row: &Value) -> Result<(), String> {
     let binding = |mode: &Value| match text(mode) {
-        "Immediate" => Binding::Immediate,
-        _ => Binding::WaitForFirstConsumer,
+        "Immediate" => VolumeBindingMode::Immediate,
+        _ => VolumeBindingMode::WaitForFirstConsumer,
     };
     let classes = row["classes"].as_object().unwrap().iter();
-    let mut given = given(row);
-    given.classes = classes.map(|(name, mode)| class(name, "drv-a", binding(mode))).collect();
-    given.nodes[0].labels = labels(&row["node_labels"]);
+    let mut initial = initial_state(row);
+    initial.classes = classes.map(|(name, mode)| class(name, "drv-a", binding(mode))).collect();
+    initial.nodes[0].labels = labels(&row["node_labels"]);
     // The row's node has only these labels. Ours also has a hostname label, which is not a zone
     // label.
-    let mut world = World::new(given).unwrap();
-    make(&mut world, &serde_json::json!({"name": "pod-new", "claims": row["pod_claims"]}), &Value::Null);
-    let asked = world.volume_zones(last(&world));
-    let seen = match &asked {
-        Ok(asked) => told(asked.fit(&world.node(NodeId::nth(0)).unwrap().labels)),
+    let mut world = World::new(initial).unwrap();
+    create_pod(&mut world, &serde_json::json!({"name": "pod-new", "claims": row["pod_claims"]}), &Value::Null);
+    let zones = world.volume_zones(last_pod(&world));
+    let actual = match &zones {
+        Ok(zones) => result_name(zones.check(&world.node(NodeId::from_index(0)).unwrap().labels)),
         Err(_) => "prefilter_unresolvable",
     };
-    same("result", text(&row["result"]), seen)
+    check_eq("result", text(&row["result"]), actual)
 }
 
 pub(crate) fn limits(row: &Value) -> Result<(), String> {
     let classes = row["classes"].as_object().unwrap().iter();
-    let mut given = given(row);
-    given.classes =
-        classes.map(|(name, driver)| class(name, text(driver), Binding::WaitForFirstConsumer)).collect();
+    let mut initial = initial_state(row);
+    initial.classes =
+        classes.map(|(name, driver)| class(name, text(driver), VolumeBindingMode::WaitForFirstConsumer)).collect();
     let limits = row["limits"].as_object().unwrap().iter();
-    given.nodes[0].limits = limits
-        .map(|(driver, count)| Limit {
-            driver: plain(driver),
-            told: count.as_u64().map(|count| count as u32),
-            real: None,
+    initial.nodes[0].limits = limits
+        .map(|(driver, count)| VolumeLimit {
+            driver: parse_name(driver),
+            advertised: count.as_u64().map(|count| count as u32),
+            actual: None,
         })
         .collect();
-    given.attached =
-        array(&row["attachments"]).iter().map(|one| (name(&one["pv"]), name(&one["node"]))).collect();
-    let mut world = World::new(given).unwrap();
+    initial.attached =
+        array(&row["attachments"]).iter().map(|attachment| (name(&attachment["pv"]), name(&attachment["node"]))).collect();
+    let mut world = World::new(initial).unwrap();
     for pod in array(&row["node_pods"]) {
-        make(&mut world, pod, &Value::from("node-a"));
+        create_pod(&mut world, pod, &Value::from("node-a"));
     }
-    make(&mut world, &row["pod"], &Value::Null);
-    same("result", text(&row["result"]), told(world.volume_limits(last(&world), NodeId::nth(0), &[])))
+    create_pod(&mut world, &row["pod"], &Value::Null);
+    check_eq("result", text(&row["result"]), result_name(world.check_volume_limits(last_pod(&world), NodeId::from_index(0), &[])))
 }

@@ -9,29 +9,29 @@ use tsunagu_web::style::stylesheet;
 use tsunagu_words::Lang;
 
 #[test]
-fn every_lesson_says_its_name_in_both_languages() {
-    for one in LESSONS {
+fn every_lesson_shows_its_title_in_both_languages() {
+    for entry in LESSONS {
         for lang in Lang::ALL {
-            let html = lesson(one.slug, "", lang, true);
-            assert_eq!(count(&html, "data-lesson", one.slug), 1, "{}", one.slug);
-            assert!(html.contains((one.title)(lang)), "{} in {lang:?}", one.slug);
+            let html = lesson(entry.slug, "", lang, true);
+            assert_eq!(count(&html, "data-lesson", entry.slug), 1, "{}", entry.slug);
+            assert!(html.contains((entry.title)(lang)), "{} in {lang:?}", entry.slug);
         }
     }
 }
 
 /// The embedding site may forbid all of these.
 #[test]
-fn no_lesson_writes_a_style_a_handler_or_an_address() {
-    for one in LESSONS {
-        let html = lesson(one.slug, "", Lang::Ja, true);
+fn no_lesson_has_inline_styles_handlers_or_urls() {
+    for entry in LESSONS {
+        let html = lesson(entry.slug, "", Lang::Ja, true);
         for forbidden in [" style=", " onclick=", "http:", "https:", "url("] {
-            assert!(!html.contains(forbidden), "{forbidden} in {}", one.slug);
+            assert!(!html.contains(forbidden), "{forbidden} in {}", entry.slug);
         }
     }
 }
 
 #[test]
-fn every_control_of_the_contract_is_there_once() {
+fn every_contract_control_is_rendered() {
     let html = lesson("volumes", "", Lang::En, true);
     for control in ["mode", "binding", "zones"] {
         assert_eq!(count(&html, "data-control", control), 1, "{control}");
@@ -53,21 +53,21 @@ fn every_control_of_the_contract_is_there_once() {
 }
 
 #[test]
-fn the_first_screen_has_a_pod_on_node_a_and_one_press_that_stands_out() {
+fn initial_view_has_a_pod_and_one_highlighted_button() {
     let html = lesson("volumes", "", Lang::En, true);
     assert_eq!(count(&html, "data-pod", "web-1"), 1);
     assert_eq!(html.matches("button next").count(), 1);
 }
 
 #[test]
-fn the_chapter_s_controls_leave_out_undo_and_links() {
+fn chapter_controls_omit_undo_and_links() {
     let html = lesson("volumes", "", Lang::En, false);
-    let there = |action| count(&html, "data-action", action) > 0;
-    assert_eq!(["undo", "redo", "copy-link", "reset"].map(there), [false, false, false, true]);
+    let has_action = |action| count(&html, "data-action", action) > 0;
+    assert_eq!(["undo", "redo", "copy-link", "reset"].map(has_action), [false, false, false, true]);
 }
 
 #[test]
-fn what_cannot_be_followed_is_said_and_the_lesson_begins_anew() {
+fn invalid_link_shows_an_alert_and_resets_the_lesson() {
     let cases = [
         ("volumes", "nonsense", "no link"),
         ("volumes", "v7.volumes.x", "version 7"),
@@ -75,17 +75,17 @@ fn what_cannot_be_followed_is_said_and_the_lesson_begins_anew() {
         ("volumes", &permalink::create("volumes", &"not a state"), "invalid state"),
         ("nowhere", "", "no lesson"),
     ];
-    for (name, link, said) in cases {
+    for (name, link, expected) in cases {
         let html = lesson(name, link, Lang::En, true);
         let notice = html.split_once("role=\"alert\"").expect(link).1;
         let notice = notice.split(['>', '<']).nth(1).unwrap_or_default();
-        assert!(notice.contains(said), "{name} {link}: {notice}");
+        assert!(notice.contains(expected), "{name} {link}: {notice}");
         assert_eq!(count(&html, "data-pod", "web-1"), 1, "{link}");
     }
 }
 
 #[test]
-fn the_page_shows_the_first_lesson_and_leads_to_every_other() {
+fn front_page_shows_the_first_lesson_and_links_to_all() {
     for lang in Lang::ALL {
         let html = html::<Page>(PageProps { lang, theme: "auto", route: Route::Front });
         assert_eq!(count(&html, "data-lesson", LESSONS[0].slug), 1);
@@ -96,19 +96,19 @@ fn the_page_shows_the_first_lesson_and_leads_to_every_other() {
 }
 
 #[test]
-fn below_a_lesson_stand_its_rules_with_their_sources() {
-    for (at, one) in LESSONS.iter().enumerate() {
-        let route = Route::Lesson { lesson: one.slug.to_owned(), state: String::new() };
+fn lesson_page_lists_its_rules() {
+    for (index, entry) in LESSONS.iter().enumerate() {
+        let route = Route::Lesson { lesson: entry.slug.to_owned(), state: String::new() };
         let html = html::<Page>(PageProps { lang: Lang::En, theme: "auto", route });
-        for rule in (tsunagu_web::lessons::ARTICLES[at].rules)(Lang::En) {
-            assert!(html.contains(&format!("<code>{}</code>", rule.slug)), "{}: {}", one.slug, rule.slug);
+        for rule in (tsunagu_web::lessons::ARTICLES[index].rules)(Lang::En) {
+            assert!(html.contains(&format!("<code>{}</code>", rule.slug)), "{}: {}", entry.slug, rule.slug);
         }
     }
 }
 
 /// An undefined property yields no color: a box turns black and a badge loses its background.
 #[test]
-fn every_custom_property_that_a_style_sheet_uses_is_set() {
+fn every_used_css_custom_property_is_defined() {
     let sheet = stylesheet() + PAGE_STYLE;
     for kind in ["own", "tsunagu"] {
         let uses: Vec<&str> = sheet.split(&format!("var(--{kind}-")).skip(1).collect();

@@ -1,31 +1,31 @@
 //! Renders the `quorum` lesson to HTML on the host, without a browser.
 
 use super::html::{count, lesson};
-use tsunagu_lessons::quorum::{Plan, Text};
+use tsunagu_lessons::quorum::{Plan, Preset};
 use tsunagu_model::quorum::{
-    Command, Domain, DomainId, Domains, Kind, Member, MemberId, Needs, Numbered, Placement, Process, Settings,
+    Command, Domain, DomainId, Domains, DomainKind, Member, MemberId, Dependencies, Numbered, Placement, ProcessState, Settings,
 };
 use tsunagu_words::Lang;
 
 /// Renders the lesson in English after these domains of a placement have failed.
-fn without(text: Text, names: &[&str]) -> String {
+fn render_without(text: Preset, names: &[&str]) -> String {
     let placement = text.placement();
     let lost =
-        names.iter().map(|name| Command::Fail(Domains::one(placement.domain_named(name).expect("known"))));
+        names.iter().map(|name| Command::Fail(Domains::singleton(placement.domain_named(name).expect("known"))));
     lesson("quorum", &Plan::text(text).link(&lost.collect::<Vec<_>>()), Lang::En, true)
 }
 
 /// Counts the members that accept writes, serve only stale reads, and are down.
-fn members(html: &str) -> [usize; 3] {
+fn member_counts(html: &str) -> [usize; 3] {
     ["writes", "stale", "down"].map(|state| count(html, "data-state", state))
 }
 
 #[test]
-fn the_first_screen_poses_the_question_and_one_site_stands_out() {
+fn initial_view_asks_the_question_and_highlights_one_site() {
     let html = lesson("quorum", "", Lang::En, true);
     assert!(html.contains("If one site loses power, do writes continue?"));
     assert_eq!(html.matches("of-2 next").count(), 1, "site-a");
-    assert_eq!(members(&html), [3, 0, 0]);
+    assert_eq!(member_counts(&html), [3, 0, 0]);
     for role in ["verdict", "log"] {
         assert_eq!(count(&html, "data-role", role), 1, "{role}");
     }
@@ -36,32 +36,32 @@ fn the_first_screen_poses_the_question_and_one_site_stands_out() {
 
 /// Checks each row of the article's table.
 #[test]
-fn each_row_of_the_article_s_table_is_seen() {
+fn renders_each_row_of_the_article_table() {
     let rows = [
-        (Text::TwoSites, "site-b", [2, 0, 1], "Writes go on: 2 of 3 votes left, 2 needed."),
-        (Text::TwoSites, "site-a", [0, 1, 2], "Writes stop: 1 of 3 votes left, 2 needed."),
-        (Text::SharedHypervisor, "host-1", [0, 1, 2], "Writes stop: 1 of 3 votes left, 2 needed."),
-        (Text::TwoSites, "vpn", [2, 1, 0], "Only m1 and m2 can write."),
+        (Preset::TwoSites, "site-b", [2, 0, 1], "Writes go on: 2 of 3 votes left, 2 needed."),
+        (Preset::TwoSites, "site-a", [0, 1, 2], "Writes stop: 1 of 3 votes left, 2 needed."),
+        (Preset::SharedHypervisor, "host-1", [0, 1, 2], "Writes stop: 1 of 3 votes left, 2 needed."),
+        (Preset::TwoSites, "vpn", [2, 1, 0], "Only m1 and m2 can write."),
     ];
-    for (text, lost, expected, said) in rows {
-        let html = without(text, &[lost]);
-        assert_eq!(members(&html), expected, "{lost}");
-        assert!(html.contains(said), "{lost}: {html}");
+    for (text, lost, expected, verdict) in rows {
+        let html = render_without(text, &[lost]);
+        assert_eq!(member_counts(&html), expected, "{lost}");
+        assert!(html.contains(verdict), "{lost}: {html}");
     }
 }
 
 #[test]
-fn a_fourth_vote_is_no_better_than_three() {
-    assert_eq!(members(&without(Text::ThreeSites, &["site-a"])), [2, 0, 1]);
-    let four = without(Text::FourVoters, &["site-a"]);
-    assert_eq!(members(&four), [0, 2, 2]);
+fn four_members_are_no_better_than_three() {
+    assert_eq!(member_counts(&render_without(Preset::ThreeSites, &["site-a"])), [2, 0, 1]);
+    let four = render_without(Preset::FourVoters, &["site-a"]);
+    assert_eq!(member_counts(&four), [0, 2, 2]);
     assert!(four.contains("2 of 4 votes left, 3 needed") && four.contains("stops without site-a"));
 }
 
 #[test]
-fn votes_that_do_not_reach_each_other_do_not_count() {
-    let html = without(Text::ThreeSites, &["site-a", "line-bc"]);
-    assert_eq!(members(&html), [0, 2, 1]);
+fn partitioned_members_do_not_form_a_quorum() {
+    let html = render_without(Preset::ThreeSites, &["site-a", "line-bc"]);
+    assert_eq!(member_counts(&html), [0, 2, 1]);
     assert!(html.contains("2 votes run, but too few reach each other"));
 }
 
@@ -69,37 +69,37 @@ fn votes_that_do_not_reach_each_other_do_not_count() {
 #[test]
 fn links_open_with_any_placement_and_command() {
     let domain = DomainId::numbered;
-    let fail = |number| Command::Fail(Domains::one(domain(number)));
-    let write = Command::Write { via: MemberId::numbered(2), reaches: None };
+    let fail = |number| Command::Fail(Domains::singleton(domain(number)));
+    let write = Command::Write { via: MemberId::numbered(2), replicate_to: None };
     let add =
-        Command::Add { name: "m4".into(), needs: Needs::all([domain(1)]), learner: false, links: vec![] };
+        Command::AddMember { name: "m4".into(), dependencies: Dependencies::all([domain(1)]), learner: false, links: vec![] };
 
     let domains = vec![
-        Domain { name: "h1".into(), kind: Kind::Host },
-        Domain { name: "site-1".into(), kind: Kind::Site },
+        Domain { name: "h1".into(), kind: DomainKind::Host },
+        Domain { name: "site-1".into(), kind: DomainKind::Site },
     ];
     let custom_members = vec![
-        Member::voter("m1", Needs::all([domain(0), domain(1)])),
-        Member::voter("m2", Needs::all([domain(1)])),
-        Member { process: Process::Unstarted, ..Member::learner("m3", Needs::default()) },
+        Member::voter("m1", Dependencies::all([domain(0), domain(1)])),
+        Member::voter("m2", Dependencies::all([domain(1)])),
+        Member { process: ProcessState::Unstarted, ..Member::learner("m3", Dependencies::default()) },
     ];
     let placement = Placement::new(domains, custom_members, vec![]).expect("a valid placement");
     let custom = Plan::new(placement, Settings::default(), None).expect("a valid plan");
 
     let cases = [
-        (Plan::text(Text::TwoSites), vec![fail(2)], [2, 1, 0]),
-        (Plan::text(Text::TwoSites), vec![fail(2), write], [2, 1, 0]),
-        (Plan::text(Text::HubAndSpoke), vec![fail(0)], [0, 2, 1]),
-        (Plan::text(Text::OneHypervisor), vec![fail(1), Command::Repair(Domains::one(domain(1)))], [3, 0, 0]),
-        (Plan::text(Text::ThreeSites), vec![fail(0), fail(5)], [0, 2, 1]),
-        (Plan::text(Text::TwoSites), vec![add, Command::Start(MemberId::numbered(3))], [4, 0, 0]),
-        (Plan::text(Text::TwoSites), vec![fail(0)], [0, 1, 2]),
+        (Plan::text(Preset::TwoSites), vec![fail(2)], [2, 1, 0]),
+        (Plan::text(Preset::TwoSites), vec![fail(2), write], [2, 1, 0]),
+        (Plan::text(Preset::HubAndSpoke), vec![fail(0)], [0, 2, 1]),
+        (Plan::text(Preset::OneHypervisor), vec![fail(1), Command::Repair(Domains::singleton(domain(1)))], [3, 0, 0]),
+        (Plan::text(Preset::ThreeSites), vec![fail(0), fail(5)], [0, 2, 1]),
+        (Plan::text(Preset::TwoSites), vec![add, Command::StartMember(MemberId::numbered(3))], [4, 0, 0]),
+        (Plan::text(Preset::TwoSites), vec![fail(0)], [0, 1, 2]),
         (custom, vec![], [2, 0, 1]),
     ];
     for (plan, commands, expected) in cases {
         for lang in Lang::ALL {
             let html = lesson("quorum", &plan.link(&commands), lang, true);
-            assert_eq!((count(&html, "role", "alert"), members(&html)), (0, expected), "{commands:?}");
+            assert_eq!((count(&html, "role", "alert"), member_counts(&html)), (0, expected), "{commands:?}");
         }
     }
 }

@@ -17,7 +17,7 @@ use yew::{AppHandle, Renderer, prelude::*};
 #[wasm_bindgen]
 pub struct Mount {
     node: Element,
-    app: AppHandle<Shown>,
+    app: AppHandle<Root>,
 }
 
 /// The attributes of the custom element.
@@ -36,13 +36,13 @@ impl Mount {
     #[must_use]
     pub fn new(node: Element) -> Mount {
         yew::set_custom_panic_hook(Box::new(|panic| {
-            let about = CustomEventInit::new();
-            about.set_detail(&panic.to_string().into());
-            if let Ok(event) = CustomEvent::new_with_event_init_dict("tsunagu:panic", &about) {
+            let init = CustomEventInit::new();
+            init.set_detail(&panic.to_string().into());
+            if let Ok(event) = CustomEvent::new_with_event_init_dict("tsunagu:panic", &init) {
                 let _ = window().dispatch_event(&event);
             }
         }));
-        Mount { app: Renderer::<Shown>::with_root(node.clone()).render(), node }
+        Mount { app: Renderer::<Root>::with_root(node.clone()).render(), node }
     }
 
     /// Returns the DOM node that the lesson is rendered into.
@@ -67,24 +67,24 @@ impl Mount {
         });
         let lang = Lang::from_tag(&lang);
         let lesson = LessonViewProps { lesson: lesson.into(), state: state.into(), lang, full, on_event };
-        self.app.update(ShownProps { lesson: Some(lesson) });
+        self.app.update(RootProps { lesson: Some(lesson) });
         Ok(())
     }
 
     /// Removes the lesson.
     pub fn clear(&mut self) {
-        self.app.update(ShownProps::default());
+        self.app.update(RootProps::default());
     }
 }
 
 #[derive(Clone, Default, PartialEq, Properties)]
-struct ShownProps {
+struct RootProps {
     #[prop_or_default]
     lesson: Option<LessonViewProps>,
 }
 
 #[component]
-fn Shown(props: &ShownProps) -> Html {
+fn Root(props: &RootProps) -> Html {
     props.lesson.clone().map(|lesson| html! { <LessonView ..lesson /> }).unwrap_or_default()
 }
 
@@ -101,7 +101,7 @@ mod tests {
     wasm_bindgen_test_configure!(run_in_browser);
 
     /// Waits for Yew to render, which happens after the current task.
-    async fn drawn() {
+    async fn rendered() {
         let later = Promise::new(&mut |done, _| {
             window().set_timeout_with_callback(&done).expect("setTimeout should succeed");
         });
@@ -109,19 +109,19 @@ mod tests {
     }
 
     #[wasm_bindgen_test]
-    async fn a_press_is_answered_in_the_page_and_a_cleared_mount_shows_nothing() -> Result<(), JsValue> {
+    async fn click_updates_the_dom_and_clear_removes_it() -> Result<(), JsValue> {
         let node = document().create_element("div")?;
         body().append_child(&node)?;
         let mut mount = Mount::new(node.clone());
         let attributes = JSON::parse(r#"{"lesson": "volumes", "lang": "en", "state": "", "full": true}"#)?;
         mount.show(attributes, Function::new_no_args(""))?;
-        drawn().await;
+        rendered().await;
         let button = node.query_selector("[data-node=node-b] [data-action=attach]")?.expect("the attach button should exist");
         button.unchecked_into::<HtmlElement>().click();
-        drawn().await;
+        rendered().await;
         assert!(node.query_selector("[data-outcome=attached-elsewhere]")?.is_some());
         mount.clear();
-        drawn().await;
+        rendered().await;
         assert_eq!(node.child_element_count(), 0);
         Ok(())
     }

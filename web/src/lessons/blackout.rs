@@ -45,32 +45,32 @@ pub const ARTICLE: Article = Article {
 pub fn Blackout(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    use_change((demo.presses().len(), demo.outcome(), demo.link()), move |&(step, outcome, _)| {
+    use_change((demo.clicks().len(), demo.outcome(), demo.link()), move |&(step, outcome, _)| {
         on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action))
     };
-    let press = {
+    let click = {
         let demo = demo.dispatcher();
-        Callback::from(move |press| demo.dispatch(Action::Press(press)))
+        Callback::from(move |click| demo.dispatch(Action::Click(click)))
     };
-    let asked = demo.asked();
+    let scenario = demo.scenario();
     let next = next(&demo);
-    let lose = match next {
+    let suggested_domain = match next {
         Some(Press::Lose(name)) => Some(name),
         _ => None,
     };
     let examples = [Label::TwoSites, Label::ThreeSites].into_iter().zip(Example::ALL);
     let examples = examples
-        .map(|(label, one)| ChoiceOption { value: one.as_str().into(), label: label.text(lang).into() });
-    let lengths = [Label::Minute, Label::Quarter, Label::Good].into_iter().zip(Lasts::ALL);
-    let lengths = lengths
-        .map(|(label, one)| ChoiceOption { value: one.as_str().into(), label: label.text(lang).into() });
+        .map(|(label, option)| ChoiceOption { value: option.as_str().into(), label: label.text(lang).into() });
+    let durations = [Label::Minute, Label::Quarter, Label::Permanent].into_iter().zip(Lasts::ALL);
+    let durations = durations
+        .map(|(label, option)| ChoiceOption { value: option.as_str().into(), label: label.text(lang).into() });
     let words::Verdict { tone, sentence, reason } = match demo.answer() {
         Some(answer) => words::verdict(demo.layout(), answer, lang),
-        None => words::calm(lose.unwrap_or("site-a"), lang),
+        None => words::healthy(suggested_domain.unwrap_or("site-a"), lang),
     };
     html! {
         <section class="lesson blackout" aria-label={Label::Title.text(lang)} data-lesson={LESSON.slug} data-outcome={demo.outcome()}>
@@ -90,23 +90,23 @@ pub fn Blackout(props: &LessonProps) -> Html {
                     control="example"
                     legend={Label::Examples.text(lang)}
                     options={examples.collect::<Vec<_>>()}
-                    chosen={asked.example as usize}
+                    chosen={scenario.example as usize}
                     next={match next { Some(Press::Example(example)) => Some(example as usize), _ => None }}
-                    onchoose={press.reform(|at: usize| Press::Example(Example::ALL[at]))}
+                    onchoose={click.reform(|index: usize| Press::Example(Example::ALL[index]))}
                 />
-                <span class="until" aria-hidden="true">{ Label::Lasts.text(lang) }</span>
+                <span class="until" aria-hidden="true">{ Label::Duration.text(lang) }</span>
                 <Choice
                     control="lasts"
-                    legend={Label::Lasts.text(lang)}
-                    options={lengths.collect::<Vec<_>>()}
-                    chosen={asked.lasts as usize}
+                    legend={Label::Duration.text(lang)}
+                    options={durations.collect::<Vec<_>>()}
+                    chosen={scenario.lasts as usize}
                     next={match next { Some(Press::Lasts(lasts)) => Some(lasts as usize), _ => None }}
-                    onchoose={press.reform(|at: usize| Press::Lasts(Lasts::ALL[at]))}
+                    onchoose={click.reform(|index: usize| Press::Lasts(Lasts::ALL[index]))}
                 />
             </div>
-            <Plan {lang} demo={demo.clone()} next={lose} onlose={press.reform(Press::Lose)} />
+            <Plan {lang} demo={demo.clone()} next={suggested_domain} onlose={click.reform(Press::Lose)} />
             <Impact {lang} demo={demo.clone()} />
-            <Verdict refused={tone == Tone::Danger} {tone} {sentence} {reason} />
+            <Verdict rejected={tone == Tone::Danger} {tone} {sentence} {reason} />
         </section>
     }
 }

@@ -2,40 +2,40 @@
 
 /// The clicks in order, followed by those that were undone.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Presses<P> {
+pub struct ClickHistory<P> {
     all: Vec<P>,
     /// The number of clicks that are applied.
-    done: usize,
+    applied: usize,
 }
 
-impl<P> From<Vec<P>> for Presses<P> {
-    fn from(all: Vec<P>) -> Presses<P> {
-        Presses { done: all.len(), all }
+impl<P> From<Vec<P>> for ClickHistory<P> {
+    fn from(all: Vec<P>) -> ClickHistory<P> {
+        ClickHistory { applied: all.len(), all }
     }
 }
 
-impl<P> Presses<P> {
+impl<P> ClickHistory<P> {
     /// Returns the applied clicks.
     #[must_use]
-    pub fn done(&self) -> &[P] {
-        &self.all[..self.done]
+    pub fn applied(&self) -> &[P] {
+        &self.all[..self.applied]
     }
 
     /// Appends a click and discards any undone ones.
-    pub fn press(&mut self, press: P) {
-        self.all.truncate(self.done);
-        self.all.push(press);
-        self.done += 1;
+    pub fn click(&mut self, click: P) {
+        self.all.truncate(self.applied);
+        self.all.push(click);
+        self.applied += 1;
     }
 
     /// Undoes the last click.
     pub fn undo(&mut self) {
-        self.done = self.done.saturating_sub(1);
+        self.applied = self.applied.saturating_sub(1);
     }
 
     /// Redoes the last undone click.
     pub fn redo(&mut self) {
-        self.done = self.all.len().min(self.done + 1);
+        self.applied = self.all.len().min(self.applied + 1);
     }
 }
 
@@ -44,16 +44,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_undone_comes_back_until_something_else_is_pressed() {
-        let mut presses = Presses::from(vec!['a', 'b']);
-        presses.undo();
-        presses.undo();
-        presses.undo();
-        assert!(presses.done().is_empty());
-        presses.redo();
-        assert_eq!(presses.done(), ['a']);
-        presses.press('c');
-        presses.redo();
-        assert_eq!(presses.done(), ['a', 'c']);
+    fn redo_is_available_until_the_next_click() {
+        let mut history = ClickHistory::from(vec!['a', 'b']);
+        history.undo();
+        history.undo();
+        history.undo();
+        assert!(history.applied().is_empty());
+        history.redo();
+        assert_eq!(history.applied(), ['a']);
+        history.click('c');
+        history.redo();
+        assert_eq!(history.applied(), ['a', 'c']);
     }
 }

@@ -12,7 +12,7 @@ use frame::Frame;
 use notes::Notes;
 use reducer::{Action, Demo};
 use std::rc::Rc;
-use tsunagu_lessons::late_binding::{self, Change, Outcome, Step};
+use tsunagu_lessons::late_binding::{self, Variation, Outcome, GuideStep};
 use tsunagu_model::sandbox::Rule;
 use tsunagu_ui::components::{Button, Icon, Shape, Tools, Verdict};
 use tsunagu_words::Listing;
@@ -24,7 +24,7 @@ pub const LESSON: Lesson = Lesson {
     slug: late_binding::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <LateBinding ..props /> },
-    read: |body| Change::read(body).map(|_| ()),
+    read: |body| Variation::parse(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -51,17 +51,17 @@ pub fn LateBinding(props: &LessonProps) -> Html {
     };
     let run = Rc::new(demo.run().clone());
     let next = demo.next();
-    let steps = Step::ALL.map(|step| {
-        let change = Change::LeftOut(step);
-        let made = run.change != change;
+    let steps = GuideStep::ALL.map(|step| {
+        let change = Variation::Skipped(step);
+        let enabled = run.variation != change;
         html! {
             <Button
                 action={step.as_str()}
-                pressed={made}
+                pressed={enabled}
                 next={next == Some(change)}
-                onpress={dispatch(Action::Change(change))}
+                onclick={dispatch(Action::Change(change))}
             >
-                <Icon shape={if made { Shape::Check } else { Shape::Cross }} />
+                <Icon shape={if enabled { Shape::Check } else { Shape::Cross }} />
                 { words::step(step, lang) }
             </Button>
         }
@@ -80,7 +80,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={run.change.link()}
+                    code={run.variation.permalink()}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}
@@ -89,20 +89,20 @@ pub fn LateBinding(props: &LessonProps) -> Html {
             // The events, as a diagram and as text. Screen readers announce only the verdict.
             <div class="story" data-role="log" role="log" aria-live="off" aria-label={tsunagu_words::Label::Log.text(lang)}>
                 <ol class="frames" aria-label={Label::Steps.text(lang)}>
-                    { for steps.into_iter().chain([after]).enumerate().map(|(at, step)| html! {
-                        <Frame key={at} {lang} run={run.clone()} {at}>{ step }</Frame>
+                    { for steps.into_iter().chain([after]).enumerate().map(|(index, step)| html! {
+                        <Frame key={index} {lang} run={run.clone()} {index}>{ step }</Frame>
                     }) }
                 </ol>
                 <Button
                     action="drain"
-                    pressed={run.change == Change::Drained}
-                    next={next == Some(Change::Drained)}
-                    onpress={dispatch(Action::Change(Change::Drained))}
+                    pressed={run.variation == Variation::Drained}
+                    next={next == Some(Variation::Drained)}
+                    onclick={dispatch(Action::Change(Variation::Drained))}
                 >
                     { Label::Drain.text(lang) }
                 </Button>
             </div>
-            <Verdict refused={outcome != Outcome::Kept} {tone} {sentence} {reason} />
+            <Verdict rejected={outcome != Outcome::FilesKept} {tone} {sentence} {reason} />
         </section>
     }
 }

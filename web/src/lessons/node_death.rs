@@ -10,10 +10,10 @@ use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use combinations::Combinations;
 use picture::Picture;
-use reducer::{Action, Answer, Demo};
-use remedies::Remedies;
+use reducer::{Action, Simulation, Demo};
+use remedies::Fixes;
 use std::rc::Rc;
-use tsunagu_lessons::node_death::history::WAITS;
+use tsunagu_lessons::node_death::history::WAIT_RULES;
 use tsunagu_lessons::node_death::{self, GUESSES, LATEST, Saved};
 use tsunagu_model::cluster::small::{Failure, Outage, Workload};
 use tsunagu_model::time::Millis;
@@ -37,7 +37,7 @@ pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("node_death/thumbnail.svg"),
     question: Listing::AskNodeDeath,
-    rules: rules!(&WAITS, cluster::rule),
+    rules: rules!(&WAIT_RULES, cluster::rule),
     more: |lang| html! { <Combinations {lang} /> },
 };
 
@@ -47,7 +47,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
     let saved = demo.saved;
-    let answer = use_memo(saved, Answer::of);
+    let answer = use_memo(saved, Simulation::new);
     let outcome = answer.slug(&saved);
     use_change((demo.steps(), saved), move |&(step, _)| {
         on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
@@ -63,10 +63,10 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
     let onmove = onset.reform(move |event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
         let acts = Millis::minutes(slider.value_as_number() as u64);
-        Saved { outage: Outage { acts, ..saved.outage }, ..saved }
+        Saved { outage: Outage { fix_delay: acts, ..saved.outage }, ..saved }
     });
-    let [pod, kept] = &answer.names;
-    let ask = match saved.outage.failure {
+    let [pod, recovering_pod] = &answer.names;
+    let question = match saved.outage.failure {
         Failure::Power => Label::AskPower,
         Failure::Network => Label::AskNetwork,
     };
@@ -80,7 +80,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
         >
             <header class="top">
                 // A non-breaking hyphen keeps names on one line.
-                <h2>{ words::of_pod(ask, kept, lang).replace('-', "\u{2011}") }</h2>
+                <h2>{ words::with_pod(question, recovering_pod, lang).replace('-', "\u{2011}") }</h2>
                 <Tools
                     {lang}
                     {full}
@@ -91,8 +91,8 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
                 />
             </header>
             <div class="time">
-                { guesses(&saved, answer.right, &onset, lang) }
-                <Picture {lang} outage={saved.outage} scenes={saved.guess.map(|_| answer.scenes.clone())} pod={kept.clone()} />
+                { guesses(&saved, answer.correct, &onset, lang) }
+                <Picture {lang} outage={saved.outage} scenes={saved.guess.map(|_| answer.scenes.clone())} pod={recovering_pod.clone()} />
                 if saved.guess.is_some() {
                     <input
                         type="range"
@@ -100,22 +100,22 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
                         min="0"
                         max={LATEST.to_string()}
                         value={saved.minute().to_string()}
-                        aria-label={Label::Moment.text(lang)}
-                        aria-valuetext={words::acts(saved.outage.acts, lang)}
+                        aria-label={Label::ActionTime.text(lang)}
+                        aria-valuetext={words::action_time(saved.outage.fix_delay, lang)}
                         oninput={onmove}
                     />
                 }
             </div>
-            { told(&saved, &answer, lang) }
+            { verdict(&saved, &answer, lang) }
             if saved.guess.is_some() {
-                <Remedies
+                <Fixes
                     {lang}
                     {saved}
                     answer={answer.clone()}
-                    next={next.map(|next| next.outage.remedy).filter(|&remedy| remedy != saved.outage.remedy)}
+                    next={next.map(|next| next.outage.fix).filter(|&remedy| remedy != saved.outage.fix)}
                     onact={onset.clone()}
                 />
-                <Command {lang} line={words::command(saved.outage.remedy, pod)} />
+                <Command {lang} line={words::command(saved.outage.fix, pod)} />
                 { settings(&saved, next, &onset, lang) }
             }
         </section>
@@ -123,13 +123,13 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
 }
 
 /// Renders the choices for guessing when the pod recovers.
-fn guesses(saved: &Saved, right: bool, onset: &Callback<Saved>, lang: Lang) -> Html {
+fn guesses(saved: &Saved, correct: bool, onset: &Callback<Saved>, lang: Lang) -> Html {
     const VALUES: [&str; GUESSES.len()] = ["1", "6", "11", "never"];
     let saved = *saved;
-    let option = |(at, &minutes): (usize, &Option<u64>)| {
+    let option = |(index, &minutes): (usize, &Option<u64>)| {
         let mark = match saved.guess {
-            Some(guess) if guess == at => {
-                if right {
+            Some(guess) if guess == index => {
+                if correct {
                     "✓ "
                 } else {
                     "✕ "
@@ -138,7 +138,7 @@ fn guesses(saved: &Saved, right: bool, onset: &Callback<Saved>, lang: Lang) -> H
             _ => "",
         };
         ChoiceOption {
-            value: VALUES[at].into(),
+            value: VALUES[index].into(),
             label: format!("{mark}{}", words::guess(minutes, lang)).into(),
         }
     };
@@ -153,14 +153,14 @@ fn guesses(saved: &Saved, right: bool, onset: &Callback<Saved>, lang: Lang) -> H
     }
 }
 
-fn told(saved: &Saved, answer: &Rc<Answer>, lang: Lang) -> Html {
+fn verdict(saved: &Saved, answer: &Rc<Simulation>, lang: Lang) -> Html {
     // The node on which the pod finally runs.
     let runs = |course: &Vec<(Millis, bool)>| course.last().is_some_and(|last| last.1);
-    let node = if answer.scenes.runs.get(1).is_some_and(runs) { "node-b" } else { "node-a" };
+    let node = if answer.scenes.running.get(1).is_some_and(runs) { "node-b" } else { "node-a" };
     let outcome = answer.outcome(saved);
     let words::Verdict { tone, sentence, reason } =
         words::verdict(saved, outcome, &answer.scenes, [&answer.names[1], node], lang);
-    html! { <Verdict refused={saved.guess.is_some() && (outcome.back.is_none() || outcome.damage.is_some())} {tone} {sentence} {reason} /> }
+    html! { <Verdict rejected={saved.guess.is_some() && (outcome.recovery.is_none() || outcome.damage.is_some())} {tone} {sentence} {reason} /> }
 }
 
 /// Renders the controls for the workload, volume and kind of failure.
@@ -171,7 +171,7 @@ fn settings(saved: &Saved, next: Option<Saved>, onset: &Callback<Saved>, lang: L
     let choice = |control,
                   legend: Label,
                   options: &[(&'static str, &'static str)],
-                  at: fn(&Outage) -> usize,
+                  selected: fn(&Outage) -> usize,
                   set: fn(Outage, usize) -> Outage| {
         let options =
             options.iter().map(|&(value, label)| ChoiceOption { value: value.into(), label: label.into() });
@@ -180,9 +180,9 @@ fn settings(saved: &Saved, next: Option<Saved>, onset: &Callback<Saved>, lang: L
                 {control}
                 legend={legend.text(lang)}
                 options={options.collect::<Vec<_>>()}
-                chosen={at(&outage)}
+                chosen={selected(&outage)}
                 onchoose={onset.reform(move |option| Saved { outage: set(outage, option), ..saved })}
-                next={next.as_ref().map(at).filter(|&option| option != at(&outage))}
+                next={next.as_ref().map(selected).filter(|&option| option != selected(&outage))}
             />
         }
     };
@@ -192,9 +192,9 @@ fn settings(saved: &Saved, next: Option<Saved>, onset: &Callback<Saved>, lang: L
     let failures = Failure::ALL.map(|failure| (failure.as_str(), words::failure(failure).text(lang)));
     html! {
         <div class="settings">
-            { choice("workload", Label::Workload, &workloads, |outage| outage.workload as usize, |outage, at| Outage { workload: Workload::ALL[at], ..outage }) }
-            { choice("failure", Label::Failure, &failures, |outage| outage.failure as usize, |outage, at| Outage { failure: Failure::ALL[at], ..outage }) }
-            { choice("volume", Label::Volume, &volumes, |outage| outage.shared.into(), |outage, at| Outage { shared: at == 1, ..outage }) }
+            { choice("workload", Label::Workload, &workloads, |outage| outage.workload as usize, |outage, selected| Outage { workload: Workload::ALL[selected], ..outage }) }
+            { choice("failure", Label::Failure, &failures, |outage| outage.failure as usize, |outage, selected| Outage { failure: Failure::ALL[selected], ..outage }) }
+            { choice("volume", Label::Volume, &volumes, |outage| outage.shared.into(), |outage, selected| Outage { shared: selected == 1, ..outage }) }
         </div>
     }
 }

@@ -14,10 +14,10 @@ pub(crate) use reducer::toggle;
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use article::Background;
-use hint::Next;
+use hint::Suggestion;
 use reducer::{Action, Demo, PLACEMENTS};
 use std::rc::Rc;
-use tsunagu_lessons::quorum::{LESSON as SLUG, Plan, Text};
+use tsunagu_lessons::quorum::{LESSON as SLUG, Plan, Preset};
 use tsunagu_model::quorum::{Rule, World};
 use tsunagu_ui::components::{Choice, ChoiceOption, Log, LogLine, Tools, Verdict};
 use tsunagu_words::quorum::{self as words, Label};
@@ -53,22 +53,22 @@ pub fn Quorum(props: &LessonProps) -> Html {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action.clone()))
     };
-    let onpress = {
+    let onclick = {
         let demo = demo.dispatcher();
-        Callback::from(move |(domain, needs)| demo.dispatch(Action::Press(domain, needs)))
+        Callback::from(move |(domain, needs)| demo.dispatch(Action::Click(domain, needs)))
     };
     let (world, next) = (Rc::new(demo.world().clone()), demo.next());
-    let lose = match next {
-        Some(Next::Lose(domain)) => Some(domain),
+    let suggested_domain = match next {
+        Some(Suggestion::Lose(domain)) => Some(domain),
         _ => None,
     };
-    let place = |text| PLACEMENTS.iter().position(|&one| one == text);
+    let position = |text| PLACEMENTS.iter().position(|&candidate| candidate == text);
     let options = PLACEMENTS
         .iter()
-        .map(|&text| ChoiceOption { value: text.as_str().into(), label: words::picture(text, lang).into() });
+        .map(|&text| ChoiceOption { value: text.as_str().into(), label: words::placement_name(text, lang).into() });
     let notes = PLACEMENTS.iter().map(|text| match demo.tried.contains(text) {
         true => AttrValue::from(words::weakness(&text.world(), lang)),
-        false => Label::NotKnown.text(lang).into(),
+        false => Label::Unknown.text(lang).into(),
     });
     let leader = world.leader().and_then(|id| world.placement().member(id));
     let volume::Verdict { tone, sentence, reason } = verdict(&demo, lang);
@@ -78,7 +78,7 @@ pub fn Quorum(props: &LessonProps) -> Html {
             aria-label={Label::Title.text(lang)}
             data-lesson={SLUG}
             data-outcome={demo.outcome()}
-            data-writes={written(&world)}
+            data-writes={write_availability(&world)}
             data-leader={leader.map(|leader| leader.name.to_string())}
         >
             <header class="top">
@@ -97,44 +97,44 @@ pub fn Quorum(props: &LessonProps) -> Html {
                 legend={Label::Placement.text(lang)}
                 options={options.collect::<Vec<_>>()}
                 notes={notes.collect::<Vec<_>>()}
-                chosen={demo.picture().and_then(place).unwrap_or(PLACEMENTS.len())}
-                next={match next { Some(Next::Choose(text)) => place(text), _ => None }}
+                chosen={demo.picture().and_then(position).unwrap_or(PLACEMENTS.len())}
+                next={match next { Some(Suggestion::Choose(text)) => position(text), _ => None }}
                 onchoose={{
                     let demo = demo.dispatcher();
-                    Callback::from(move |at: usize| demo.dispatch(Action::Choose(PLACEMENTS[at])))
+                    Callback::from(move |index: usize| demo.dispatch(Action::Choose(PLACEMENTS[index])))
                 }}
             />
-            <Picture {lang} world={world.clone()} next={lose} {onpress} />
-            <Verdict refused={world.leader().is_none() || demo.outcome() != "ok"} {tone} {sentence} {reason} />
+            <Picture {lang} world={world.clone()} next={suggested_domain} {onclick} />
+            <Verdict rejected={world.leader().is_none() || demo.outcome() != "ok"} {tone} {sentence} {reason} />
             <Log {lang} lines={log(&demo, lang)} />
         </section>
     }
 }
 
 /// Returns whether all, some or none of the running voting members accept writes.
-fn written(world: &World) -> &'static str {
+fn write_availability(world: &World) -> &'static str {
     match world.leader() {
         None => "none",
-        Some(_) if world.votes().apart.is_empty() => "all",
+        Some(_) if world.votes().isolated.is_empty() => "all",
         Some(_) => "some",
     }
 }
 
 fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
     let world = demo.world();
-    if let Some(refusal) = demo.timeline.last().and_then(|step| step.refusal()) {
-        let sentence = words::refusal(world, refusal, lang);
+    if let Some(rejection) = demo.timeline.last().and_then(|step| step.rejection()) {
+        let sentence = words::rejection(world, rejection, lang);
         return volume::Verdict {
             tone: tsunagu_words::Tone::Plain,
             sentence,
-            reason: words::rule(refusal.rule(), lang).into(),
+            reason: words::rule(rejection.rule(), lang).into(),
         };
     }
     if let Some((text, before)) = &demo.before {
         return words::changed((*text, before), world, lang);
     }
     let mut verdict = words::verdict(world, lang);
-    if demo.tried.is_empty() && demo.picture() == Some(Text::TwoSites) {
+    if demo.tried.is_empty() && demo.picture() == Some(Preset::TwoSites) {
         Label::Question.text(lang).clone_into(&mut verdict.reason);
     }
     verdict
@@ -142,13 +142,13 @@ fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
 
 /// Returns the log lines, newest first. The last line introduces the members.
 fn log(demo: &Demo, lang: Lang) -> Vec<LogLine> {
-    let mut lines = vec![LogLine { step: 0, text: words::began(&demo.whole(), lang).into(), outcome: "ok" }];
-    for (at, step) in demo.timeline.past().iter().enumerate() {
+    let mut lines = vec![LogLine { step: 0, text: words::intro(&demo.initial_world(), lang).into(), outcome: "ok" }];
+    for (index, step) in demo.timeline.past().iter().enumerate() {
         let text = match &step.outcome {
-            Ok(events) => words::events(demo.world(), &Demo::told(events), lang),
-            Err(refusal) => words::refusal(demo.world(), refusal, lang),
+            Ok(events) => words::events(demo.world(), &Demo::events_to_log(events), lang),
+            Err(rejection) => words::rejection(demo.world(), rejection, lang),
         };
-        lines.push(LogLine { step: at + 1, text: text.into(), outcome: step.slug() });
+        lines.push(LogLine { step: index + 1, text: text.into(), outcome: step.slug() });
     }
     lines.reverse();
     lines

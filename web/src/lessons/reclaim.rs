@@ -6,10 +6,10 @@ mod volume;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use reducer::{Action, Demo, Next};
-use tsunagu_lessons::reclaim::{self as link, FIRST, Press};
+use reducer::{Action, Demo, Suggestion};
+use tsunagu_lessons::reclaim::{self as link, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Rule, VolumePhase};
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape, Tools, Verdict};
 use tsunagu_words::reclaim::{self as words, Label};
 use tsunagu_words::{Listing, Tone};
@@ -21,7 +21,7 @@ pub const LESSON: Lesson = Lesson {
     slug: link::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <ReclaimLesson ..props /> },
-    read: |body| link::read(body).map(|_| ()),
+    read: |body| link::parse_permalink(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -29,7 +29,7 @@ pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("reclaim/thumbnail.svg"),
     question: Listing::AskReclaim,
-    rules: rules!(&[Rule::ClaimInUse, Rule::VolumeBound, Rule::VolumeTaken], tsunagu_words::cluster::rule),
+    rules: rules!(&[Rule::ClaimInUse, Rule::VolumeBound, Rule::VolumeAlreadyBound], tsunagu_words::cluster::rule),
     more: |_| Html::default(),
 };
 
@@ -38,7 +38,7 @@ pub const ARTICLE: Article = Article {
 pub fn ReclaimLesson(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    use_change((demo.presses().len(), demo.outcome(), demo.reclaim), move |&(step, outcome, _)| {
+    use_change((demo.clicks().len(), demo.outcome(), demo.reclaim), move |&(step, outcome, _)| {
         on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     let dispatch = |action: Action| {
@@ -46,18 +46,18 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
         Callback::from(move |()| demo.dispatch(action))
     };
     let next = demo.next();
-    let button = |action, press, label: Label| {
+    let button = |action, click, label: Label| {
         html! {
-            <Button {action} next={next == Some(Next::Press(press))} onpress={dispatch(Action::Press(press))}>
+            <Button {action} next={next == Some(Suggestion::Click(click))} onclick={dispatch(Action::Click(click))}>
                 { label.text(lang) }
             </Button>
         }
     };
     let world = &demo.world;
-    let claim = link::claim_now(world).and_then(|id| world.claim(id));
-    let pod = link::pod_now(world).and_then(|id| world.pod(id));
+    let claim = link::current_claim(world).and_then(|id| world.claim(id));
+    let pod = link::current_pod(world).and_then(|id| world.pod(id));
     let claim_phase = claim.map(|claim| match () {
-        () if claim.deleted.is_some() => (false, "Terminating"),
+        () if claim.deletion_timestamp.is_some() => (false, "Terminating"),
         () if claim.bound => (true, "Bound"),
         () => (false, "Pending"),
     });
@@ -71,8 +71,8 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
                 <header>
                     <span>{ name }</span>
                     <span class="phase">
-                        if let Some((well, phase)) = phase {
-                            if well {
+                        if let Some((healthy, phase)) = phase {
+                            if healthy {
                                 <Icon shape={Shape::Check} />
                             }
                             { phase }
@@ -85,12 +85,12 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
             </div>
         }
     };
-    let again = |there: bool| if there { Label::Delete } else { Label::Create };
+    let toggle_label = |exists: bool| if exists { Label::Delete } else { Label::Create };
     // Show the first PV and the newest one.
-    let last = world.volumes().last().filter(|(id, _)| *id != FIRST);
+    let last = world.volumes().last().filter(|(id, _)| *id != ORIGINAL_VOLUME);
     let volumes = world.volumes().next().into_iter().chain(last);
     let options =
-        Reclaim::ALL.map(|one| ChoiceOption { value: one.as_str().into(), label: one.as_str().into() });
+        ReclaimPolicy::ALL.map(|policy| ChoiceOption { value: policy.as_str().into(), label: policy.as_str().into() });
     let words::Verdict { tone, sentence, reason } = words::verdict(world, lang);
     html! {
         <section class="lesson reclaim" aria-label={Label::Title.text(lang)} data-lesson={LESSON.slug} data-outcome={demo.outcome()}>
@@ -99,7 +99,7 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={link::link(demo.reclaim, demo.presses())}
+                    code={link::permalink_for(demo.reclaim, demo.clicks())}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}
@@ -112,17 +112,17 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
                     legend={Label::Policy.text(lang)}
                     options={options.to_vec()}
                     chosen={demo.reclaim as usize}
-                    next={match next { Some(Next::Choose(reclaim)) => Some(reclaim as usize), _ => None }}
+                    next={match next { Some(Suggestion::Choose(reclaim)) => Some(reclaim as usize), _ => None }}
                     onchoose={{
                         let demo = demo.dispatcher();
-                        Callback::from(move |at: usize| demo.dispatch(Action::Choose(Reclaim::ALL[at])))
+                        Callback::from(move |index: usize| demo.dispatch(Action::Choose(ReclaimPolicy::ALL[index])))
                     }}
                 />
             </div>
             <div class="objects">
                 <div class="asking">
-                    { object(html! { <>{ "Pod " }<b>{ "web" }</b></> }, pod_phase, button("pod", Press::Pod, again(pod.is_some()))) }
-                    { object(html! { <>{ Label::Claim.text(lang) }{ " " }<b>{ "data" }</b></> }, claim_phase, button("claim", Press::Claim, again(claim.is_some()))) }
+                    { object(html! { <>{ "Pod " }<b>{ "web" }</b></> }, pod_phase, button("pod", UserAction::TogglePod, toggle_label(pod.is_some()))) }
+                    { object(html! { <>{ Label::Claim.text(lang) }{ " " }<b>{ "data" }</b></> }, claim_phase, button("claim", UserAction::ToggleClaim, toggle_label(claim.is_some()))) }
                 </div>
                 <div class="volumes" role="group" aria-label={Label::Volumes.text(lang)}>
                     { for volumes.map(|(id, volume)| html! {
@@ -134,14 +134,14 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
                             contents={world.contents(id).iter().map(ToString::to_string).collect::<Vec<_>>()}
                             claimed={claim.is_some_and(|claim| claim.bound && claim.volume == Some(id))}
                         >
-                            if id == FIRST && volume.phase == VolumePhase::Released {
-                                { button("clear-claim-ref", Press::ClearClaimRef, Label::ClearClaimRef) }
+                            if id == ORIGINAL_VOLUME && volume.phase == VolumePhase::Released {
+                                { button("clear-claim-ref", UserAction::ClearClaimRef, Label::ClearClaimRef) }
                             }
                         </VolumeCard>
                     }) }
                 </div>
             </div>
-            <Verdict refused={tone == Tone::Danger} {tone} {sentence} {reason} />
+            <Verdict rejected={tone == Tone::Danger} {tone} {sentence} {reason} />
         </section>
     }
 }

@@ -10,7 +10,7 @@ use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use claim::ClaimCard;
 use reducer::{Action, Demo};
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
-use tsunagu_lessons::rule_book::{self as link, Press};
+use tsunagu_lessons::rule_book::{self as link, UserAction};
 use tsunagu_ui::components::{Tools, Verdict};
 use tsunagu_words::rule_book::{self as words, Label, Later};
 use tsunagu_words::{Lang, Listing, cluster};
@@ -22,7 +22,7 @@ pub const LESSON: Lesson = Lesson {
     slug: link::LESSON,
     title: |lang| Label::Title.text(lang),
     view: |props| html! { <RuleBook ..props /> },
-    read: |body| link::read(body).map(|_| ()),
+    read: |body| link::parse_permalink(body).map(|_| ()),
 };
 
 /// The article shown below this lesson.
@@ -31,7 +31,7 @@ pub const ARTICLE: Article = Article {
     thumbnail: include_str!("rule_book/thumbnail.svg"),
     question: Listing::AskRuleBook,
     rules,
-    more: |lang| list(Label::Later.text(lang), Later::ALL.iter().map(|one| one.text(lang))),
+    more: |lang| list(Label::Later.text(lang), Later::ALL.iter().map(|note| note.text(lang))),
 };
 
 fn rules(lang: Lang) -> Vec<RuleRow> {
@@ -40,10 +40,10 @@ fn rules(lang: Lang) -> Vec<RuleRow> {
         meaning: cluster::rule(rule, lang),
         source: rule.source(),
     });
-    let preferences = Preference::ALL.iter().map(|&first| RuleRow {
-        slug: first.as_str(),
-        meaning: words::preference(first, lang),
-        source: first.source(),
+    let preferences = Preference::ALL.iter().map(|&preference| RuleRow {
+        slug: preference.as_str(),
+        meaning: words::preference(preference, lang),
+        source: preference.source(),
     });
     rules.chain(preferences).collect()
 }
@@ -53,25 +53,25 @@ fn rules(lang: Lang) -> Vec<RuleRow> {
 pub fn RuleBook(props: &LessonProps) -> Html {
     let LessonProps { lang, state, full, on_event } = props.clone();
     let demo = use_reducer(|| Demo::open(&state));
-    use_change((demo.presses().len(), demo.outcome()), move |&(step, outcome)| {
+    use_change((demo.clicks().len(), demo.outcome()), move |&(step, outcome)| {
         on_event.emit(LessonEvent::Step { lesson: LESSON.slug, step, outcome })
     });
     let dispatch = |action: Action| {
         let demo = demo.dispatcher();
         Callback::from(move |()| demo.dispatch(action.clone()))
     };
-    let onpress = {
+    let onclick = {
         let demo = demo.dispatcher();
-        Callback::from(move |press: Press| demo.dispatch(Action::Press(press)))
+        Callback::from(move |click: UserAction| demo.dispatch(Action::Click(click)))
     };
     let (request, answer, next) = (demo.request(), demo.answer(), demo.next());
-    let asked = !demo.presses().is_empty();
-    let about = match demo.presses().last() {
-        Some(&Press::Ask(at)) => Some(at),
+    let has_clicked = !demo.clicks().is_empty();
+    let inspected = match demo.clicks().last() {
+        Some(&UserAction::Guess(index)) => Some(index),
         _ => None,
     };
     let words::Verdict { tone, sentence, reason } =
-        words::verdict(&request, &answer, demo.presses().last(), lang);
+        words::verdict(&request, &answer, demo.clicks().last(), lang);
     html! {
         <section
             class="lesson rule-book"
@@ -84,17 +84,17 @@ pub fn RuleBook(props: &LessonProps) -> Html {
                 <Tools
                     {lang}
                     {full}
-                    code={link::link(demo.presses())}
+                    code={link::permalink_for(demo.clicks())}
                     onundo={dispatch(Action::Undo)}
                     onredo={dispatch(Action::Redo)}
                     onreset={dispatch(Action::Reset)}
                 />
             </header>
             <div class="matching">
-                <ClaimCard {lang} request={request.clone()} answer={asked.then_some(answer)} next={next.clone()} onpress={onpress.clone()} />
-                <VolumeList {lang} {request} answer={asked.then_some(answer)} {about} {next} {onpress} />
+                <ClaimCard {lang} request={request.clone()} answer={has_clicked.then_some(answer)} next={next.clone()} onclick={onclick.clone()} />
+                <VolumeList {lang} {request} answer={has_clicked.then_some(answer)} {inspected} {next} {onclick} />
             </div>
-            <Verdict refused={demo.outcome() != "ok"} {tone} {sentence} {reason} />
+            <Verdict rejected={demo.outcome() != "ok"} {tone} {sentence} {reason} />
         </section>
     }
 }

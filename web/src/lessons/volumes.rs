@@ -10,7 +10,7 @@ mod verdict;
 
 use crate::article::{Article, list, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
-use hint::Next;
+use hint::Suggestion;
 use log::use_log;
 use picture::Picture;
 use reducer::{Action, Demo};
@@ -21,7 +21,7 @@ use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::volume::Rule;
 use tsunagu_ui::components::{Log, Tools, Verdict};
 use tsunagu_words::Listing;
-use tsunagu_words::volume::{self as words, Departure, Label};
+use tsunagu_words::volume::{self as words, Discrepancy, Label};
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
@@ -38,7 +38,7 @@ pub const ARTICLE: Article = Article {
     thumbnail: include_str!("volumes/thumbnail.svg"),
     question: Listing::AskVolumes,
     rules: rules!(Rule::ALL, words::rule),
-    more: |lang| list(Listing::Differs.text(lang), Departure::ALL.iter().map(|one| one.text(lang))),
+    more: |lang| list(Listing::Differs.text(lang), Discrepancy::ALL.iter().map(|item| item.text(lang))),
 };
 
 /// Renders the demo or, if the link contains a story with its own nodes and PVCs, that story.
@@ -62,14 +62,14 @@ pub fn Volumes(props: &LessonProps) -> Html {
     let callbacks = use_memo(dispatch, |dispatch| {
         let history =
             [Action::Undo, Action::Redo, Action::Reset].map(|action| dispatch.reform(move |()| action));
-        (dispatch.reform(Action::Press), dispatch.reform(Action::Choose), history)
+        (dispatch.reform(Action::Click), dispatch.reform(Action::Choose), history)
     });
-    let (on_press, onchoose, [onundo, onredo, onreset]) = (*callbacks).clone();
+    let (on_click, onchoose, [onundo, onredo, onreset]) = (*callbacks).clone();
     let lines = use_log(&demo.timeline, lang);
     let next = demo.next();
-    let picture = Picture { timeline: &demo.timeline, claim: demo.claim(), next, on_press, lang };
+    let picture = Picture { timeline: &demo.timeline, claim: demo.claim(), next, on_click, lang };
     let volume = demo.volume();
-    let (refused, words::Verdict { tone, sentence, reason }) = verdict::verdict(&demo, lang);
+    let (rejected, words::Verdict { tone, sentence, reason }) = verdict::verdict(&demo, lang);
     html! {
         <section
             class="lesson volumes"
@@ -85,7 +85,7 @@ pub fn Volumes(props: &LessonProps) -> Html {
                     {lang}
                     {full}
                     code={demo.link()}
-                    next={next == Some(Next::Reset)}
+                    next={next == Some(Suggestion::Reset)}
                     {onundo}
                     {onredo}
                     {onreset}
@@ -94,13 +94,13 @@ pub fn Volumes(props: &LessonProps) -> Html {
             <SettingsRows
                 {lang}
                 settings={demo.settings}
-                next={match next { Some(Next::Choose(settings)) => Some(settings), _ => None }}
+                next={match next { Some(Suggestion::Choose(settings)) => Some(settings), _ => None }}
                 claim={demo.world().claim(demo.claim()).map(|claim| claim.spec.name.to_string()).unwrap_or_default()}
                 badge={words::badge(demo.world(), demo.claim(), lang)}
                 {onchoose}
             />
-            { picture.draw() }
-            <Verdict {refused} {tone} {sentence} {reason} />
+            { picture.render() }
+            <Verdict {rejected} {tone} {sentence} {reason} />
             <Log {lang} {lines} />
         </section>
     }

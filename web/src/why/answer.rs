@@ -1,8 +1,8 @@
 use super::markdown;
-use tsunagu_diagnose::{Ends, LocalizedAnswer, LocalizedAsk, LocalizedBecause, LocalizedRemedy, Pictures};
+use tsunagu_diagnose::{Resolution, LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, LocalizedFix, Pictures};
 use tsunagu_ui::clipboard;
 use tsunagu_ui::components::{Command, Icon, Shape};
-use tsunagu_ui::diagnosis::{Happen, headline, instructions, slug};
+use tsunagu_ui::diagnosis::{TimelineView, headline, instructions, slug};
 use tsunagu_words::Lang;
 use tsunagu_words::why::Label;
 use yew::platform::spawn_local;
@@ -10,11 +10,11 @@ use yew::prelude::*;
 
 /// Properties for [`DiagnosisView`].
 #[derive(Clone, PartialEq, Properties)]
-pub(crate) struct AnswerViewProps {
+pub(crate) struct DiagnosisViewProps {
     /// The display language.
     pub(crate) lang: Lang,
     /// The diagnosis to show.
-    pub(crate) answer: LocalizedAnswer,
+    pub(crate) answer: LocalizedDiagnostic,
     /// The diagrams of the diagnosis, if it can be drawn.
     #[prop_or_default]
     pub(crate) pictures: Option<Pictures>,
@@ -26,59 +26,59 @@ pub(crate) struct AnswerViewProps {
     pub(crate) children: Html,
     /// The missing information, each with the command that would provide it.
     #[prop_or_default]
-    pub(crate) ask: Vec<LocalizedAsk>,
+    pub(crate) ask: Vec<LocalizedNextStep>,
     /// The index of the highlighted cause.
     #[prop_or_default]
-    pub(crate) pointed: Option<usize>,
+    pub(crate) highlighted: Option<usize>,
     /// Called when the highlighted cause changes.
     #[prop_or_default]
-    pub(crate) onpoint: Callback<Option<usize>>,
+    pub(crate) onhighlight: Callback<Option<usize>>,
 }
 
 /// A diagnosis: what is stuck, whether it will recover, why, and the fixes.
 #[component]
-pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
-    let AnswerViewProps { lang, answer, pictures, figure, children, ask, pointed, onpoint } = props;
+pub(crate) fn DiagnosisView(props: &DiagnosisViewProps) -> Html {
+    let DiagnosisViewProps { lang, answer, pictures, figure, children, ask, highlighted, onhighlight } = props;
     let lang = *lang;
-    let cause = |(at, because): (usize, &LocalizedBecause)| {
-        let point = |to: Option<usize>| onpoint.reform(move |()| to);
+    let cause = |(index, reason): (usize, &LocalizedReason)| {
+        let highlight = |to: Option<usize>| onhighlight.reform(move |()| to);
         html! {
-            <li key={at}>
+            <li key={index}>
                 <button
                     type="button"
-                    class={classes!((*pointed == Some(at)).then_some("pointed"))}
-                    onclick={point(Some(at)).reform(|_: MouseEvent| ())}
-                    onpointerenter={point(Some(at)).reform(|_: PointerEvent| ())}
-                    onfocus={point(Some(at)).reform(|_: FocusEvent| ())}
+                    class={classes!((*highlighted == Some(index)).then_some("pointed"))}
+                    onclick={highlight(Some(index)).reform(|_: MouseEvent| ())}
+                    onpointerenter={highlight(Some(index)).reform(|_: PointerEvent| ())}
+                    onfocus={highlight(Some(index)).reform(|_: FocusEvent| ())}
                 >
-                    <span class="number">{ at + 1 }</span><span>{ &because.sentence }</span>
+                    <span class="number">{ index + 1 }</span><span>{ &reason.sentence }</span>
                 </button>
             </li>
         }
     };
     let frames = pictures.iter().flat_map(|all| all.ways.iter().flatten().chain(&all.itself));
     let span = frames.map(|frame| frame.at).max().unwrap_or(0);
-    let way = |(at, way): (usize, &LocalizedRemedy)| {
-        let happen = pictures.as_ref().and_then(|all| {
-            let frames = all.ways.get(at).filter(|frames| !frames.is_empty())?.clone();
-            Some(html! { <Happen {lang} now={all.now.clone()} {frames} {span} play=true /> })
+    let fix = |(index, fix): (usize, &LocalizedFix)| {
+        let preview = pictures.as_ref().and_then(|all| {
+            let frames = all.ways.get(index).filter(|frames| !frames.is_empty())?.clone();
+            Some(html! { <TimelineView {lang} now={all.now.clone()} {frames} {span} play=true /> })
         });
-        html! { <WayOut key={format!("{at} {}", way.sentence)} {lang} way={way.clone()} {happen} /> }
+        html! { <FixItem key={format!("{index} {}", fix.sentence)} {lang} fix={fix.clone()} {preview} /> }
     };
     html! {
         <article class="answer" data-object={answer.object.clone()} data-ends={slug(answer.ends)} data-cause={slug(answer.cause)}>
             { headline(answer) }
             <ol class="causes">{ for answer.because.iter().enumerate().map(cause) }</ol>
             if let Some(pictures) = pictures {
-                <Happen {lang} now={pictures.now.clone()} frames={pictures.itself.clone()} never={answer.ends == Ends::Never} {span} />
+                <TimelineView {lang} now={pictures.now.clone()} frames={pictures.itself.clone()} never={answer.ends == Resolution::Never} {span} />
             }
             { figure.clone() }
             if !answer.ways.is_empty() {
-                <h3>{ Label::WaysOut.text(lang) }</h3>
-                <ul class="ways">{ for answer.ways.iter().enumerate().map(way) }</ul>
+                <h3>{ Label::Fixes.text(lang) }</h3>
+                <ul class="ways">{ for answer.ways.iter().enumerate().map(fix) }</ul>
             }
             if !ask.is_empty() {
-                <h3>{ Label::NotSeen.text(lang) }</h3>
+                <h3>{ Label::NextStep.text(lang) }</h3>
                 <ul class="asks">
                     { for ask.iter().map(|ask| html! { <li key={ask.command.clone()}>{ &ask.settles }<Command {lang} line={ask.command.clone()} /></li> }) }
                 </ul>
@@ -93,16 +93,16 @@ pub(crate) fn AnswerView(props: &AnswerViewProps) -> Html {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct WayOutProps {
+struct FixItemProps {
     lang: Lang,
-    way: LocalizedRemedy,
+    fix: LocalizedFix,
     /// An animation of the fix's effect.
-    happen: Option<Html>,
+    preview: Option<Html>,
 }
 
 /// A fix, with a button that previews its effect.
 #[component]
-fn WayOut(WayOutProps { lang, way, happen }: &WayOutProps) -> Html {
+fn FixItem(FixItemProps { lang, fix, preview }: &FixItemProps) -> Html {
     let lang = *lang;
     let open = use_state(|| false);
     let onclick = {
@@ -111,13 +111,13 @@ fn WayOut(WayOutProps { lang, way, happen }: &WayOutProps) -> Html {
     };
     html! {
         <li>
-            { instructions(way, lang) }
-            if let Some(happen) = happen {
+            { instructions(fix, lang) }
+            if let Some(preview) = preview {
                 <button type="button" class="see" data-action="see" aria-expanded={open.to_string()} {onclick}>
                     <Icon shape={Shape::Play} />{ Label::SeeIt.text(lang) }
                 </button>
                 if *open {
-                    { happen.clone() }
+                    { preview.clone() }
                 }
             }
         </li>
@@ -136,22 +136,22 @@ pub(super) struct CopyButtonProps {
 /// instead.
 #[component]
 pub(super) fn CopyButton(CopyButtonProps { lang, action, label, text }: &CopyButtonProps) -> Html {
-    let tried = use_state(|| None::<(bool, AttrValue)>);
-    let done = tried.as_ref().filter(|(_, old)| old == text).map(|(done, _)| *done);
+    let last_attempt = use_state(|| None::<(bool, AttrValue)>);
+    let copied = last_attempt.as_ref().filter(|(_, old)| old == text).map(|(copied, _)| *copied);
     let onclick = {
         let text = text.clone();
         Callback::from(move |_: MouseEvent| {
-            let (tried, text) = (tried.clone(), text.clone());
-            spawn_local(async move { tried.set(Some((clipboard::write(&text).await, text))) });
+            let (last_attempt, text) = (last_attempt.clone(), text.clone());
+            spawn_local(async move { last_attempt.set(Some((clipboard::write(&text).await, text))) });
         })
     };
     let (shape, label) =
-        if done == Some(true) { (Shape::Check, Label::Copied) } else { (Shape::Copy, *label) };
+        if copied == Some(true) { (Shape::Check, Label::Copied) } else { (Shape::Copy, *label) };
     html! {
         <>
             <button type="button" data-action={*action} {onclick}><Icon {shape} />{ label.text(*lang) }</button>
-            if done == Some(false) {
-                <textarea readonly=true value={text} aria-label={tsunagu_words::Label::CopyByHand.text(*lang)} />
+            if copied == Some(false) {
+                <textarea readonly=true value={text} aria-label={tsunagu_words::Label::CopyManually.text(*lang)} />
             }
         </>
     }

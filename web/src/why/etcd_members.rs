@@ -1,7 +1,7 @@
 use crate::lessons::quorum::Picture;
 use gloo::utils::window;
 use std::rc::Rc;
-use tsunagu_diagnose::Ends;
+use tsunagu_diagnose::Resolution;
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
 use tsunagu_words::Lang;
@@ -16,28 +16,28 @@ pub(super) struct MembersProps {
     /// A permalink code for the `quorum` lesson.
     pub(super) code: AttrValue,
     /// How the diagnosis says that the problem resolves.
-    pub(super) ends: Ends,
+    pub(super) ends: Resolution,
 }
 
 /// The reader's etcd members, drawn in the lesson's diagram. A click continues in the lesson.
 #[component]
 pub(super) fn Members(MembersProps { lang, code, ends }: &MembersProps) -> Html {
-    let Ok((plan, done)) = permalink::decode(code).and_then(|(_, body)| Plan::read(body)) else {
+    let Ok((plan, commands)) = permalink::decode(code).and_then(|(_, body)| Plan::read(body)) else {
         return Html::default();
     };
-    let world = Rc::new(plan.clone().replay(done.clone()).now().clone());
+    let world = Rc::new(plan.clone().replay(commands.clone()).now().clone());
     let failed = world.failed();
-    let onpress = move |(domain, needs)| {
-        let press = crate::lessons::quorum::toggle(domain, &needs, failed);
-        let _ = window().location().set_hash(&plan.link(done.iter().chain([&press])));
+    let onclick = move |(domain, needs)| {
+        let command = crate::lessons::quorum::toggle(domain, &needs, failed);
+        let _ = window().location().set_hash(&plan.link(commands.iter().chain([&command])));
     };
     html! {
         <div class="shown members">
             <div class="lesson quorum">
-                if *ends == Ends::Unknown {
+                if *ends == Resolution::Unknown {
                     <p>{ Label::IfAllRun.text(*lang) }</p>
                 }
-                <Picture lang={*lang} {world} {onpress} />
+                <Picture lang={*lang} {world} {onclick} />
                 <a href={format!("#{code}")} data-action="lesson">{ Label::InLesson.text(*lang) }</a>
             </div>
         </div>

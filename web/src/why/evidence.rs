@@ -10,19 +10,19 @@ pub(super) struct EvidenceProps {
     /// The input lines that support each cause.
     pub(super) quotes: Vec<Vec<String>>,
     /// The index of the highlighted cause.
-    pub(super) pointed: Option<usize>,
+    pub(super) highlighted: Option<usize>,
     /// Called when the highlighted cause changes.
-    pub(super) onpoint: Callback<Option<usize>>,
+    pub(super) onhighlight: Callback<Option<usize>>,
 }
 
 /// Quotes the supporting lines together and unclipped. In the input, they may be far apart and
 /// overflow its width.
 #[component]
-pub(super) fn Evidence(EvidenceProps { lang, quotes, pointed, onpoint }: &EvidenceProps) -> Html {
-    let cause = |(at, lines): (usize, &Vec<String>)| {
+pub(super) fn Evidence(EvidenceProps { lang, quotes, highlighted, onhighlight }: &EvidenceProps) -> Html {
+    let cause = |(index, lines): (usize, &Vec<String>)| {
         html! {
-            <li class={classes!((*pointed == Some(at)).then_some("pointed"))} onpointerenter={onpoint.reform(move |_| Some(at))}>
-                <span class="number">{ at + 1 }</span>
+            <li class={classes!((*highlighted == Some(index)).then_some("pointed"))} onpointerenter={onhighlight.reform(move |_| Some(index))}>
+                <span class="number">{ index + 1 }</span>
                 <samp>{ lines.join("\n") }</samp>
             </li>
         }

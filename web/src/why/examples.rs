@@ -34,13 +34,13 @@ pub(super) fn Examples(ExamplesProps { lang, onchoose }: &ExamplesProps) -> Html
             { for EXAMPLES.map(|(label, text)| html! {
                 <button type="button" onclick={onchoose.reform(move |_| text.into())}>{ label.text(*lang) }</button>
             }) }
-            <button type="button" onclick={onchoose.reform(|_| tonight().into())}>{ Label::Tonight.text(*lang) }</button>
+            <button type="button" onclick={onchoose.reform(|_| site_outage().into())}>{ Label::SiteDown.text(*lang) }</button>
         </div>
     }
 }
 
 /// Returns the site outage example. Unlike the others, it is simulated, by the `blackout` lesson.
-fn tonight() -> String {
+fn site_outage() -> String {
     let code = Saved { example: Example::ThreeSites, presses: vec![Press::Lose("site-a")] }.link(1);
-    crate::lessons::terminal::shown(&code).ok().flatten().unwrap_or_default()
+    crate::lessons::terminal::output(&code).ok().flatten().unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-use super::highlights::{LINE, Marks, PADDING, use_scroll};
+use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Editor, Input, Transfer, after_paint, lines};
 use super::virtualized_text::LongText;
 use gloo::events::{EventListener, EventListenerOptions};
@@ -28,9 +28,9 @@ pub(super) struct FieldProps {
     /// The lines that support the diagnosis.
     pub(super) marks: Marks,
     /// The index of the highlighted cause.
-    pub(super) pointed: Option<usize>,
+    pub(super) highlighted: Option<usize>,
     /// Called with the cause whose lines are under the cursor or pointer.
-    pub(super) onpoint: Callback<Option<usize>>,
+    pub(super) onhighlight: Callback<Option<usize>>,
     /// Called with the input after each change, or `None` if it is empty.
     pub(super) oninput: Callback<Option<Rc<Input>>>,
 }
@@ -39,24 +39,24 @@ pub(super) struct FieldProps {
 /// the text.
 #[component]
 pub(super) fn Field(props: &FieldProps) -> Html {
-    let FieldProps { lang, focus, text, example, input, marks, pointed, onpoint, oninput } = props.clone();
+    let FieldProps { lang, focus, text, example, input, marks, highlighted, onhighlight, oninput } = props.clone();
     let editor = Editor { area: use_node_ref(), chunks: use_mut_ref(Vec::new), oninput };
-    let before: i32 = input.iter().flat_map(|input| &input.chunks).map(|chunk| chunk.lines).sum();
-    let (above, own) = marks.split(before);
-    let (top, onscroll) = use_scroll(editor.area.clone(), own.clone(), pointed);
+    let chunk_lines: i32 = input.iter().flat_map(|input| &input.chunks).map(|chunk| chunk.lines).sum();
+    let (above, own) = marks.split(chunk_lines);
+    let (top, onscroll) = use_scroll(editor.area.clone(), own.clone(), highlighted);
     use_effect_with(editor.clone(), move |editor| {
         editor.restore();
         if let Some(area) = editor.area().filter(|_| focus) {
             let _ = area.focus();
         }
         // Listen on the whole document: after copying a command, the focus is on its button.
-        let listen = |name, act: fn(&Editor, &Event)| {
+        let listen = |name, handler: fn(&Editor, &Event)| {
             let (editor, options) = (editor.clone(), EventListenerOptions::enable_prevent_default());
-            EventListener::new_with_options(&document(), name, options, move |event| act(&editor, event))
+            EventListener::new_with_options(&document(), name, options, move |event| handler(&editor, event))
         };
         let listeners = [
-            listen("paste", pasted),
-            listen("drop", dropped),
+            listen("paste", on_paste),
+            listen("drop", on_drop),
             listen("dragover", |_, event| event.prevent_default()),
         ];
         move || drop(listeners)
@@ -71,20 +71,20 @@ pub(super) fn Field(props: &FieldProps) -> Html {
             editor.show_example(example);
         }
     });
-    let online = onpoint.reform(move |line| marks.cause_at(line));
+    let online = onhighlight.reform(move |line| marks.cause_at(line));
     let onkeyup = online.reform({
         let editor = editor.clone();
-        move |_: KeyboardEvent| before + lines(&editor.typed().slice(0, editor.cursor()))
+        move |_: KeyboardEvent| chunk_lines + lines(&editor.typed().slice(0, editor.cursor()))
     });
     let onmousemove =
-        online.reform(move |event: MouseEvent| before + (event.offset_y() + top - PADDING) / LINE + 1);
+        online.reform(move |event: MouseEvent| chunk_lines + (event.offset_y() + top - PADDING) / LINE_HEIGHT + 1);
     let clear = use_callback(editor.clone(), |_: MouseEvent, editor| {
         editor.replace(Vec::new(), &"".into());
         editor.changed();
         let _ = editor.area().map(|area| area.focus());
     });
-    let onedit = use_callback(editor.clone(), |(at, new): (usize, Chunk), editor| {
-        if let Some(chunk) = editor.chunks.borrow_mut().get_mut(at) {
+    let onedit = use_callback(editor.clone(), |(index, new): (usize, Chunk), editor| {
+        if let Some(chunk) = editor.chunks.borrow_mut().get_mut(index) {
             *chunk = new;
         }
         editor.changed();
@@ -98,11 +98,11 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                     <button type="button" data-action="clear" onclick={clear}>{ Label::Clear.text(lang) }</button>
                 }
             </div>
-            if let Some(input) = input.filter(|_| before > 0) {
-                <LongText {lang} {input} marks={above} {pointed} {online} {onedit} />
+            if let Some(input) = input.filter(|_| chunk_lines > 0) {
+                <LongText {lang} {input} marks={above} {highlighted} {online} {onedit} />
             }
             <div class="sheet">
-                { own.draw(pointed, top) }
+                { own.render(highlighted, top) }
                 <textarea
                     ref={area}
                     id="why-field"
@@ -110,7 +110,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
                     spellcheck="false"
                     autocomplete="off"
                     autocapitalize="off"
-                    placeholder={if before > 0 { Label::More } else { Label::Hint }.text(lang)}
+                    placeholder={if chunk_lines > 0 { Label::More } else { Label::Hint }.text(lang)}
                     oninput={move |_| editor.changed()}
                     {onscroll}
                     {onkeyup}
@@ -123,7 +123,7 @@ pub(super) fn Field(props: &FieldProps) -> Html {
 }
 
 /// Handles a paste. Text that fits is left to the browser, so that its undo history keeps working.
-fn pasted(editor: &Editor, event: &Event) {
+fn on_paste(editor: &Editor, event: &Event) {
     let Some((area, data)) = editor.area().zip(event.unchecked_ref::<ClipboardEvent>().clipboard_data())
     else {
         return;
@@ -160,9 +160,9 @@ fn pasted(editor: &Editor, event: &Event) {
     }
 }
 
-fn dropped(editor: &Editor, event: &Event) {
+fn on_drop(editor: &Editor, event: &Event) {
     let list = event.unchecked_ref::<DragEvent>().data_transfer().and_then(|data| data.files());
-    let files: Vec<_> = (0..).map_while(|at| list.as_ref()?.get(at)).collect();
+    let files: Vec<_> = (0..).map_while(|index| list.as_ref()?.get(index)).collect();
     if !files.is_empty() {
         event.prevent_default();
     }

@@ -9,9 +9,9 @@ use web_sys::HtmlTextAreaElement;
 use yew::{Callback, NodeRef};
 
 /// The number of characters and lines above which typing in a single text area lags.
-const MOST: (u32, i32) = (200_000, 2_000);
+const MAX_TEXTAREA_SIZE: (u32, i32) = (200_000, 2_000);
 /// A chunk ends at the first line break after this many characters.
-const CHUNK: u32 = 6_000;
+const MIN_CHUNK_CHARS: u32 = 6_000;
 
 /// The whole input: the chunks, followed by the contents of the text area.
 #[derive(Debug, PartialEq)]
@@ -120,7 +120,7 @@ impl Editor {
     /// Returns whether `text` also fits in the text area.
     pub(super) fn fits(&self, text: &JsString) -> bool {
         let all = self.typed().concat(text);
-        all.length() <= MOST.0 && lines(&all) <= MOST.1
+        all.length() <= MAX_TEXTAREA_SIZE.0 && lines(&all) <= MAX_TEXTAREA_SIZE.1
     }
 
     /// Ends the last line, so that the next output starts on a new one.
@@ -151,10 +151,10 @@ impl Editor {
     fn add_chunks(&self, text: &JsString) {
         let mut from = 0;
         while from < text.length() {
-            let least = (from + CHUNK).min(text.length() - 1);
-            let end = u32::try_from(text.index_of("\n", least as i32)).unwrap_or(text.length());
-            let windows = u32::from(text.ends_with("\r", end as i32));
-            self.chunks.borrow_mut().push(Chunk::new(text.slice(from, end - windows)));
+            let min_end = (from + MIN_CHUNK_CHARS).min(text.length() - 1);
+            let end = u32::try_from(text.index_of("\n", min_end as i32)).unwrap_or(text.length());
+            let cr_len = u32::from(text.ends_with("\r", end as i32));
+            self.chunks.borrow_mut().push(Chunk::new(text.slice(from, end - cr_len)));
             from = end + 1;
         }
     }

@@ -3,7 +3,7 @@
 
 use super::answer::CopyButton;
 use super::input::Input;
-use super::query::Question;
+use super::query::WorkerRequest;
 use super::worker;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -17,23 +17,23 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// The parameter of the URL fragment that holds the text.
-const NAME: &str = "why";
+const TEXT_PARAM: &str = "why";
 /// The parameter that holds the checksum. Without it, a truncated link would be read as a different
 /// state.
-const CHECK: &str = "check";
+const CHECKSUM_PARAM: &str = "check";
 
 /// Returns the URL of the page with `text` in the input.
-fn to(text: &str) -> Option<String> {
+fn url_for(text: &str) -> Option<String> {
     let pairs = UrlSearchParams::new().ok()?;
-    pairs.append(NAME, text);
-    pairs.append(CHECK, &permalink::checksum(text));
+    pairs.append(TEXT_PARAM, text);
+    pairs.append(CHECKSUM_PARAM, &permalink::checksum(text));
     Some(clipboard::link_to(&String::from(pairs.to_string())))
 }
 
 /// Extracts the text from a URL fragment. Returns `None` if the link is truncated or corrupted.
-pub(crate) fn linked(fragment: &str) -> Option<String> {
+pub(crate) fn text_from_fragment(fragment: &str) -> Option<String> {
     let pairs = UrlSearchParams::new_with_str(fragment).ok()?;
-    pairs.get(NAME).filter(|text| pairs.get(CHECK) == Some(permalink::checksum(text)))
+    pairs.get(TEXT_PARAM).filter(|text| pairs.get(CHECKSUM_PARAM) == Some(permalink::checksum(text)))
 }
 
 /// Properties for [`Share`].
@@ -52,20 +52,20 @@ pub(super) struct ShareProps {
 pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
     let lang = *lang;
     let (open, replace) = (use_state(|| false), use_state(|| false));
-    let held = use_state_eq(|| None::<Option<String>>);
-    use_effect_with(open.then(|| (input.clone(), Question::Link { shown: *shown, replace: *replace })), {
-        let held = held.setter();
-        move |wanted| {
+    let link_text = use_state_eq(|| None::<Option<String>>);
+    use_effect_with(open.then(|| (input.clone(), WorkerRequest::Link { shown: *shown, replace: *replace })), {
+        let link_text = link_text.setter();
+        move |request| {
             // Clear the old link, so that one with real names cannot be copied after the box is
             // checked.
-            held.set(None);
+            link_text.set(None);
             let stale = Rc::new(Cell::new(false));
-            if let Some((input, question)) = wanted.clone() {
+            if let Some((input, question)) = request.clone() {
                 let stale = stale.clone();
                 spawn_local(async move {
-                    let text = worker::ask(&input, &question).await;
+                    let text = worker::send(&input, &question).await;
                     if !stale.get() {
-                        held.set(Some(text));
+                        link_text.set(Some(text));
                     }
                 });
             }
@@ -84,12 +84,12 @@ pub(super) fn Share(ShareProps { lang, input, shown }: &ShareProps) -> Html {
             if *open {
                 <div class="link">
                     <label><input type="checkbox" checked={*replace} onclick={toggle(&replace)} />{ Label::Replace.text(lang) }</label>
-                    if let Some(Some(text)) = &*held {
-                        <CopyButton {lang} action="copy-link" label={Label::CopyLink} text={to(text).unwrap_or_default()} />
+                    if let Some(Some(text)) = &*link_text {
+                        <CopyButton {lang} action="copy-link" label={Label::CopyLink} text={url_for(text).unwrap_or_default()} />
                         <p>{ Label::LinkHolds.text(lang) }</p>
                         <pre tabindex="0">{ text }</pre>
                     } else {
-                        <p>{ (if held.is_some() { Label::NoLink } else { Label::Reading }).text(lang) }</p>
+                        <p>{ (if link_text.is_some() { Label::NoLink } else { Label::Reading }).text(lang) }</p>
                     }
                 </div>
             }

@@ -2,15 +2,15 @@
 
 use super::quorum::quorum_link;
 use serde::{Deserialize, Serialize};
-use tsunagu_diagnose::{Answers, LocalizedAnswer, Names, Pictures};
+use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, Names, Pictures};
 use tsunagu_words::Lang;
 
 /// The maximum number of lines quoted per cause, and of characters per line.
-const QUOTED: (usize, usize) = (3, 400);
+const MAX_QUOTE_SIZE: (usize, usize) = (3, 400);
 
 /// A request to the worker about a text. `shown` is the zero-based index of a diagnosis.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) enum Question {
+pub(super) enum WorkerRequest {
     /// Requests an [`Analysis`] in the language with this tag.
     Answer { lang: String, shown: usize },
     /// Requests the contents of a shareable link, if one can be made.
@@ -19,8 +19,8 @@ pub(super) enum Question {
 
 /// The result of analyzing the input.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(super) struct Judged {
-    pub(super) answers: Answers,
+pub(super) struct Analysis {
+    pub(super) answers: Diagnostics,
     /// Whether any of the input was recognized.
     pub(super) understood: bool,
     /// The index of the diagnosis that the remaining fields refer to.
@@ -32,47 +32,47 @@ pub(super) struct Judged {
     pub(super) quotes: Vec<Vec<String>>,
 }
 
-impl Judged {
-    pub(super) fn answer(&self) -> Option<&LocalizedAnswer> {
+impl Analysis {
+    pub(super) fn answer(&self) -> Option<&LocalizedDiagnostic> {
         self.answers.answers.get(self.shown)
     }
 }
 
 /// Handles a JSON request about `text` and returns the JSON response.
 #[must_use]
-pub fn respond(question: &str, text: &str) -> Option<String> {
-    let seen = tsunagu_kubectl::read(text);
-    match serde_json::from_str(question).ok()? {
-        Question::Answer { lang, shown } => {
-            let answers = tsunagu_diagnose::answer(&seen, Lang::from_tag(&lang));
+pub fn respond(request: &str, text: &str) -> Option<String> {
+    let state = tsunagu_kubectl::read(text);
+    match serde_json::from_str(request).ok()? {
+        WorkerRequest::Answer { lang, shown } => {
+            let answers = tsunagu_diagnose::diagnose_all(&state, Lang::from_tag(&lang));
             let answer = answers.answers.get(shown);
-            serde_json::to_string(&Judged {
-                understood: !seen.is_empty(),
+            serde_json::to_string(&Analysis {
+                understood: !state.is_empty(),
                 shown,
-                pictures: answer.and_then(|answer| tsunagu_diagnose::pictures(&seen, answer)),
-                quorum: answer.and_then(|answer| quorum_link(&seen, answer)),
+                pictures: answer.and_then(|answer| tsunagu_diagnose::pictures(&state, answer)),
+                quorum: answer.and_then(|answer| quorum_link(&state, answer)),
                 quotes: answer.map(|answer| quotes(text, answer)).unwrap_or_default(),
                 answers,
             })
         }
-        Question::Link { shown, replace } => {
-            let answers = tsunagu_diagnose::answer(&seen, Lang::En).answers;
+        WorkerRequest::Link { shown, replace } => {
+            let answers = tsunagu_diagnose::diagnose_all(&state, Lang::En).answers;
             let names = if replace { Names::Replaced } else { Names::Kept };
-            serde_json::to_string(&tsunagu_diagnose::reduced(&seen, answers.get(shown)?, names)?)
+            serde_json::to_string(&tsunagu_diagnose::minimize(&state, answers.get(shown)?, names)?)
         }
     }
     .ok()
 }
 
-fn quotes(text: &str, answer: &LocalizedAnswer) -> Vec<Vec<String>> {
+fn quotes(text: &str, answer: &LocalizedDiagnostic) -> Vec<Vec<String>> {
     let lines: Vec<&str> = text.lines().collect();
     let quote = |number: u32| {
         let line = lines.get((number as usize).checked_sub(1)?)?;
-        Some(tsunagu_kubectl::redact(line.trim()).chars().take(QUOTED.1).collect())
+        Some(tsunagu_kubectl::redact(line.trim()).chars().take(MAX_QUOTE_SIZE.1).collect())
     };
-    let causes = answer.because.iter().map(|because| {
+    let causes = answer.because.iter().map(|reason| {
         let mut numbers: Vec<u32> =
-            because.lines.iter().flat_map(|&(first, last)| first..=last).take(QUOTED.0).collect();
+            reason.lines.iter().flat_map(|&(first, last)| first..=last).take(MAX_QUOTE_SIZE.0).collect();
         numbers.dedup();
         numbers.into_iter().filter_map(quote).collect()
     });

@@ -3,7 +3,7 @@
 //! A browser lays out an entire text area on every keystroke. Long text is therefore split into a
 //! stack of short text areas, and only those near the viewport are rendered.
 
-use super::highlights::{LINE, Marks, PADDING, use_scroll};
+use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Input, lines};
 use js_sys::JsString;
 use std::rc::Rc;
@@ -13,9 +13,9 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// The distance from the top of the viewport within which chunks are rendered, in pixels.
-const NEAR: i32 = 600;
+const RENDER_MARGIN: i32 = 600;
 /// A chunk longer than this, which means one very long line, is shown truncated and read-only.
-const SHOWN: u32 = 20_000;
+const MAX_CHUNK_CHARS: u32 = 20_000;
 
 /// Properties for [`LongText`].
 #[derive(Clone, PartialEq, Properties)]
@@ -27,7 +27,7 @@ pub(super) struct LongTextProps {
     /// The lines that support the diagnosis.
     pub(super) marks: Marks,
     /// The index of the highlighted cause.
-    pub(super) pointed: Option<usize>,
+    pub(super) highlighted: Option<usize>,
     /// Called with the line under the cursor or pointer.
     pub(super) online: Callback<i32>,
     /// Called with the index and new contents of an edited chunk.
@@ -37,22 +37,22 @@ pub(super) struct LongTextProps {
 /// An editor that scrolls and responds to typing equally fast at any length.
 #[component]
 pub(super) fn LongText(
-    LongTextProps { lang, input, marks, pointed, online, onedit }: &LongTextProps,
+    LongTextProps { lang, input, marks, highlighted, online, onedit }: &LongTextProps,
 ) -> Html {
     let node = use_node_ref();
-    let (top, onscroll) = use_scroll(node.clone(), marks.clone(), *pointed);
-    let (mut before, mut near) = (0, Vec::new());
-    for (at, chunk) in input.chunks.iter().enumerate() {
-        if before * LINE < top + NEAR && (before + chunk.lines) * LINE > top - NEAR {
-            near.push(html! { <ChunkField key={at} lang={*lang} {at} {before} chunk={chunk.clone()} {online} {onedit} /> });
+    let (top, onscroll) = use_scroll(node.clone(), marks.clone(), *highlighted);
+    let (mut before, mut visible) = (0, Vec::new());
+    for (index, chunk) in input.chunks.iter().enumerate() {
+        if before * LINE_HEIGHT < top + RENDER_MARGIN && (before + chunk.lines) * LINE_HEIGHT > top - RENDER_MARGIN {
+            visible.push(html! { <ChunkField key={index} lang={*lang} {index} {before} chunk={chunk.clone()} {online} {onedit} /> });
         }
         before += chunk.lines;
     }
     html! {
         <div class="sheet long">
-            { marks.draw(*pointed, top) }
+            { marks.render(*highlighted, top) }
             <div class="window" ref={node} {onscroll}>
-                <div style={format!("height: {}px", before * LINE + 2 * PADDING)}>{ for near }</div>
+                <div style={format!("height: {}px", before * LINE_HEIGHT + 2 * PADDING)}>{ for visible }</div>
             </div>
         </div>
     }
@@ -61,7 +61,7 @@ pub(super) fn LongText(
 #[derive(Clone, PartialEq, Properties)]
 struct ChunkFieldProps {
     lang: Lang,
-    at: usize,
+    index: usize,
     /// The number of lines above this chunk.
     before: i32,
     chunk: Chunk,
@@ -71,8 +71,8 @@ struct ChunkFieldProps {
 
 #[component]
 fn ChunkField(props: &ChunkFieldProps) -> Html {
-    let ChunkFieldProps { lang, at, before, chunk, online, onedit } = props.clone();
-    let value = String::from(chunk.text.slice(0, SHOWN));
+    let ChunkFieldProps { lang, index, before, chunk, online, onedit } = props.clone();
+    let value = String::from(chunk.text.slice(0, MAX_CHUNK_CHARS));
     let width = value.lines().map(str::len).max().unwrap_or(0) + 8;
     let area = |event: &Event| event.target_unchecked_into::<HtmlTextAreaElement>();
     let line = |area: &HtmlTextAreaElement| {
@@ -82,7 +82,7 @@ fn ChunkField(props: &ChunkFieldProps) -> Html {
     let onkeydown = move |event: KeyboardEvent| {
         let area = area(&event);
         let (next, cursor) = match event.key().as_str() {
-            "ArrowUp" if line(&area) == 1 => (area.previous_element_sibling(), SHOWN),
+            "ArrowUp" if line(&area) == 1 => (area.previous_element_sibling(), MAX_CHUNK_CHARS),
             "ArrowDown" if line(&area) == chunk.lines => (area.next_element_sibling(), 0),
             _ => return,
         };
@@ -93,16 +93,16 @@ fn ChunkField(props: &ChunkFieldProps) -> Html {
     };
     html! {
         <textarea
-            style={format!("top: {}px; height: {}px; width: {width}ch", PADDING + before * LINE, chunk.lines * LINE)}
+            style={format!("top: {}px; height: {}px; width: {width}ch", PADDING + before * LINE_HEIGHT, chunk.lines * LINE_HEIGHT)}
             aria-label={words::from_line(before + 1, lang)}
             wrap="off"
             spellcheck="false"
-            readonly={chunk.text.length() > SHOWN}
+            readonly={chunk.text.length() > MAX_CHUNK_CHARS}
             {value}
             {onkeydown}
-            oninput={onedit.reform(move |event: InputEvent| (at, Chunk::new(area(&event).value().into())))}
+            oninput={onedit.reform(move |event: InputEvent| (index, Chunk::new(area(&event).value().into())))}
             onkeyup={online.reform(move |event: KeyboardEvent| before + line(&area(&event)))}
-            onmousemove={online.reform(move |event: MouseEvent| before + event.offset_y() / LINE + 1)}
+            onmousemove={online.reform(move |event: MouseEvent| before + event.offset_y() / LINE_HEIGHT + 1)}
         />
     }
 }

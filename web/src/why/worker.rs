@@ -7,7 +7,7 @@
 
 use super::examples::EXAMPLES;
 use super::input::{Input, after_paint};
-use super::query::{Judged, Question};
+use super::query::{Analysis, WorkerRequest};
 use gloo::utils::{document, head, window};
 use js_sys::{Array, Promise};
 use serde::de::DeserializeOwned;
@@ -37,21 +37,21 @@ pub(crate) fn preload() {
 pub(super) fn start() {
     spawn_local(async {
         let input = Input { chunks: Vec::new(), typed: EXAMPLES[0].1.into() };
-        ask::<Judged>(&input, &Question::Answer { lang: String::new(), shown: 0 }).await;
+        send::<Analysis>(&input, &WorkerRequest::Answer { lang: String::new(), shown: 0 }).await;
     });
 }
 
 /// Sends a request to the worker. Returns `None` if the worker failed to load or the input was too
 /// large for it.
-pub(super) async fn ask<T: DeserializeOwned>(input: &Input, question: &Question) -> Option<T> {
+pub(super) async fn send<T: DeserializeOwned>(input: &Input, request: &WorkerRequest) -> Option<T> {
     let worker: Worker = JsFuture::from(WORKER.with(Promise::clone)).await.ok()?.unchecked_into();
     if !input.chunks.is_empty() {
         after_paint().await;
     }
     let channel = MessageChannel::new().ok()?;
-    let reply = Promise::new(&mut |done, _| channel.port1().set_onmessage(Some(&done)));
+    let reply = Promise::new(&mut |resolve, _| channel.port1().set_onmessage(Some(&resolve)));
     let texts: Array = input.chunks.iter().map(|chunk| &chunk.text).chain([&input.typed]).collect();
-    let message = Array::of2(&serde_json::to_string(question).ok()?.into(), &texts);
+    let message = Array::of2(&serde_json::to_string(request).ok()?.into(), &texts);
     worker.post_message_with_transfer(&message, &Array::of1(&channel.port2())).ok()?;
     let reply: MessageEvent = JsFuture::from(reply).await.ok()?.unchecked_into();
     channel.port1().close();
@@ -62,10 +62,10 @@ fn fetch(name: &'static str) -> Promise {
     future_to_promise(async move {
         // The file name has no hash, so revalidate it: it must come from the same build as the
         // page.
-        let fresh = RequestInit::new();
-        fresh.set_cache(RequestCache::NoCache);
+        let init = RequestInit::new();
+        init.set_cache(RequestCache::NoCache);
         let response: Response =
-            JsFuture::from(window().fetch_with_str_and_init(name, &fresh)).await?.unchecked_into();
+            JsFuture::from(window().fetch_with_str_and_init(name, &init)).await?.unchecked_into();
         if response.ok() { JsFuture::from(response.array_buffer()?).await } else { Err(name.into()) }
     })
 }

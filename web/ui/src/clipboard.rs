@@ -7,8 +7,8 @@ use wasm_bindgen_futures::JsFuture;
 /// Returns the URL of this page with a permalink code as its fragment.
 #[must_use]
 pub fn link_to(code: &str) -> String {
-    let address = window().location().href().unwrap_or_default();
-    let page = address.split('#').next().unwrap_or_default();
+    let url = window().location().href().unwrap_or_default();
+    let page = url.split('#').next().unwrap_or_default();
     format!("{page}#{code}")
 }
 

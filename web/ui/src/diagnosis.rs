@@ -2,27 +2,27 @@
 
 mod playback;
 
-pub use playback::Happen;
+pub use playback::TimelineView;
 
 use crate::components::{Command, Icon, Shape};
-use tsunagu_diagnose::{Ends, LocalizedAnswer, LocalizedRemedy};
+use tsunagu_diagnose::{Resolution, LocalizedDiagnostic, LocalizedFix};
 use tsunagu_words::Lang;
 use tsunagu_words::why::{Label, within};
 use yew::prelude::*;
 
 /// Returns the icon for how a wait resolves.
 #[must_use]
-pub fn shape(ends: Ends) -> Shape {
+pub fn shape(ends: Resolution) -> Shape {
     match ends {
-        Ends::Never => Shape::Cross,
-        Ends::Itself => Shape::Clock,
-        Ends::Healthy => Shape::Check,
-        Ends::Unknown => Shape::Question,
+        Resolution::Never => Shape::Cross,
+        Resolution::Itself => Shape::Clock,
+        Resolution::Healthy => Shape::Check,
+        Resolution::Unknown => Shape::Question,
     }
 }
 
 /// Renders the headline: what is waiting for what, and whether it will recover.
-pub fn headline(answer: &LocalizedAnswer) -> Html {
+pub fn headline(answer: &LocalizedDiagnostic) -> Html {
     html! {
         <h2 data-role="verdict">
             <Icon shape={if answer.deletes.is_empty() { shape(answer.ends) } else { Shape::Cross }} />
@@ -32,15 +32,15 @@ pub fn headline(answer: &LocalizedAnswer) -> Html {
 }
 
 /// Renders a fix with its risk, commands and expected duration.
-pub fn instructions(way: &LocalizedRemedy, lang: Lang) -> Html {
+pub fn instructions(fix: &LocalizedFix, lang: Lang) -> Html {
     html! {
         <>
-            <strong>{ &way.sentence }</strong>
-            if let Some(risk) = &way.risk {
+            <strong>{ &fix.sentence }</strong>
+            if let Some(risk) = &fix.risk {
                 <p class="risk"><b>{ Label::Risk.text(lang) }{ ": " }</b><span>{ risk }</span></p>
             }
-            { for way.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
-            if let Some([_, latest]) = way.after {
+            { for fix.commands.iter().map(|line| html! { <Command {lang} line={line.clone()} /> }) }
+            if let Some([_, latest]) = fix.after {
                 <span class="after"><Icon shape={Shape::Clock} />{ within(latest, lang) }</span>
             }
         </>

@@ -15,4 +15,4 @@ mod timeline;
 mod waits;
 
 pub use server::Server;
-pub use timeline::clock;
+pub use timeline::format_time;

@@ -2,7 +2,7 @@
 
 use crate::nodes::Nodes;
 use crate::route::Route;
-use crate::timeline::{History, Slider, clock};
+use crate::timeline::{History, Slider, format_time};
 use crate::waits::Waits;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ pub(crate) struct View {
 impl View {
     pub(crate) fn new(session: &Session, route: Route) -> View {
         let status = session.status().borrow().clone();
-        let snapshot = route.at.map_or_else(|| Arc::clone(&status.snapshot), |at| session.at(at));
+        let snapshot = route.at.map_or_else(|| Arc::clone(&status.snapshot), |at| session.snapshot_at(at));
         let recording = session.recording();
         let (source, span, transitions) =
             (recording.source().clone(), recording.span(), recording.transitions().into());
@@ -37,7 +37,7 @@ impl View {
 
     /// Returns whether the page shows the present state of a connected cluster.
     pub(crate) fn live(&self) -> bool {
-        self.route.follows() && self.status.connection == Connection::Live
+        self.route.follows_cluster() && self.status.connection == Connection::Live
     }
 }
 
@@ -78,7 +78,7 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                 <script type="module" src="watch.js"></script>
             </head>
             <body>
-                <div class="page wide watch" data-version={status.version.to_string()} data-follows={view.route.follows().to_string()} data-live={view.live().to_string()} data-copied={tsunagu_words::Label::Copied.text(lang)}>
+                <div class="page wide watch" data-version={status.version.to_string()} data-follows={view.route.follows_cluster().to_string()} data-live={view.live().to_string()} data-copied={tsunagu_words::Label::Copied.text(lang)}>
                     <header class="banner">
                         <Brand href="?" />
                         <span class="source"><b>{ &source.context }</b>{ " · " }{ scope }</span>
@@ -88,8 +88,8 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                         <Slider view={view.clone()} />
                         <div role="status">
                             <p class="notice" id="stopped" hidden=true>{ Label::Stopped.text(lang) }</p>
-                            if let Connection::Lost(why) = &status.connection {
-                                <p class="notice" id="lost">{ words::lost(&clock(status.snapshot.at), why, lang) }</p>
+                            if let Connection::Lost(reason) = &status.connection {
+                                <p class="notice" id="lost">{ words::disconnected(&format_time(status.snapshot.at), reason, lang) }</p>
                             }
                             if !source.forbidden.is_empty() {
                                 <p class="notice" id="forbidden">{ words::forbidden(&source.forbidden, lang) }</p>

@@ -16,12 +16,12 @@ pub(crate) struct Route {
     /// The expanded node.
     pub(crate) node: Option<String>,
     /// The action simulated on that node.
-    pub(crate) what_if: Option<Trial>,
+    pub(crate) what_if: Option<WhatIfAction>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Trial {
+pub(crate) enum WhatIfAction {
     Drain,
     Lose,
     LoseZone,
@@ -30,7 +30,7 @@ pub(crate) enum Trial {
 impl Route {
     /// Returns whether the page follows cluster updates. A what-if result applies to one point in
     /// time, so it pauses them.
-    pub(crate) fn follows(&self) -> bool {
+    pub(crate) fn follows_cluster(&self) -> bool {
         self.at.is_none() && self.what_if.is_none()
     }
 

@@ -59,7 +59,7 @@ impl Server {
 
     /// Returns the URL to open in a browser.
     #[must_use]
-    pub fn address(&self) -> String {
+    pub fn url(&self) -> String {
         format!("http://127.0.0.1:{}/{}/", self.port, self.token)
     }
 
@@ -68,13 +68,13 @@ impl Server {
     /// # Errors
     /// Returns an error if the listener fails.
     pub async fn serve(self, session: Arc<Session>) -> io::Result<()> {
-        let typed = |kind| [(header::CONTENT_TYPE, kind)];
+        let content_type = |kind| [(header::CONTENT_TYPE, kind)];
         let style = [BASE_STYLE, PAGE_STYLE, include_str!("watch.css")].concat();
         let routes = Router::new()
             .route("/{token}/", get(page))
             .route("/{token}/recording.jsonl", get(recording))
-            .route("/{token}/watch.css", get((typed("text/css"), style)))
-            .route("/{token}/watch.js", get((typed("text/javascript"), include_str!("watch.js"))))
+            .route("/{token}/watch.css", get((content_type("text/css"), style)))
+            .route("/{token}/watch.js", get((content_type("text/javascript"), include_str!("watch.js"))))
             .layer(from_fn_with_state((self.token, self.port), guard))
             .with_state(session);
         axum::serve(self.listener, routes).await
@@ -85,13 +85,13 @@ impl Server {
 /// Origin checks keep out other sites in the user's browser, including those that use DNS rebinding
 /// to 127.0.0.1.
 async fn guard(State((token, port)): State<(String, u16)>, request: Request, next: Next) -> Response {
-    let ours = |scheme: &str, value: &HeaderValue| {
+    let is_own_origin = |scheme: &str, value: &HeaderValue| {
         ["127.0.0.1", "localhost"].iter().any(|host| *value == format!("{scheme}{host}:{port}"))
     };
-    let given = request.uri().path().split('/').nth(1).unwrap_or_default();
-    let allowed = request.headers().get(header::HOST).is_some_and(|host| ours("", host))
-        && request.headers().get(header::ORIGIN).is_none_or(|origin| ours("http://", origin))
-        && given.as_bytes().ct_eq(token.as_bytes()).into();
+    let request_token = request.uri().path().split('/').nth(1).unwrap_or_default();
+    let allowed = request.headers().get(header::HOST).is_some_and(|host| is_own_origin("", host))
+        && request.headers().get(header::ORIGIN).is_none_or(|origin| is_own_origin("http://", origin))
+        && request_token.as_bytes().ct_eq(token.as_bytes()).into();
     if !allowed {
         return (StatusCode::FORBIDDEN, "Open the URL that `tsunagu watch` printed.\n").into_response();
     }

@@ -17,38 +17,38 @@ use std::path::Path;
 use std::process::Output;
 use std::sync::LazyLock;
 use std::time::{Duration, Instant};
-use tsunagu_lab::{Lab, Programs};
+use tsunagu_lab::{Lab, Binaries};
 
-static LAB: LazyLock<Lab> = LazyLock::new(|| Lab::start(&Programs::find().unwrap()).unwrap());
+static LAB: LazyLock<Lab> = LazyLock::new(|| Lab::start(&Binaries::find().unwrap()).unwrap());
 
 const ZONE: &str = "topology.kubernetes.io/zone";
 
 /// The namespace of one test and its nodes `a` and `b`.
-struct Site {
+struct TestEnv {
     name: String,
     a: String,
     b: String,
 }
 
-impl Site {
-    fn new(name: &str) -> Site {
+impl TestEnv {
+    fn new(name: &str) -> TestEnv {
         let name = name.replace('_', "-");
-        let site = Site { a: format!("{name}-a"), b: format!("{name}-b"), name };
-        LAB.kubectl(&format!("create namespace {}", site.name)).unwrap();
-        [&site.a, &site.b].into_iter().for_each(|node| LAB.add_node(node, &site.name).unwrap());
-        site.wait_for("get serviceaccount", "default");
-        site
+        let env = TestEnv { a: format!("{name}-a"), b: format!("{name}-b"), name };
+        LAB.kubectl(&format!("create namespace {}", env.name)).unwrap();
+        [&env.a, &env.b].into_iter().for_each(|node| LAB.add_node(node, &env.name).unwrap());
+        env.wait_for("get serviceaccount", "default");
+        env
     }
 
-    fn kubectl(&self, line: &str) -> String {
-        LAB.kubectl(&format!("{line} -n {}", self.name)).unwrap()
+    fn kubectl(&self, args: &str) -> String {
+        LAB.kubectl(&format!("{args} -n {}", self.name)).unwrap()
     }
 
-    fn wait_for(&self, line: &str, text: &str) {
-        LAB.wait_for(&format!("{line} -n {}", self.name), text).unwrap();
+    fn wait_for(&self, args: &str, text: &str) {
+        LAB.wait_for(&format!("{args} -n {}", self.name), text).unwrap();
     }
 
-    fn event(&self, text: &str) {
+    fn wait_for_event(&self, text: &str) {
         self.wait_for("get events", text);
     }
 
@@ -60,13 +60,13 @@ impl Site {
         .unwrap();
     }
 
-    fn claim(&self, name: &str, more: Value) {
-        self.apply("v1", "PersistentVolumeClaim", name, merged(claim_spec(), more));
+    fn claim(&self, name: &str, overrides: Value) {
+        self.apply("v1", "PersistentVolumeClaim", name, merged(claim_spec(), overrides));
     }
 
     /// Builds a pod spec that tolerates an unreachable node for only 5 seconds, so that no test
     /// waits five minutes.
-    fn pod_spec(&self, claim: Option<&str>, more: Value) -> Value {
+    fn pod_spec(&self, claim: Option<&str>, overrides: Value) -> Value {
         let volumes = Vec::from_iter(
             claim.map(|claim| json!({"name": "data", "persistentVolumeClaim": {"claimName": claim}})),
         );
@@ -76,20 +76,20 @@ impl Site {
             "containers": [{"name": "app", "image": "app:1", "volumeMounts": [{"name": "data", "mountPath": "/data"}]}],
             "volumes": volumes,
         });
-        merged(spec, more)
+        merged(spec, overrides)
     }
 
-    fn pod(&self, name: &str, claim: &str, more: Value) {
-        self.apply("v1", "Pod", name, self.pod_spec(Some(claim), more));
+    fn pod(&self, name: &str, claim: &str, overrides: Value) {
+        self.apply("v1", "Pod", name, self.pod_spec(Some(claim), overrides));
     }
 
     /// Creates a workload with at most one pod per node and a PVC named after it, and waits until
     /// its first pod is ready.
     fn workload(&self, kind: &str, name: &str, claim: Value, pod: Value) {
         let selector = json!({"matchLabels": {"app": name}});
-        let apart = json!([{"topologyKey": "kubernetes.io/hostname", "labelSelector": selector}]);
+        let anti_affinity = json!([{"topologyKey": "kubernetes.io/hostname", "labelSelector": selector}]);
         let pod = merged(
-            json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": apart}}}),
+            json!({"affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": anti_affinity}}}),
             pod,
         );
         let pod = self.pod_spec((kind == "Deployment").then_some(name), pod);
@@ -107,18 +107,18 @@ impl Site {
     }
 
     /// Runs `create` with `b` cordoned, so that new pods are scheduled on `a`.
-    fn on_a(&self, make: impl FnOnce()) {
+    fn on_a(&self, create: impl FnOnce()) {
         self.kubectl(&format!("cordon {}", self.b));
-        make();
+        create();
         self.kubectl(&format!("uncordon {}", self.b));
     }
 
-    fn tsunagu(&self, kubeconfig: &Path, line: &str) -> (Value, Output) {
-        let words: Vec<&str> = line.split_whitespace().chain(["--json", "-n", &self.name]).collect();
-        let output = support::program(&words).env("KUBECONFIG", kubeconfig).output().unwrap();
+    fn tsunagu(&self, kubeconfig: &Path, args: &str) -> (Value, Output) {
+        let argv: Vec<&str> = args.split_whitespace().chain(["--json", "-n", &self.name]).collect();
+        let output = support::cli(&argv).env("KUBECONFIG", kubeconfig).output().unwrap();
         (
             serde_json::from_slice(&output.stdout)
-                .unwrap_or_else(|_| panic!("{line}: {}", support::err(&output))),
+                .unwrap_or_else(|_| panic!("{args}: {}", support::err(&output))),
             output,
         )
     }
@@ -132,22 +132,22 @@ fn shared() -> Value {
     json!({"storageClassName": "share", "accessModes": ["ReadWriteMany"]})
 }
 
-fn on(node: &str) -> Value {
+fn on_node(node: &str) -> Value {
     json!({"nodeSelector": {"kubernetes.io/hostname": node}})
 }
 
-fn merged(mut base: Value, more: Value) -> Value {
-    base.as_object_mut().unwrap().extend(more.as_object().cloned().unwrap_or_default());
+fn merged(mut base: Value, overrides: Value) -> Value {
+    base.as_object_mut().unwrap().extend(overrides.as_object().cloned().unwrap_or_default());
     base
 }
 
 /// Retries `attempt` until it succeeds, for much longer than even a busy machine needs.
 fn eventually<T>(mut attempt: impl FnMut() -> Result<T, String>) -> T {
-    let began = Instant::now();
+    let start = Instant::now();
     loop {
         match attempt() {
-            Ok(found) => return found,
-            Err(seen) => assert!(began.elapsed() < Duration::from_secs(240), "{seen}"),
+            Ok(value) => return value,
+            Err(error) => assert!(start.elapsed() < Duration::from_secs(240), "{error}"),
         }
         std::thread::sleep(Duration::from_secs(2));
     }

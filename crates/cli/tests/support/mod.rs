@@ -5,18 +5,18 @@ use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
 /// Returns a command for the binary, without the environment variables that affect its output.
-pub(crate) fn program(words: &[&str]) -> Command {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_tsunagu"));
-    program.args(words).current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
+pub(crate) fn cli(args: &[&str]) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_tsunagu"));
+    command.args(args).current_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."));
     for name in ["NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "LANG", "LC_ALL", "LC_MESSAGES"] {
-        program.env_remove(name);
+        command.env_remove(name);
     }
-    program
+    command
 }
 
 /// Runs the command with `input` on standard input.
-pub(crate) fn fed(program: &mut Command, input: &str) -> Output {
-    let piped = program.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+pub(crate) fn run_with_stdin(command: &mut Command, input: &str) -> Output {
+    let piped = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = piped.spawn().expect("the binary starts");
     let mut stdin = child.stdin.take().expect("stdin is piped");
     stdin.write_all(input.as_bytes()).expect("the binary reads its input");

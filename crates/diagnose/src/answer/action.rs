@@ -2,7 +2,7 @@
 
 use crate::convert;
 use crate::evidence::workload_of;
-use tsunagu_kubectl::observed::{Kind, Object, Pod, Situation, text};
+use tsunagu_kubectl::observed::{Kind, Object, Pod, ObservedState, text};
 use tsunagu_model::cluster::{ClaimId, Command, PodId, World};
 use tsunagu_model::place::Name;
 
@@ -16,7 +16,7 @@ pub(crate) struct ObjectRef {
 }
 
 impl ObjectRef {
-    pub(crate) fn of<T: Object>(object: &T) -> ObjectRef {
+    pub(crate) fn from_object<T: Object>(object: &T) -> ObjectRef {
         let meta = object.meta();
         ObjectRef { kind: T::KIND, namespace: meta.namespace.clone(), name: meta.name.clone() }
     }
@@ -153,7 +153,7 @@ pub(crate) enum Action {
     /// A manual step that writes the manifest of a missing PVC.
     CreateMissingClaim(ObjectRef),
     /// A step for which the input shows too little to print a command.
-    ByHand(Box<Action>),
+    WithoutCommand(Box<Action>),
     /// A manual step, such as adding a node, with its assumed effect.
     Manual(Box<Command>),
 }
@@ -163,13 +163,13 @@ impl Action {
         Action::Manual(effect.into())
     }
 
-    pub(crate) fn by_hand(self) -> Action {
-        Action::ByHand(self.into())
+    pub(crate) fn without_command(self) -> Action {
+        Action::WithoutCommand(self.into())
     }
 
     /// Returns the underlying step, whether it is run by a command or manually.
     pub(crate) fn inner(&self) -> &Action {
-        if let Action::ByHand(action) = self { action.inner() } else { self }
+        if let Action::WithoutCommand(action) = self { action.inner() } else { self }
     }
 
     /// Whether it is safe even if the steps around it are skipped.
@@ -223,15 +223,15 @@ impl Action {
     }
 
     /// Returns whether this step can terminate a pod of the input.
-    pub(crate) fn may_stop(&self, input: &Situation, pod: &Pod) -> bool {
-        let is =
+    pub(crate) fn may_stop(&self, input: &ObservedState, pod: &Pod) -> bool {
+        let is_same =
             |object: &ObjectRef, name: &str| object.name == name && pod.meta.may_be_in(&object.namespace);
         match self.inner() {
-            Action::DeletePod(object) | Action::ForceDeletePod(object) => is(object, pod.name()),
+            Action::DeletePod(object) | Action::ForceDeletePod(object) => is_same(object, pod.name()),
             Action::RetainClaims(_) | Action::SetTemplateClass { .. } => false,
             action if let Some(workload) = action.workload() => {
                 let owner = workload_of(input, &pod.meta.namespace, &Kind::Pod.object(pod.name()));
-                owner.is_some_and(|(kind, name)| kind == workload.kind && is(workload, &name))
+                owner.is_some_and(|(kind, name)| kind == workload.kind && is_same(workload, &name))
             }
             action => action.clears_node().is_some_and(|node| text(&pod.node).is_none_or(|on| on == node)),
         }

@@ -4,17 +4,17 @@
 use super::workloads::key;
 use std::collections::{HashMap, HashSet};
 use std::ptr;
-use tsunagu_kubectl::message::What;
+use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{
-    Attachment, Claim, Kind, Node, Observation, Pod, Situation, Volume, VolumeStatus, When, Workload,
+    Attachment, Claim, Kind, Node, Observation, Pod, ObservedState, Volume, VolumeStatus, When, Workload,
     WorkloadKey, text,
 };
 
 /// The observed state, with reverse lookups for its references.
 pub(crate) struct Index<'s> {
-    pub(crate) seen: &'s Situation,
+    pub(crate) observed: &'s ObservedState,
     /// The pods that mount each PVC, by PVC name.
-    users: HashMap<&'s str, Vec<&'s Pod>>,
+    consumers: HashMap<&'s str, Vec<&'s Pod>>,
     replicas: HashMap<WorkloadKey<'s>, Vec<&'s Pod>>,
     /// The PVCs that can be garbage-collected when a pod is deleted, each with those pods.
     pub(crate) owned_claims: Vec<(&'s Claim, Vec<&'s Pod>)>,
@@ -27,7 +27,7 @@ pub(crate) struct Index<'s> {
     /// How many volumes are attached, by node and driver.
     attached: HashMap<(&'s str, &'s str), u32>,
     /// When an event last reported each node as NotReady.
-    pub(super) lost: HashMap<&'s str, When>,
+    pub(super) not_ready_since: HashMap<&'s str, When>,
 }
 
 /// The part of a cluster that is simulated.
@@ -50,51 +50,51 @@ impl Slice<'_> {
 }
 
 impl<'s> Index<'s> {
-    pub(crate) fn new(seen: &'s Situation) -> Index<'s> {
+    pub(crate) fn new(observed: &'s ObservedState) -> Index<'s> {
         let mut index = Index {
-            seen,
-            users: HashMap::new(),
+            observed,
+            consumers: HashMap::new(),
             replicas: HashMap::new(),
-            owned_claims: owned_claims(seen),
+            owned_claims: owned_claims(observed),
             attachments: HashMap::new(),
             newest_sets: HashMap::new(),
             attached: HashMap::new(),
             pods_on: HashMap::new(),
-            lost: HashMap::new(),
+            not_ready_since: HashMap::new(),
         };
-        for pod in seen.pods.iter() {
-            pod.claim_names().for_each(|claim| index.users.entry(claim).or_default().push(pod));
+        for pod in observed.pods.iter() {
+            pod.claim_names().for_each(|claim| index.consumers.entry(claim).or_default().push(pod));
             if let Some(key) = key(pod).filter(|_| !pod.finished()) {
                 index.replicas.entry(key).or_default().push(pod);
             }
-            if let Some(node) = pod.on().filter(|_| !pod.finished()) {
+            if let Some(node) = pod.node_name().filter(|_| !pod.finished()) {
                 index.pods_on.entry(node).or_default().push(pod);
             }
         }
-        for set in seen.replica_sets.iter().filter(|set| set.revision.is_some()) {
+        for set in observed.replica_sets.iter().filter(|set| set.revision.is_some()) {
             if let Some(deployment) = set.deployment() {
                 let newest = index.newest_sets.entry((&set.meta.namespace, deployment)).or_insert(set);
                 *newest = std::cmp::max_by_key(*newest, set, |set| set.revision);
             }
         }
-        for claim in seen.claims.iter() {
-            let names = claim.used_by.iter().flat_map(|users| &users.value);
-            let users = names.filter_map(|name| seen.pods.get(&claim.meta.namespace, name));
-            for pod in users.filter(|pod| !pod.mounts(&claim.meta.name)) {
-                index.users.entry(&claim.meta.name).or_default().push(pod);
+        for claim in observed.claims.iter() {
+            let names = claim.used_by.iter().flat_map(|consumers| &consumers.value);
+            let consumers = names.filter_map(|name| observed.pods.get(&claim.meta.namespace, name));
+            for pod in consumers.filter(|pod| !pod.mounts(&claim.meta.name)) {
+                index.consumers.entry(&claim.meta.name).or_default().push(pod);
             }
         }
-        for one in seen.attachments.iter() {
-            if let Some(volume) = text(&one.volume) {
-                index.attachments.entry(volume).or_default().push(one);
+        for attachment in observed.attachments.iter() {
+            if let Some(volume) = text(&attachment.volume) {
+                index.attachments.entry(volume).or_default().push(attachment);
             }
-            if let Some(key) = text(&one.node).zip(text(&one.driver)) {
+            if let Some(key) = text(&attachment.node).zip(text(&attachment.driver)) {
                 *index.attached.entry(key).or_default() += 1;
             }
         }
-        for event in seen.events.iter().filter(|event| event.message.what == What::NodeNotReady) {
-            if let Some(node) = seen.pods.get(&event.namespace, &event.name).and_then(Pod::on) {
-                let last = index.lost.entry(node).or_insert(event.last);
+        for event in observed.events.iter().filter(|event| event.message.kind == MessageKind::NodeNotReady) {
+            if let Some(node) = observed.pods.get(&event.namespace, &event.name).and_then(Pod::node_name) {
+                let last = index.not_ready_since.entry(node).or_insert(event.last);
                 *last = std::cmp::min_by_key(*last, event.last, |when| when.ago);
             }
         }
@@ -102,13 +102,13 @@ impl<'s> Index<'s> {
     }
 
     /// Returns the pods that mount a PVC. An unknown namespace matches any namespace.
-    pub(crate) fn users<'a>(
+    pub(crate) fn consumers<'a>(
         &'a self,
         namespace: &'a str,
         claim: &str,
     ) -> impl Iterator<Item = &'s Pod> + use<'a, 's> {
-        let all = self.users.get(claim).into_iter().flatten().copied();
-        all.filter(move |pod| {
+        let pods = self.consumers.get(claim).into_iter().flatten().copied();
+        pods.filter(move |pod| {
             namespace.is_empty() || pod.meta.namespace.is_empty() || pod.meta.namespace == namespace
         })
     }
@@ -137,7 +137,7 @@ impl<'s> Index<'s> {
     fn claims_for(&self, workload: &'s Workload) -> impl Iterator<Item = (&'s str, &'s str)> + use<'s> {
         let namespace = workload.meta.namespace.as_str();
         let candidates =
-            (!workload.claim_templates.is_empty()).then(|| self.seen.claims.in_namespace(namespace));
+            (!workload.claim_templates.is_empty()).then(|| self.observed.claims.in_namespace(namespace));
         let own =
             candidates.into_iter().flatten().map(Claim::name).filter(|name| workload.creates_claim(name));
         workload.template.claim_names().chain(own).map(move |name| (namespace, name))
@@ -157,7 +157,7 @@ impl<'s> Index<'s> {
     }
 
     pub(crate) fn volume_of(&self, claim: &Claim) -> Option<&'s Volume> {
-        self.seen.volumes.get("", text(&claim.volume)?)
+        self.observed.volumes.get("", text(&claim.volume)?)
     }
 
     /// Returns the pods whose deletion can get a PVC garbage-collected.
@@ -166,14 +166,14 @@ impl<'s> Index<'s> {
     }
 
     /// Returns when the last pod that used a VolumeAttachment was observed to be deleted.
-    pub(crate) fn released(&self, one: &Attachment) -> Option<When> {
-        self.seen.released.get(&(text(&one.volume)?.into(), text(&one.node)?.into())).copied()
+    pub(crate) fn released(&self, attachment: &Attachment) -> Option<When> {
+        self.observed.released.get(&(text(&attachment.volume)?.into(), text(&attachment.node)?.into())).copied()
     }
 
     /// Returns the slice with these pods, every pod that transitively shares a PVC or a workload
     /// with them, their storage, and all nodes.
     pub(crate) fn slice(&self, mut wanted: Vec<&'s Pod>, scaled: Option<&'s Workload>) -> Slice<'s> {
-        let mut slice = Slice { nodes: self.seen.nodes.iter().collect(), scaled, ..Slice::default() };
+        let mut slice = Slice { nodes: self.observed.nodes.iter().collect(), scaled, ..Slice::default() };
         let mut names: Vec<(&str, &str)> = Vec::new();
         if let Some(workload) = scaled {
             wanted.extend(self.replicas(workload.key()));
@@ -187,19 +187,19 @@ impl<'s> Index<'s> {
                 names.extend(pod.claim_names().map(|name| (pod.meta.namespace.as_str(), name)));
                 if let Some(key) = key(pod).filter(|key| workloads.insert(*key)) {
                     wanted.extend(self.replicas(key));
-                    let templates = self.newest_set(key).into_iter().chain(self.seen.controller_of(pod));
+                    let templates = self.newest_set(key).into_iter().chain(self.observed.controller_of(pod));
                     names.extend(templates.flat_map(|workload| self.claims_for(workload)));
-                } else if let Some(owner) = self.seen.controller_of(pod) {
+                } else if let Some(owner) = self.observed.controller_of(pod) {
                     names
                         .extend(owner.template.claim_names().map(|name| (pod.meta.namespace.as_str(), name)));
                 }
             }
-            let found = names.drain(..).filter_map(|(namespace, name)| self.seen.claims.get(namespace, name));
+            let found = names.drain(..).filter_map(|(namespace, name)| self.observed.claims.get(namespace, name));
             for claim in found.filter(|claim| claims.insert(ptr::from_ref(*claim))) {
                 slice.claims.push(claim);
                 // A terminated pod still blocks the deletion of a PVC.
-                let users = self.users(&claim.meta.namespace, &claim.meta.name);
-                wanted.extend(users.filter(|pod| !pod.finished() || claim.meta.deleted.is_some()));
+                let consumers = self.consumers(&claim.meta.namespace, &claim.meta.name);
+                wanted.extend(consumers.filter(|pod| !pod.finished() || claim.meta.deleted.is_some()));
             }
         }
         // A PVC is garbage-collected with the pod that owns it, even if that pod does not mount it.
@@ -214,7 +214,7 @@ impl<'s> Index<'s> {
         if scaled.is_some() || slice.volumes.len() < slice.claims.len() {
             slice
                 .volumes
-                .extend(self.seen.volumes.iter().filter(|one| one.status.is(VolumeStatus::Available)));
+                .extend(self.observed.volumes.iter().filter(|volume| volume.status.is(VolumeStatus::Available)));
         }
         let mut volumes = HashSet::new();
         slice.volumes.retain(|volume| volumes.insert(&volume.meta.name));
@@ -224,14 +224,14 @@ impl<'s> Index<'s> {
 
 /// Returns the PVCs that belong to a pod, or to a Job that is deleted after failing, each with that
 /// pod or the Job's pods.
-fn owned_claims(seen: &Situation) -> Vec<(&Claim, Vec<&Pod>)> {
+fn owned_claims(observed: &ObservedState) -> Vec<(&Claim, Vec<&Pod>)> {
     let mut by_job: HashMap<(&str, &str), Vec<&Pod>> = HashMap::new();
     let mut by_ephemeral_claim = HashMap::new();
-    for pod in seen.pods.iter() {
+    for pod in observed.pods.iter() {
         let namespace = pod.meta.namespace.as_str();
         by_ephemeral_claim.extend(pod.ephemeral.iter().map(|claim| ((namespace, claim.as_str()), pod)));
         let job =
-            seen.controller_of(pod).filter(|owner| owner.job.is_some_and(|job| job.deleted_when_finished));
+            observed.controller_of(pod).filter(|owner| owner.job.is_some_and(|job| job.deleted_when_finished));
         if let Some(job) = job.filter(|_| !pod.finished()) {
             by_job.entry((namespace, &job.meta.name)).or_default().push(pod);
         }
@@ -240,10 +240,10 @@ fn owned_claims(seen: &Situation) -> Vec<(&Claim, Vec<&Pod>)> {
         let namespace = claim.meta.namespace.as_str();
         match claim.owner.value().map(|owner| (owner.kind, owner.name.as_str())) {
             None => Some(vec![*by_ephemeral_claim.get(&(namespace, claim.meta.name.as_str()))?]),
-            Some((Kind::Pod, pod)) => Some(vec![seen.pods.get(namespace, pod)?]),
+            Some((Kind::Pod, pod)) => Some(vec![observed.pods.get(namespace, pod)?]),
             Some((Kind::Job, job)) => by_job.get(&(namespace, job)).cloned(),
             Some(_) => None,
         }
     };
-    seen.claims.iter().filter_map(|claim| Some((claim, owners(claim)?))).collect()
+    observed.claims.iter().filter_map(|claim| Some((claim, owners(claim)?))).collect()
 }

@@ -4,9 +4,9 @@ use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
 use std::sync::Arc;
 use tsunagu_kubectl::observed::{Node, Pod, text};
-use tsunagu_model::cluster::seen::{self, Seen};
+use tsunagu_model::cluster::seen::{self, ClusterSnapshot};
 use tsunagu_model::cluster::{
-    Background, BackgroundPod, Label, Limit, PodPhase, PodSelector, PodSpec, ResourceQuota, Scheduling,
+    Background, BackgroundPod, Label, VolumeLimit, PodPhase, PodSelector, PodSpec, ResourceQuota, Scheduling,
 };
 use tsunagu_model::time::Millis;
 
@@ -64,7 +64,7 @@ impl<'s> Index<'s> {
     }
 
     /// Converts the nodes of a slice whose pods and workloads are already in `world`.
-    pub(super) fn nodes(&self, slice: &Slice<'s>, world: &Seen) -> Vec<seen::Node> {
+    pub(super) fn nodes(&self, slice: &Slice<'s>, world: &ClusterSnapshot) -> Vec<seen::Node> {
         let templates = world.workloads.iter().map(|workload| &workload.spec.template);
         let specs = world.pods.iter().map(|pod| &pod.spec).chain(templates);
         let neighbourhood =
@@ -73,8 +73,8 @@ impl<'s> Index<'s> {
         let attachments: Vec<_> =
             slice.volumes.iter().flat_map(|volume| self.attachments(&volume.meta.name)).collect();
         let convert = |node: &&Node| {
-            let here = node.meta.name.as_str();
-            let mut converted = objects::node(node, self.lost.get(here).copied().unwrap_or_default())?;
+            let node_name = node.meta.name.as_str();
+            let mut converted = objects::node(node, self.not_ready_since.get(node_name).copied().unwrap_or_default())?;
             let spec = &mut converted.spec;
             spec.allocatable.clone_from(&node.allocatable);
             spec.taints = node.custom_taints().collect();
@@ -82,11 +82,11 @@ impl<'s> Index<'s> {
             for (driver, count) in node.drivers.iter().flat_map(|drivers| &drivers.value) {
                 let ours = attachments
                     .iter()
-                    .filter(|one| text(&one.node) == Some(here) && text(&one.driver) == Some(driver));
-                let others = self.attached(here, driver).saturating_sub(ours.count() as u32);
-                let told = count.map(|count| count.saturating_sub(others));
-                let limit = driver_name(driver).map(|driver| Limit { driver, told, real: None });
-                spec.limits.extend(limit.filter(|_| told.is_some()));
+                    .filter(|attachment| text(&attachment.node) == Some(node_name) && text(&attachment.driver) == Some(driver));
+                let others = self.attached(node_name, driver).saturating_sub(ours.count() as u32);
+                let reported = count.map(|count| count.saturating_sub(others));
+                let limit = driver_name(driver).map(|driver| VolumeLimit { driver, advertised: reported, actual: None });
+                spec.limits.extend(limit.filter(|_| reported.is_some()));
             }
             Some(converted)
         };
@@ -94,7 +94,7 @@ impl<'s> Index<'s> {
     }
 
     /// Converts the quotas for a `world` that already has its pods and PVCs.
-    pub(super) fn quotas(&self, world: &Seen) -> Vec<ResourceQuota> {
+    pub(super) fn quotas(&self, world: &ClusterSnapshot) -> Vec<ResourceQuota> {
         let convert = |quota: &tsunagu_kubectl::observed::ResourceQuota| {
             let mut converted = ResourceQuota {
                 namespace: namespace(quota)?,
@@ -110,7 +110,7 @@ impl<'s> Index<'s> {
             converted.background.subtract(&simulated);
             Some(converted)
         };
-        self.seen.quotas.iter().filter_map(convert).collect()
+        self.observed.quotas.iter().filter_map(convert).collect()
     }
 
     /// Converts the spec of an existing pod.
@@ -118,28 +118,28 @@ impl<'s> Index<'s> {
         let constraints = &pod.constraints;
         let mut spec = PodSpec {
             namespace: namespace(pod)?,
-            selector: pod.selector.iter().map(|fact| Label::new(&fact.value.0, &fact.value.1)).collect(),
+            node_selector: pod.selector.iter().map(|fact| Label::new(&fact.value.0, &fact.value.1)).collect(),
             priority: constraints.priority,
-            tolerates: constraints.tolerates(),
+            unreachable_toleration: constraints.tolerates(),
             termination_grace: Millis::secs(constraints.grace.into()),
             scheduling: constraints.scheduling.clone(),
             quota_usage: constraints.quota_usage().into(),
             ..PodSpec::new(name(&pod.meta.name)?, pod.claim_names().map(name).collect::<Option<_>>()?)
         };
-        self.exclude_nodes(&mut spec, |node| node.unfit);
+        self.exclude_nodes(&mut spec, |node| node.filtered_out);
         Some(spec)
     }
 
     /// Converts the spec of a pod that has yet to be created. It cannot start on a node that lacks
     /// one of `drivers`.
     pub(super) fn template(&self, pod: &Pod, drivers: &[&str]) -> Option<PodSpec> {
-        let mut spec = PodSpec { node_name: pod.on().and_then(name), ..self.spec(pod)? };
+        let mut spec = PodSpec { node_name: pod.node_name().and_then(name), ..self.spec(pod)? };
         self.exclude_nodes(&mut spec, |node| drivers.iter().any(|driver| node.lacks_driver(driver)));
         Some(spec)
     }
 
     fn exclude_nodes(&self, spec: &mut PodSpec, excluded: impl Fn(&Node) -> bool) {
-        for node in self.seen.nodes.iter().filter(|node| excluded(node)) {
+        for node in self.observed.nodes.iter().filter(|node| excluded(node)) {
             Arc::make_mut(&mut spec.scheduling).excluded_nodes.extend(name(&node.meta.name));
         }
     }

@@ -7,7 +7,7 @@
 use super::Index;
 use std::sync::Arc;
 use tsunagu_kubectl::observed::{Kind, Pod, Workload, text};
-use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, Requirement, Term, Toleration};
+use tsunagu_model::cluster::{Label, NODE_NAME_FIELD, Requirement, NodeSelectorTerm, Toleration};
 
 impl Index<'_> {
     /// Returns the replacement of a pod, under the same name. Without a template it is a copy of
@@ -15,20 +15,20 @@ impl Index<'_> {
     pub(crate) fn replacement(&self, pod: &Pod) -> Pod {
         let partitioned =
             |owner: &&Workload| super::ordinal(pod).is_some_and(|ordinal| ordinal < owner.stateful.partition);
-        let Some(owner) = self.seen.controller_of(pod).filter(|owner| !partitioned(owner)) else {
+        let Some(owner) = self.observed.controller_of(pod).filter(|owner| !partitioned(owner)) else {
             return self.copy_of(pod);
         };
         let mut new = self.new_pod(owner, Some(pod));
         new.meta.name.clone_from(&pod.meta.name);
         let own = pod.claims.iter().flatten().filter(|claim| owner.creates_claim(&claim.value));
         new.claims.get_or_insert_default().extend(own.cloned());
-        if let (Some((Kind::DaemonSet, _)), Some(node)) = (pod.controller(), pod.on()) {
+        if let (Some((Kind::DaemonSet, _)), Some(node)) = (pod.controller(), pod.node_name()) {
             let terms = Arc::make_mut(&mut new.constraints.scheduling)
                 .node_affinity
-                .get_or_insert(vec![Term::default()]);
+                .get_or_insert(vec![NodeSelectorTerm::default()]);
             terms
                 .iter_mut()
-                .for_each(|term| term.expressions.push(Requirement::is(Label::new(NODE_NAME_FIELD, node))));
+                .for_each(|term| term.expressions.push(Requirement::from_label(Label::new(NODE_NAME_FIELD, node))));
         }
         new
     }
@@ -59,7 +59,7 @@ impl Index<'_> {
     /// is unknown.
     fn resolve_classes(&self, new: &mut Pod) {
         let new = &mut new.constraints;
-        let mut existing = self.seen.pods.iter().map(|pod| &pod.constraints);
+        let mut existing = self.observed.pods.iter().map(|pod| &pod.constraints);
         match existing.find(|other| other.priority_class == new.priority_class) {
             Some(other) => {
                 new.priority = other.priority;
@@ -77,16 +77,16 @@ impl Index<'_> {
     fn admit(&self, mut new: Pod, twin: Option<&Pod>) -> Pod {
         let resources = &mut new.constraints.resources;
         let template = resources.containers.clone();
-        self.seen
+        self.observed
             .limit_ranges
             .in_namespace(&new.meta.namespace)
             .for_each(|range| range.apply_defaults(resources));
         if let Some(twin) = twin.map(|twin| &twin.constraints) {
-            let ranges_known = self.seen.lists(Kind::LimitRange);
+            let ranges_known = self.observed.lists(Kind::LimitRange);
             new.constraints.has_limit_range_defaults = twin.has_limit_range_defaults;
             for old in &twin.resources.containers {
                 // What the template omits came from a LimitRange, which may have changed since.
-                let specified = template.iter().find(|one| one.name == old.name);
+                let specified = template.iter().find(|container| container.name == old.name);
                 let inherited = match specified.filter(|_| twin.has_limit_range_defaults && ranges_known) {
                     Some(specified) => old.resources.restricted_to(&specified.resources),
                     None => old.resources.clone(),
@@ -116,7 +116,7 @@ impl Index<'_> {
 
     /// Returns the CSI drivers that a pod's existing volumes need on its node.
     pub(crate) fn drivers_of<'a>(&'a self, pod: &'a Pod) -> impl Iterator<Item = &'a str> {
-        let claims = pod.claim_names().filter_map(|name| self.seen.claims.get(&pod.meta.namespace, name));
+        let claims = pod.claim_names().filter_map(|name| self.observed.claims.get(&pod.meta.namespace, name));
         let persistent = claims.filter_map(|claim| text(&self.volume_of(claim)?.driver));
         persistent.chain(pod.constraints.inline_drivers.iter().map(String::as_str))
     }

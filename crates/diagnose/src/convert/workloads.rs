@@ -8,7 +8,7 @@ use tsunagu_kubectl::observed::{self, Kind, Observation, Pod, WorkloadKey};
 use tsunagu_model::cluster::seen::{Claim, Owner, Workload};
 use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use tsunagu_model::place::Name;
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 
 /// Larger workloads are not simulated.
 const MAX_REPLICAS: u32 = 5000;
@@ -24,7 +24,7 @@ pub(crate) fn key(pod: &observed::Pod) -> Option<WorkloadKey<'_>> {
 
 impl<'s> Index<'s> {
     fn workload(&self, (kind, namespace, name): WorkloadKey<'_>) -> Option<&'s observed::Workload> {
-        self.seen.workloads(kind).get(namespace, name).filter(|one| one.strategy.is_some())
+        self.observed.workloads(kind).get(namespace, name).filter(|item| item.strategy.is_some())
     }
 
     /// Whether a Deployment has pods of more than one revision, or none of its latest.
@@ -37,15 +37,15 @@ impl<'s> Index<'s> {
     fn is_independent(&self, pod: &'s Pod) -> bool {
         let Some(key) = key(pod) else { return pod.controller().is_some() };
         let standalone = |set: &observed::Workload| key.0 == Kind::Deployment && set.deployment().is_none();
-        self.seen.controller_of(pod).is_some_and(standalone)
-            || self.workload(key).is_some_and(|one| one.partial || one.paused && self.is_rolling_out(key))
+        self.observed.controller_of(pod).is_some_and(standalone)
+            || self.workload(key).is_some_and(|item| item.partial || item.paused && self.is_rolling_out(key))
     }
 
     fn independent_workload(&self, pod: &Pod) -> Option<Workload> {
         let waits_for_termination = match pod.controller()?.0 {
             Kind::ReplicaSet => false,
             _ => self
-                .seen
+                .observed
                 .controller_of(pod)
                 .and_then(|owner| owner.job)
                 .is_none_or(|job| job.waits_for_termination),
@@ -53,7 +53,7 @@ impl<'s> Index<'s> {
         let kind = if waits_for_termination {
             WorkloadKind::StatefulSet
         } else {
-            WorkloadKind::RollingUpdate { surge: 1, unavailable: 0 }
+            WorkloadKind::RollingUpdate { max_surge: 1, max_unavailable: 0 }
         };
         let template = self.template(&self.replacement(pod), &Vec::from_iter(self.drivers_of(pod)))?;
         Some(new(kind, 1, template, Vec::new()))
@@ -61,7 +61,7 @@ impl<'s> Index<'s> {
 
     /// Identifies a pod's template: its ReplicaSet, or the revision hash if its StatefulSet's is known.
     fn revision(&self, pod: &'s Pod) -> &'s str {
-        let latest = self.seen.controller_of(pod).and_then(|owner| owner.update_revision.as_deref());
+        let latest = self.observed.controller_of(pod).and_then(|owner| owner.update_revision.as_deref());
         latest
             .map(|latest| pod.revision_hash().unwrap_or(latest))
             .or(pod.controller().unzip().1)
@@ -76,14 +76,14 @@ impl<'s> Index<'s> {
             .newest_set(key)
             .map(|set| set.meta.name.as_str())
             .or_else(|| manifest?.update_revision.as_deref());
-        let base = manifest.and_then(|one| one.current_revision.as_deref());
+        let base = manifest.and_then(|item| item.current_revision.as_deref());
         let mut all: Vec<&str> = pods.iter().map(|pod| self.revision(pod)).chain(latest).collect();
         all.sort_unstable();
         all.dedup();
         all.sort_by_cached_key(|&revision| {
             let pods = || pods.iter().filter(|pod| self.revision(pod) == revision);
             let (active, age) =
-                (pods().any(|pod| pod.meta.deleted.is_none()), pods().map(|pod| pod.meta.made.ago).max());
+                (pods().any(|pod| pod.meta.deleted.is_none()), pods().map(|pod| pod.meta.creation_timestamp.ago).max());
             (Some(revision) == latest, Some(revision) != base, active, Reverse(age))
         });
         all
@@ -97,11 +97,11 @@ impl<'s> Index<'s> {
     fn pod_of_revision(&self, key: WorkloadKey<'s>, revision: &str, latest: bool) -> Option<Pod> {
         let (kind, namespace, name) = key;
         let existing = self.replicas(key).iter().copied().find(|pod| self.revision(pod) == revision);
-        let manifest = self.seen.manifest(kind, namespace, name).filter(|_| latest);
+        let manifest = self.observed.manifest(kind, namespace, name).filter(|_| latest);
         let owner = match kind {
             Kind::StatefulSet => manifest,
             _ => self
-                .seen
+                .observed
                 .manifest(Kind::ReplicaSet, namespace, revision)
                 .or(manifest.filter(|_| existing.is_none())),
         };
@@ -109,7 +109,7 @@ impl<'s> Index<'s> {
             return Some(self.new_pod(owner, existing.or(self.replicas(key).first().copied())));
         }
         let mut copy = self.copy_of(existing?);
-        copy.node = manifest.and_then(|one| one.template.node.clone());
+        copy.node = manifest.and_then(|item| item.template.node.clone());
         let suffix = format!("-{}", copy.meta.name);
         copy.claims
             .get_or_insert_default()
@@ -120,11 +120,11 @@ impl<'s> Index<'s> {
     /// Returns the `volumeClaimTemplates`. Without a manifest, they are inferred from PVCs named
     /// after a pod.
     fn claim_templates(&self, key: WorkloadKey<'s>) -> Vec<ClaimSpec> {
-        if let Some(manifest) = self.seen.manifest(key.0, key.1, key.2) {
+        if let Some(manifest) = self.observed.manifest(key.0, key.1, key.2) {
             return manifest
                 .claim_templates
                 .iter()
-                .filter_map(|one| Some(objects::claim(one, None)?.spec))
+                .filter_map(|item| Some(objects::claim(item, None)?.spec))
                 .collect();
         }
         let Some(&pod) = self.replicas(key).first().filter(|_| key.0 == Kind::StatefulSet) else {
@@ -146,12 +146,12 @@ impl<'s> Index<'s> {
                 (WorkloadKind::StatefulSet, pods.iter().filter_map(|pod| ordinal(pod)).max().unwrap_or(0) + 1)
             }
             None => {
-                let count = |of: &&str| {
-                    pods.iter().filter(|pod| self.revision(pod) == *of && pod.meta.deleted.is_none()).count()
+                let count = |revision: &&str| {
+                    pods.iter().filter(|pod| self.revision(pod) == *revision && pod.meta.deleted.is_none()).count()
                 };
                 let replicas = revisions.iter().map(count).max().unwrap_or(1).max(1) as u32;
                 (
-                    WorkloadKind::RollingUpdate { surge: replicas.div_ceil(4), unavailable: replicas / 4 },
+                    WorkloadKind::RollingUpdate { max_surge: replicas.div_ceil(4), max_unavailable: replicas / 4 },
                     replicas,
                 )
             }
@@ -176,9 +176,9 @@ impl<'s> Index<'s> {
             workload.old_templates.push((number, template(revision, false)?.into()));
         }
         let manifest = self.workload(key);
-        workload.spec.stateful = manifest.map(|one| one.stateful).unwrap_or_default();
-        workload.spec.when_scaled = objects::policy(manifest.and_then(|one| one.when_scaled.value()));
-        workload.spec.when_deleted = objects::policy(manifest.and_then(|one| one.when_deleted.value()));
+        workload.spec.stateful_set_policy = manifest.map(|item| item.stateful).unwrap_or_default();
+        workload.spec.when_scaled = objects::policy(manifest.and_then(|item| item.when_scaled.value()));
+        workload.spec.when_deleted = objects::policy(manifest.and_then(|item| item.when_deleted.value()));
         Some(workload)
     }
 }
@@ -206,7 +206,7 @@ pub(super) fn add<'s>(
         added.insert(key, (model_name, revisions));
     }
     let owner = |&pod: &&'s Pod| {
-        if pod.finished() || index.seen.last_attempt(pod).is_some() {
+        if pod.finished() || index.observed.last_attempt(pod).is_some() {
             return None;
         }
         if index.is_independent(pod) {
@@ -215,7 +215,7 @@ pub(super) fn add<'s>(
         }
         let key = key(pod)?;
         let (workload, revisions) = added.get(&key)?;
-        let revision = revisions.iter().position(|one| *one == index.revision(pod))? as u32;
+        let revision = revisions.iter().position(|item| *item == index.revision(pod))? as u32;
         let ordinal = ordinal(pod).filter(|_| key.0 == Kind::StatefulSet).unwrap_or(0);
         Some(Owner { workload: workload.clone(), revision, ordinal })
     };
@@ -227,12 +227,12 @@ fn new(kind: WorkloadKind, replicas: u32, template: PodSpec, claims: Vec<ClaimSp
         kind,
         replicas,
         template,
-        claims,
-        when_scaled: Reclaim::Retain,
-        when_deleted: Reclaim::Retain,
-        stateful: Default::default(),
+        claim_templates: claims,
+        when_scaled: ReclaimPolicy::Retain,
+        when_deleted: ReclaimPolicy::Retain,
+        stateful_set_policy: Default::default(),
     };
-    Workload { spec, revision: 0, sets: None, old_templates: Vec::new(), made: 0 }
+    Workload { spec, revision: 0, replica_sets: None, old_templates: Vec::new(), pods_created: 0 }
 }
 
 /// Returns the ordinal at the end of a pod's name.

@@ -1,74 +1,74 @@
 //! Determines the health of a node.
 
-use super::{Evidence, Life};
-use tsunagu_kubectl::message::What;
+use super::{Evidence, PodLifecycle};
+use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};
-use tsunagu_model::cluster::Tolerates;
+use tsunagu_model::cluster::NoExecuteToleration;
 
 /// The health of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum NodeLife {
+pub(crate) enum NodeHealth {
     Ready,
     /// The node is NotReady or unreachable.
-    Silent,
+    NotReady,
     /// The node has the out-of-service taint.
     OutOfService,
     /// The Node object no longer exists.
-    Gone,
+    Deleted,
     Unknown,
 }
 
 impl Evidence<'_> {
-    pub(crate) fn node_life(&self, name: &str) -> NodeLife {
-        match self.seen.nodes.get("", name).filter(|node| node.status.is_some()) {
-            _ if placeholder::as_seen(name).is_empty() => NodeLife::Unknown,
-            Some(node) if node.out_of_service().is_some() => NodeLife::OutOfService,
-            Some(node) if node.silent() => NodeLife::Silent,
-            Some(node) if node.ready() => NodeLife::Ready,
-            None if self.seen.would_list(Kind::Node, name) => NodeLife::Gone,
-            _ => NodeLife::Unknown,
+    pub(crate) fn node_health(&self, name: &str) -> NodeHealth {
+        match self.observed.nodes.get("", name).filter(|node| node.status.is_some()) {
+            _ if placeholder::observed_name(name).is_empty() => NodeHealth::Unknown,
+            Some(node) if node.out_of_service().is_some() => NodeHealth::OutOfService,
+            Some(node) if node.is_not_ready() => NodeHealth::NotReady,
+            Some(node) if node.ready() => NodeHealth::Ready,
+            None if self.observed.would_list(Kind::Node, name) => NodeHealth::Deleted,
+            _ => NodeHealth::Unknown,
         }
     }
 
     /// Returns the node of a pod and its health. If the input does not name the node, the pod is
     /// Terminating and exactly one node is NotReady, that node is assumed.
-    pub(crate) fn home(&self, pod: &Pod) -> (String, NodeLife) {
-        if let Some(name) = pod.on() {
-            let life = self.node_life(name);
+    pub(crate) fn node_of(&self, pod: &Pod) -> (String, NodeHealth) {
+        if let Some(name) = pod.node_name() {
+            let health = self.node_health(name);
             // The pod's own conditions and events show that its node is unreachable.
-            let cut_off = pod.status.is(PodStatus::Running)
-                && pod.cut_off.is_some()
-                && self.last(pod, &[What::NodeNotReady]).is_some();
-            return (name.into(), if life == NodeLife::Unknown && cut_off { NodeLife::Silent } else { life });
+            let unreachable = pod.status.is(PodStatus::Running)
+                && pod.node_unreachable.is_some()
+                && self.latest_event(pod, &[MessageKind::NodeNotReady]).is_some();
+            return (name.into(), if health == NodeHealth::Unknown && unreachable { NodeHealth::NotReady } else { health });
         }
         let may_hold = |node: &str| {
-            let mut volumes = self.seen.events.iter().filter_map(|event| event.message.get("volume"));
-            let shown = self.seen.lists(Kind::VolumeAttachment) && !self.seen.attachments.is_empty()
+            let mut volumes = self.observed.events.iter().filter_map(|event| event.message.get("volume"));
+            let shown = self.observed.lists(Kind::VolumeAttachment) && !self.observed.attachments.is_empty()
                 || volumes.any(|volume| !self.index.attachments(volume).is_empty());
-            !shown || self.seen.attachments.iter().any(|one| text(&one.node) == Some(node))
+            !shown || self.observed.attachments.iter().any(|attachment| text(&attachment.node) == Some(node))
         };
         if pod.status.is(PodStatus::Terminating)
-            && let [node] = self.seen.nodes.iter().filter(|node| node.silent()).collect::<Vec<_>>()[..]
+            && let [node] = self.observed.nodes.iter().filter(|node| node.is_not_ready()).collect::<Vec<_>>()[..]
             && may_hold(&node.meta.name)
         {
-            return (node.meta.name.clone(), NodeLife::Silent);
+            return (node.meta.name.clone(), NodeHealth::NotReady);
         }
-        (String::new(), NodeLife::Unknown)
+        (String::new(), NodeHealth::Unknown)
     }
 
     /// Returns the lines about a pod that show that its node was unreachable at some point.
-    pub(crate) fn lost(&self, pod: &Pod) -> Option<Lines> {
+    pub(crate) fn node_lost_evidence(&self, pod: &Pod) -> Option<Lines> {
         match pod.status.value() {
             Some(PodStatus::Unknown | PodStatus::NodeLost) => Some(lines(&pod.status)),
-            _ if pod.cut_off.is_some() => {
-                Some(self.last(pod, &[What::NodeNotReady]).map_or(lines(&pod.cut_off), |event| event.lines))
+            _ if pod.node_unreachable.is_some() => {
+                Some(self.latest_event(pod, &[MessageKind::NodeNotReady]).map_or(lines(&pod.node_unreachable), |event| event.lines))
             }
             None | Some(PodStatus::Terminating) => {
-                let lost = self.last(pod, &[What::NodeNotReady, What::Evicting])?;
-                self.last(pod, &[What::Started])
-                    .is_none_or(|started| !lost.older_than(started))
-                    .then_some(lost.lines)
+                let not_ready = self.latest_event(pod, &[MessageKind::NodeNotReady, MessageKind::Evicting])?;
+                self.latest_event(pod, &[MessageKind::Started])
+                    .is_none_or(|started| !not_ready.older_than(started))
+                    .then_some(not_ready.lines)
             }
             Some(_) => None,
         }
@@ -78,18 +78,18 @@ impl Evidence<'_> {
     /// toleration expiring, which means that someone is intervening. `replaced` is the age in
     /// seconds of its replacement, if there is one.
     pub(crate) fn deleted_early(&self, pod: &Pod, replaced: Option<u64>) -> bool {
-        let marked = self.last(pod, &[What::Evicting]).and_then(|event| event.last.ago);
+        let marked = self.latest_event(pod, &[MessageKind::Evicting]).and_then(|event| event.last.ago);
         let deleted = marked.or(pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.ago)).or(replaced);
-        let Some(deleted) = deleted.filter(|ago| *ago < 60 && self.life(pod) == Life::Ending) else {
+        let Some(deleted) = deleted.filter(|ago| *ago < 60 && self.lifecycle(pod) == PodLifecycle::Terminating) else {
             return false;
         };
-        let Tolerates::For(tolerated) = pod.constraints.tolerates() else { return true };
+        let NoExecuteToleration::For(tolerated) = pod.constraints.tolerates() else { return true };
         // The toleration period starts when the node is marked NotReady, and restarts with each new
         // controller.
-        let begun = self
+        let starts = self
             .events_of(pod)
-            .filter(|event| matches!(event.message.what, What::NodeNotReady | What::EvictionCancelled));
-        !begun
+            .filter(|event| matches!(event.message.kind, MessageKind::NodeNotReady | MessageKind::EvictionCancelled));
+        !starts
             .filter_map(|event| event.last.ago?.checked_sub(deleted))
             .any(|stayed| stayed.abs_diff(tolerated.as_secs()) <= 30)
     }

@@ -1,26 +1,26 @@
 //! Determines the lifecycle state of a pod and its latest messages.
 
-use super::{Evidence, NodeLife};
+use super::{Evidence, NodeHealth};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use tsunagu_kubectl::Lines;
-use tsunagu_kubectl::message::{Message, Reason, What, reasons};
+use tsunagu_kubectl::message::{Message, FilterReason, MessageKind, reasons};
 use tsunagu_kubectl::observed::{
-    Claim, Event, Fact, Kind, Observation, Owner, Pod, PodStatus, Situation, filled, text,
+    Claim, Event, Fact, Kind, Observation, Owner, Pod, PodStatus, ObservedState, non_empty, text,
 };
 
 /// The lifecycle state of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Life {
+pub(crate) enum PodLifecycle {
     /// The pod has not been scheduled.
-    Unplaced,
+    Unscheduled,
     /// The pod is scheduled but not yet running.
-    Placed,
+    Scheduled,
     Running,
     /// The pod is being deleted.
-    Ending,
+    Terminating,
     /// Its containers have terminated and will not be restarted.
-    Over,
+    Finished,
     /// Something other than storage prevents its containers from running.
     Failing,
     /// Events show that its containers were killed.
@@ -29,65 +29,65 @@ pub(crate) enum Life {
 }
 
 /// How long the cluster-autoscaler waits for a node, in seconds (`--max-node-provision-time`).
-const NODE_PROVISION: u64 = 900;
+const NODE_PROVISION_SECS: u64 = 900;
 
 impl<'s> Evidence<'s> {
-    pub(crate) fn life(&self, pod: &Pod) -> Life {
+    pub(crate) fn lifecycle(&self, pod: &Pod) -> PodLifecycle {
         let node = text(&pod.node);
-        let Some(status) = pod.status.value() else { return self.life_by_events(pod) };
+        let Some(status) = pod.status.value() else { return self.lifecycle_from_events(pod) };
         match status {
-            PodStatus::Running => Life::Running,
-            PodStatus::Terminating => Life::Ending,
-            _ if pod.finished() => Life::Over,
-            PodStatus::Pending if node.is_some_and(|node| !node.is_empty()) => Life::Placed,
-            PodStatus::Pending | PodStatus::SchedulingGated => Life::Unplaced,
-            PodStatus::ContainerCreating | PodStatus::PodInitializing => Life::Placed,
-            PodStatus::Unknown | PodStatus::NodeLost => Life::Running,
-            status if status.is_init_progress() => Life::Placed,
-            status if status.is_container_failure() => Life::Failing,
-            _ => Life::Unknown,
+            PodStatus::Running => PodLifecycle::Running,
+            PodStatus::Terminating => PodLifecycle::Terminating,
+            _ if pod.finished() => PodLifecycle::Finished,
+            PodStatus::Pending if node.is_some_and(|node| !node.is_empty()) => PodLifecycle::Scheduled,
+            PodStatus::Pending | PodStatus::SchedulingGated => PodLifecycle::Unscheduled,
+            PodStatus::ContainerCreating | PodStatus::PodInitializing => PodLifecycle::Scheduled,
+            PodStatus::Unknown | PodStatus::NodeLost => PodLifecycle::Running,
+            status if status.is_init_progress() => PodLifecycle::Scheduled,
+            status if status.is_container_failure() => PodLifecycle::Failing,
+            _ => PodLifecycle::Unknown,
         }
     }
 
-    fn life_by_events(&self, pod: &Pod) -> Life {
+    fn lifecycle_from_events(&self, pod: &Pod) -> PodLifecycle {
         let last = self.newest(pod, |event| {
             matches!(
-                event.message.what,
-                What::Started
-                    | What::Killing
-                    | What::ImageFailed
-                    | What::CrashLoop
-                    | What::ConfigMissing
-                    | What::Evicting
-                    | What::Unschedulable
-                    | What::BindingFailed
+                event.message.kind,
+                MessageKind::Started
+                    | MessageKind::Killing
+                    | MessageKind::ImageFailed
+                    | MessageKind::CrashLoop
+                    | MessageKind::ConfigMissing
+                    | MessageKind::Evicting
+                    | MessageKind::Unschedulable
+                    | MessageKind::BindingFailed
             )
         });
-        let placed = self.last(pod, &[What::Scheduled]);
-        match (last.map(|event| event.message.what), placed) {
-            (Some(What::Started), _) => Life::Running,
-            (Some(What::Killing), _) => Life::Stopped,
-            (Some(What::Evicting), _) => Life::Ending,
+        let scheduled = self.latest_event(pod, &[MessageKind::Scheduled]);
+        match (last.map(|event| event.message.kind), scheduled) {
+            (Some(MessageKind::Started), _) => PodLifecycle::Running,
+            (Some(MessageKind::Killing), _) => PodLifecycle::Stopped,
+            (Some(MessageKind::Evicting), _) => PodLifecycle::Terminating,
             // The pod was recreated with the same name.
-            (Some(What::Unschedulable | What::BindingFailed), None) => Life::Unplaced,
-            (Some(What::Unschedulable | What::BindingFailed), Some(placed)) => {
-                let last = last.filter(|last| placed.older_than(last));
-                if last.is_some() { Life::Unplaced } else { Life::Placed }
+            (Some(MessageKind::Unschedulable | MessageKind::BindingFailed), None) => PodLifecycle::Unscheduled,
+            (Some(MessageKind::Unschedulable | MessageKind::BindingFailed), Some(scheduled)) => {
+                let last = last.filter(|last| scheduled.older_than(last));
+                if last.is_some() { PodLifecycle::Unscheduled } else { PodLifecycle::Scheduled }
             }
-            (Some(_), _) => Life::Failing,
-            (None, Some(_)) => Life::Placed,
+            (Some(_), _) => PodLifecycle::Failing,
+            (None, Some(_)) => PodLifecycle::Scheduled,
             (None, None) => {
-                let asked = |event: &Event| {
-                    matches!(event.message.what, What::ClaimMissing | What::ClaimDeleted | What::ClaimLost)
+                let is_claim_error = |event: &Event| {
+                    matches!(event.message.kind, MessageKind::ClaimMissing | MessageKind::ClaimDeleted | MessageKind::ClaimLost)
                 };
                 let mounts = |event: &Event| {
-                    !asked(event)
-                        && !matches!(event.message.what, What::Other | What::CreateFailed | What::PodCreated)
+                    !is_claim_error(event)
+                        && !matches!(event.message.kind, MessageKind::Other | MessageKind::CreateFailed | MessageKind::PodCreated)
                 };
-                match (self.newest(pod, asked), self.newest(pod, mounts)) {
-                    (_, Some(_)) => Life::Placed,
-                    (Some(_), None) => Life::Unplaced,
-                    (None, None) => Life::Unknown,
+                match (self.newest(pod, is_claim_error), self.newest(pod, mounts)) {
+                    (_, Some(_)) => PodLifecycle::Scheduled,
+                    (Some(_), None) => PodLifecycle::Unscheduled,
+                    (None, None) => PodLifecycle::Unknown,
                 }
             }
         }
@@ -95,50 +95,50 @@ impl<'s> Evidence<'s> {
 
     /// Returns the state of a scheduled pod if it is known to be current. A pod that appears only
     /// in events may no longer exist.
-    pub(crate) fn life_now(&self, pod: &Pod) -> Option<Life> {
-        if pod.status.is_none() && pod.listed_by_node && self.home(pod).1 != NodeLife::Ready {
-            return Some(Life::Running);
+    pub(crate) fn confirmed_lifecycle(&self, pod: &Pod) -> Option<PodLifecycle> {
+        if pod.status.is_none() && pod.listed_by_node && self.node_of(pod).1 != NodeHealth::Ready {
+            return Some(PodLifecycle::Running);
         }
-        let sure = pod.status.is_some()
-            || self.seen.all_events_of(Kind::Pod, &pod.meta.name) && self.lost(pod).is_none();
-        Some(self.life(pod)).filter(|life| sure && !matches!(life, Life::Unplaced | Life::Unknown))
+        let confirmed = pod.status.is_some()
+            || self.observed.has_all_events(Kind::Pod, &pod.meta.name) && self.node_lost_evidence(pod).is_none();
+        Some(self.lifecycle(pod)).filter(|state| confirmed && !matches!(state, PodLifecycle::Unscheduled | PodLifecycle::Unknown))
     }
 
     /// Returns the scheduler's latest message about a pod. The PodScheduled condition is preferred:
     /// a repeated FailedScheduling event keeps its first message even when the reason has changed.
     pub(crate) fn scheduler_message(&self, pod: &Pod) -> Option<(Message, Lines)> {
-        use What::{BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable};
+        use MessageKind::{BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, ScaleUp, Unschedulable};
         // The scheduler keeps reporting failures while a new node starts.
-        let scaling = self.last(pod, &[ScaleUp]).filter(|event| event.first.ago <= Some(NODE_PROVISION));
-        let of_event = |event: &Event| (event.message.clone(), event.lines);
-        let event = self.last(pod, &[BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, Unschedulable]);
-        let condition = pod.message.as_ref().map(|said| (Message::read(&said.value), (said.line, said.line)));
-        let condition = condition.filter(|(message, _)| message.what != What::Other);
-        scaling.map(of_event).or(condition).or(event.map(of_event))
+        let scaling = self.latest_event(pod, &[ScaleUp]).filter(|event| event.first.ago <= Some(NODE_PROVISION_SECS));
+        let from_event = |event: &Event| (event.message.clone(), event.lines);
+        let event = self.latest_event(pod, &[BindingFailed, ClaimDeleted, ClaimLost, ClaimMissing, Unschedulable]);
+        let condition = pod.message.as_ref().map(|fact| (Message::read(&fact.value), (fact.line, fact.line)));
+        let condition = condition.filter(|(message, _)| message.kind != MessageKind::Other);
+        scaling.map(from_event).or(condition).or(event.map(from_event))
     }
 
     /// Returns an event that shows that a pod's volumes are mounted. The sandbox is created and
     /// images are pulled only after that.
     pub(crate) fn mounted(&self, pod: &Pod) -> Option<&'s Event> {
         self.newest(pod, |event| {
-            matches!(event.reason.as_str(), "Pulling" | "Pulled") || event.message.what == What::SandboxFailed
+            matches!(event.reason.as_str(), "Pulling" | "Pulled") || event.message.kind == MessageKind::SandboxFailed
         })
     }
 
     /// Returns the latest unresolved error for each volume of a scheduled pod, newest first.
-    pub(crate) fn volume_troubles(&self, pod: &Pod) -> Vec<&'s Event> {
+    pub(crate) fn volume_errors(&self, pod: &Pod) -> Vec<&'s Event> {
         let mounted = self.mounted(pod);
         let mut last: BTreeMap<Option<&str>, &Event> = BTreeMap::new();
         for event in self.events_of(pod) {
-            let what = event.message.what;
-            let about_volume = what.is_multi_attach()
-                || matches!(what, What::Attached | What::AttachFailed | What::MountFailed);
-            if what == What::ConfigMissing
+            let kind = event.message.kind;
+            let about_volume = kind.is_multi_attach()
+                || matches!(kind, MessageKind::Attached | MessageKind::AttachFailed | MessageKind::MountFailed);
+            if kind == MessageKind::ConfigMissing
                 || about_volume && mounted.is_none_or(|mounted| !event.older_than(mounted))
             {
                 // On a tie, prefer the event of the later step.
                 let step = |event: &Event| {
-                    [What::Attached, What::MountFailed].iter().position(|what| *what == event.message.what)
+                    [MessageKind::Attached, MessageKind::MountFailed].iter().position(|kind| *kind == event.message.kind)
                 };
                 let known = last.entry(event.message.get("volume")).or_insert(event);
                 if known.older_than(event) || !event.older_than(known) && step(event) >= step(known) {
@@ -147,34 +147,34 @@ impl<'s> Evidence<'s> {
             }
         }
         last.retain(|volume, event| {
-            let here = volume.zip(pod.on()).and_then(|(volume, node)| self.attachment(volume, node));
-            let arrived = event.message.what.is_multi_attach()
-                && here.is_some_and(|one| one.is_attached() && one.meta.deleted.is_none());
-            event.message.what != What::Attached && !arrived
+            let attachment = volume.zip(pod.node_name()).and_then(|(volume, node)| self.attachment(volume, node));
+            let attached = event.message.kind.is_multi_attach()
+                && attachment.is_some_and(|attachment| attachment.is_attached() && attachment.meta.deleted.is_none());
+            event.message.kind != MessageKind::Attached && !attached
         });
-        let mut troubles: Vec<&Event> = last.into_values().collect();
-        if troubles.iter().any(|event| !event.outdated()) {
+        let mut errors: Vec<&Event> = last.into_values().collect();
+        if errors.iter().any(|event| !event.outdated()) {
             // Multi-Attach is reported only once, whereas other errors repeat while they last.
-            troubles.retain(|event| !event.outdated() || event.message.what.is_multi_attach());
+            errors.retain(|event| !event.outdated() || event.message.kind.is_multi_attach());
         }
-        troubles.sort_by_key(|event| (event.last.ago, Reverse(event.lines)));
-        troubles
+        errors.sort_by_key(|event| (event.last.ago, Reverse(event.lines)));
+        errors
     }
 
     /// Returns a file system error in the logs of a pod. Logs without a command line may belong to
     /// any pod.
     pub(crate) fn io_error(&self, pod: &Pod) -> Option<&'s Fact<&'static str>> {
-        self.seen.io_errors.get(&pod.meta.name).or(self.seen.io_errors.get(""))
+        self.observed.io_errors.get(&pod.meta.name).or(self.observed.io_errors.get(""))
     }
 
     /// Returns another pod that uses this PVC on a different node.
-    pub(crate) fn user_elsewhere(&self, pod: &Pod, claim: &str) -> Option<&'s Pod> {
-        let users = self.index.users(&pod.meta.namespace, claim);
+    pub(crate) fn consumer_on_other_node(&self, pod: &Pod, claim: &str) -> Option<&'s Pod> {
+        let users = self.index.consumers(&pod.meta.namespace, claim);
         let others = users
-            .filter(|user| user.meta.name != pod.meta.name && user.on().is_some() && user.on() != pod.on());
-        let order = [Life::Running, Life::Failing, Life::Ending, Life::Placed, Life::Over];
+            .filter(|user| user.meta.name != pod.meta.name && user.node_name().is_some() && user.node_name() != pod.node_name());
+        let order = [PodLifecycle::Running, PodLifecycle::Failing, PodLifecycle::Terminating, PodLifecycle::Scheduled, PodLifecycle::Finished];
         let ranked =
-            others.filter_map(|user| Some((order.iter().position(|life| *life == self.life(user))?, user)));
+            others.filter_map(|user| Some((order.iter().position(|state| *state == self.lifecycle(user))?, user)));
         ranked.min_by_key(|(rank, _)| *rank).map(|(_, user)| user)
     }
 
@@ -184,31 +184,31 @@ impl<'s> Evidence<'s> {
         if pod.claims.is_some() {
             return pod
                 .claim_names()
-                .filter_map(|name| self.seen.claims.get(&pod.meta.namespace, name))
+                .filter_map(|name| self.observed.claims.get(&pod.meta.namespace, name))
                 .collect();
         }
-        let all = || self.seen.claims.iter().filter(|claim| claim.meta.may_be_in(&pod.meta.namespace));
+        let all = || self.observed.claims.iter().filter(|claim| claim.meta.may_be_in(&pod.meta.namespace));
         let uses = |claim: &&Claim| {
             claim.used_by.as_ref().is_some_and(|users| users.value.contains(&pod.meta.name))
                 || self.newest(*claim, |event| event.message.get("pod") == Some(&pod.meta.name)).is_some()
         };
         let using: Vec<&Claim> = all().filter(uses).collect();
-        if !using.is_empty() || self.seen.pods.get("", &pod.meta.name).is_none() {
+        if !using.is_empty() || self.observed.pods.get("", &pod.meta.name).is_none() {
             return using;
         }
         let mut others = self
-            .seen
+            .observed
             .pods
             .iter()
             .filter(|other| other.meta.name != pod.meta.name && other.meta.may_be_in(&pod.meta.namespace))
             .peekable();
         if others.peek().is_none() {
             let attaching = self.newest(pod, |event| {
-                event.message.what.is_multi_attach() || event.message.what == What::AttachFailed
+                event.message.kind.is_multi_attach() || event.message.kind == MessageKind::AttachFailed
             });
             let volume = attaching.and_then(|event| event.message.get("volume"));
-            let fits = |claim: &&Claim| match (volume, filled(&claim.volume)) {
-                (Some(wanted), Some(has)) => wanted == has,
+            let fits = |claim: &&Claim| match (volume, non_empty(&claim.volume)) {
+                (Some(wanted), Some(bound)) => wanted == bound,
                 // Fixes would act on its PV, so its namespace must not be a guess as well.
                 (None, Some(_)) => claim.meta.namespace.is_empty() || !pod.meta.namespace.is_empty(),
                 (_, None) => true,
@@ -217,13 +217,13 @@ impl<'s> Evidence<'s> {
         }
         // A pod that has started does not use a pending PVC.
         let unbound = self.scheduler_message(pod).is_some_and(|(message, _)| {
-            reasons(&message.text).iter().any(|(reason, ..)| *reason == Reason::Unbound)
+            reasons(&message.text).iter().any(|(reason, ..)| *reason == FilterReason::Unbound)
         });
         if unbound
-            && self.life(pod) == Life::Unplaced
-            && others.all(|other| self.life(other) != Life::Unplaced)
+            && self.lifecycle(pod) == PodLifecycle::Unscheduled
+            && others.all(|other| self.lifecycle(other) != PodLifecycle::Unscheduled)
         {
-            return all().filter(|claim| claim.used_by.is_none() && self.pending(claim)).take(2).collect();
+            return all().filter(|claim| claim.used_by.is_none() && self.is_pending(claim)).take(2).collect();
         }
         Vec::new()
     }
@@ -236,33 +236,33 @@ pub(crate) fn may_finish(pod: &Pod) -> bool {
         Some(owner) => owner.as_ref().is_some_and(|owner| owner.kind == Kind::Job),
         None => {
             owner(&pod.meta.name).is_none()
-                && pod.meta.name.rsplit_once('-').is_some_and(|(_, end)| end.len() == 5 && generated(end))
+                && pod.meta.name.rsplit_once('-').is_some_and(|(_, suffix)| suffix.len() == 5 && is_generated(suffix))
         }
     }
 }
 
 /// Returns whether `part` has only the characters of generated name suffixes (apimachinery
 /// `rand.SafeEncodeString`).
-fn generated(part: &str) -> bool {
+fn is_generated(part: &str) -> bool {
     part.bytes().all(|byte| b"bcdfghjklmnpqrstvwxz2456789".contains(&byte))
 }
 
 /// Infers the owning StatefulSet or ReplicaSet from the name of a pod.
 pub(crate) fn owner(pod: &str) -> Option<Owner> {
-    let (rest, end) = pod.rsplit_once('-')?;
-    if end.len() < 4 && end.parse::<u16>().is_ok() {
+    let (rest, suffix) = pod.rsplit_once('-')?;
+    if suffix.len() < 4 && suffix.parse::<u16>().is_ok() {
         return Some(Owner::new(Kind::StatefulSet, rest));
     }
     let (_, hash) = rest.rsplit_once('-')?;
     // The pods of a CronJob have the minutes since 1970 where those of a Deployment have a hash.
     let minutes = hash.len() == 8 && hash.parse::<u32>().is_ok();
-    (!minutes && end.len() == 5 && generated(end) && (8..=10).contains(&hash.len()) && generated(hash))
+    (!minutes && suffix.len() == 5 && is_generated(suffix) && (8..=10).contains(&hash.len()) && is_generated(hash))
         .then(|| Owner::new(Kind::ReplicaSet, rest))
 }
 
 /// Returns the Deployment or StatefulSet behind an object such as `pod/web-0` or
 /// `replicaset/web-5d7`. For a pod whose owner is not in the input, this is inferred from its name.
-pub(crate) fn workload_of(seen: &Situation, namespace: &str, object: &str) -> Option<(Kind, String)> {
+pub(crate) fn workload_of(seen: &ObservedState, namespace: &str, object: &str) -> Option<(Kind, String)> {
     let controller = match object.strip_prefix("pod/") {
         Some(name) => match seen.pods.get(namespace, name).and_then(|pod| pod.owner.value()) {
             Some(observed) => observed.clone()?,

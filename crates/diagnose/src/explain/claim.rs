@@ -1,42 +1,42 @@
 //! Explains why a PVC is not bound, not expanded or not deleted.
 
-use super::{Teller, displayed};
+use super::{DiagnosticBuilder, displayed};
 use crate::answer::Cause;
-use crate::simulation::{Ends, Objects};
-use crate::text::{Text, listed, say};
+use crate::simulation::{Resolution, Objects};
+use crate::text::{Text, format_list, localized};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, filled, lines, text,
+    Claim, ClaimStatus, Kind, Observation, Pod, TextFact, Volume, VolumeStatus, non_empty, lines, text,
 };
 use tsunagu_kubectl::{Lines, placeholder};
-use tsunagu_model::cluster::{Link, Rule};
+use tsunagu_model::cluster::{Blocker, Rule};
 
-impl Teller<'_> {
+impl DiagnosticBuilder<'_> {
     /// Appends the explanation of a PVC blocker. Returns `false` if `blocker` is not one.
-    pub(super) fn claim(&mut self, link: &Link, of: &Objects) -> bool {
-        let (claim, name) = (&of.claim, of.claim.name());
-        let at = [self.message_lines(Kind::Pvc, name), (claim.meta.line, claim.meta.line)];
-        if let Some((_, volume, rule)) = self.outcome.misfit(link) {
-            self.misfit(claim, volume, rule, &at);
+    pub(super) fn claim(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
+        let (claim, name) = (&objects.claim, objects.claim.name());
+        let source_lines = [self.message_lines(Kind::Pvc, name), (claim.meta.line, claim.meta.line)];
+        if let Some((_, volume, rule)) = self.outcome.volume_mismatch(blocker) {
+            self.volume_mismatch(claim, volume, rule, &source_lines);
             return true;
         }
-        match link.rule {
-            Rule::UnknownClass | Rule::NoClass | Rule::NoProvisioner => {
-                self.nobody_provisions(link.rule, claim, &at)
+        match blocker.rule {
+            Rule::StorageClassNotFound | Rule::NoStorageClass | Rule::NoProvisioner => {
+                self.not_provisioned(blocker.rule, claim, &source_lines)
             }
-            Rule::WaitsForFirstConsumer => self.first_consumer(claim, &at),
-            Rule::VolumeLost if claim.status.is(ClaimStatus::Lost) => self.lost(claim, at[0]),
+            Rule::WaitForFirstConsumer => self.first_consumer(claim, &source_lines),
+            Rule::VolumeLost if claim.status.is(ClaimStatus::Lost) => self.lost(claim, source_lines[0]),
             Rule::VolumeLost => {
                 let wanted = text(&claim.volume).unwrap_or_default();
-                self.claim_waits(
+                self.set_claim_cause(
                     name,
                     Cause::NoMatchingVolume,
-                    say!(
+                    localized!(
                         "PVC {name} が volumeName で指定している PV {wanted} は存在しません。",
                         "PVC {name} requests PV {wanted} in volumeName, but that PV does not exist."
                     ),
                 );
-                self.because(
-                    say!(
+                self.add_reason(
+                    localized!(
                         "volumeName を指定した PVC は、ほかの PV にはバインドされません。",
                         "A PVC that sets volumeName cannot bind to any other PV."
                     ),
@@ -45,49 +45,49 @@ impl Teller<'_> {
                 );
             }
             Rule::VolumesPending => {
-                self.claim_waits(
+                self.set_claim_cause(
                     name,
                     Cause::SlowButNormal,
-                    say!(
+                    localized!(
                         "PVC {name} のボリュームはプロビジョニング中です。",
                         "The volume for PVC {name} is being provisioned."
                     ),
                 );
-                self.because(say!("エラーは報告されていません。", "No errors have been reported."), &[], &at);
+                self.add_reason(localized!("エラーは報告されていません。", "No errors have been reported."), &[], &source_lines);
             }
             Rule::SelectorUnsupported => {
-                self.claim_waits(
+                self.set_claim_cause(
                     name,
                     Cause::ProvisioningFailed,
-                    say!(
+                    localized!(
                         "PVC {name} のボリュームのプロビジョニングに失敗しています。",
                         "Provisioning failed for PVC {name}."
                     ),
                 );
-                self.because(
-                    say!(
+                self.add_reason(
+                    localized!(
                         "selector を指定した PVC は、動的プロビジョニングできません。",
                         "Dynamic provisioning does not support a PVC with a selector."
                     ),
                     &[],
-                    &[at[0], lines(&claim.selector)],
+                    &[source_lines[0], lines(&claim.selector)],
                 );
             }
-            Rule::ClaimInUse => self.in_use(claim, &at),
-            Rule::NodeResizePending if link.ends.never() => {
-                self.waits(
+            Rule::ClaimInUse => self.in_use(claim, &source_lines),
+            Rule::FileSystemResizePending if blocker.resolution.is_never() => {
+                self.set_cause(
                     Cause::Resize,
-                    say!(
+                    localized!(
                         "PVC {name} のファイルシステムは、Pod がマウントするまで拡張されません。",
                         "The file system of PVC {name} will not be resized until a pod mounts it."
                     ),
                 );
-                self.unless(say!(
+                self.set_stuck_outlook(localized!(
                     "{name} を使う Pod が起動すれば、すぐに完了します。",
                     "The resize completes as soon as a pod that uses {name} starts."
                 ));
-                self.because(
-                    say!(
+                self.add_reason(
+                    localized!(
                         "ボリューム自体は拡張済みです。残りはノード上でのファイルシステムの拡張です。",
                         "The volume has already been expanded. Only the file system resize on a node is pending."
                     ),
@@ -95,38 +95,38 @@ impl Teller<'_> {
                     &[lines(&claim.request)],
                 );
             }
-            Rule::NodeResizePending | Rule::Growing => {
-                self.waits(
+            Rule::FileSystemResizePending | Rule::Resizing => {
+                self.set_cause(
                     Cause::Resize,
-                    say!("PVC {name} は拡張中です。", "PVC {name} is being expanded."),
+                    localized!("PVC {name} は拡張中です。", "PVC {name} is being expanded."),
                 );
-                self.because(
-                    say!("容量がまだ要求サイズに達していません。", "Its capacity has not yet reached the requested size."),
+                self.add_reason(
+                    localized!("容量がまだ要求サイズに達していません。", "Its capacity has not yet reached the requested size."),
                     &[],
                     &[lines(&claim.request)],
                 );
             }
             Rule::VolumeBound => {
-                let (name, claim) = (self.name, owner(&of.volume));
-                self.waits(
+                let (name, claim) = (self.name, owner(&objects.volume));
+                self.set_cause(
                     Cause::InUseProtection,
-                    say!(
+                    localized!(
                         "{name} は、バインド先の PVC がなくなるまで削除されません({claim})。",
                         "{name} cannot be deleted while it is bound to a PVC ({claim})."
                     ),
                 );
-                self.because(
-                    say!(
+                self.add_reason(
+                    localized!(
                         "PVC にバインドされている PV は、pv-protection ファイナライザーにより削除されません。実行中の Pod には影響しません。",
                         "The pv-protection finalizer keeps a PV while it is bound to a PVC. Running pods are not affected."
                     ),
                     &[],
-                    &[lines(&of.volume.status)],
+                    &[lines(&objects.volume.status)],
                 );
-                self.because(
-                    say!("{claim} にバインドされています。", "It is bound to {claim}."),
+                self.add_reason(
+                    localized!("{claim} にバインドされています。", "It is bound to {claim}."),
                     &[(Kind::Pvc, claim)],
-                    &[lines(&of.volume.claim)],
+                    &[lines(&objects.volume.claim)],
                 );
             }
             _ => return false,
@@ -134,106 +134,106 @@ impl Teller<'_> {
         true
     }
 
-    fn nobody_provisions(&mut self, rule: Rule, claim: &Claim, at: &[Lines]) {
-        let (seen, name, class) = (self.evidence.seen, claim.name(), text(&claim.class).unwrap_or_default());
+    fn not_provisioned(&mut self, rule: Rule, claim: &Claim, source_lines: &[Lines]) {
+        let (observed, name, class) = (self.evidence.observed, claim.name(), text(&claim.class).unwrap_or_default());
         let named = [(Kind::StorageClass, class)];
         match rule {
-            Rule::UnknownClass => {
-                self.claim_waits(
+            Rule::StorageClassNotFound => {
+                self.set_claim_cause(
                     name,
                     Cause::ClassUnknown,
-                    say!(
+                    localized!(
                         "PVC {name} が指定している StorageClass {class} は存在しません。",
                         "PVC {name} requests StorageClass {class}, which does not exist."
                     ),
                 );
-                self.because(
-                    say!("StorageClass {class} が見つかりません。", "StorageClass {class} was not found."),
+                self.add_reason(
+                    localized!("StorageClass {class} が見つかりません。", "StorageClass {class} was not found."),
                     &named,
-                    at,
+                    source_lines,
                 );
                 let missing = |class: &&str| {
-                    seen.would_list(Kind::StorageClass, class) && seen.classes.get("", class).is_none()
+                    observed.would_list(Kind::StorageClass, class) && observed.classes.get("", class).is_none()
                 };
-                let others = seen
+                let others = observed
                     .claims
                     .iter()
                     .filter(|other| other.meta.name != name && other.status.is(ClaimStatus::Pending));
                 let others = others.filter_map(|other| {
                     Some((
-                        format!("{} ({})", other.meta.name, filled(&other.class).filter(missing)?),
+                        format!("{} ({})", other.meta.name, non_empty(&other.class).filter(missing)?),
                         lines(&other.class),
                     ))
                 });
-                let (all, at): (Vec<_>, Vec<_>) = others.take(5).unzip();
-                if !all.is_empty() {
-                    let all = all.join(", ");
-                    self.because(
-                        say!(
-                            "同じ理由で Pending の PVC: {all}",
-                            "Other PVCs are Pending for the same reason: {all}"
+                let (names, source_lines): (Vec<_>, Vec<_>) = others.take(5).unzip();
+                if !names.is_empty() {
+                    let names = names.join(", ");
+                    self.add_reason(
+                        localized!(
+                            "同じ理由で Pending の PVC: {names}",
+                            "Other PVCs are Pending for the same reason: {names}"
                         ),
                         &[],
-                        &at,
+                        &source_lines,
                     );
                 }
             }
-            Rule::NoClass => {
-                let sentence = match seen.default_class() {
-                    _ if claim.classless => say!(
+            Rule::NoStorageClass => {
+                let sentence = match observed.default_class() {
+                    _ if claim.classless => localized!(
                         "PVC {name} は StorageClass のない PV を要求していますが、一致する PV がありません。",
                         "PVC {name} requests a PV with no StorageClass, and no such PV matches."
                     ),
-                    Some(_) => say!(
+                    Some(_) => localized!(
                         "PVC {name} には storageClassName がなく、デフォルトの StorageClass も設定されていません。",
                         "PVC {name} has no storageClassName, and was not assigned the default StorageClass."
                     ),
-                    None => say!(
+                    None => localized!(
                         "PVC {name} には storageClassName がなく、デフォルトの StorageClass もありません。",
                         "PVC {name} has no storageClassName, and there is no default StorageClass."
                     ),
                 };
-                self.claim_waits(name, Cause::NoClass, sentence);
-                self.because(
-                    say!(
+                self.set_claim_cause(name, Cause::NoClass, sentence);
+                self.add_reason(
+                    localized!(
                         "一致する PV がなく、プロビジョニングに使う StorageClass もありません。",
                         "No existing PV matches, and there is no StorageClass to provision one."
                     ),
                     &[],
-                    at,
+                    source_lines,
                 );
             }
             _ => {
                 let class_name = class;
-                self.claim_waits(
+                self.set_claim_cause(
                     name,
                     Cause::NoMatchingVolume,
-                    say!("PVC {name} に一致する PV がありません。", "No available PV matches PVC {name}."),
+                    localized!("PVC {name} に一致する PV がありません。", "No available PV matches PVC {name}."),
                 );
-                self.because(
-                    say!(
+                self.add_reason(
+                    localized!(
                         "ストレージクラス {class_name} は動的プロビジョニングを行いません。",
                         "The storage class {class_name} does not provision volumes dynamically."
                     ),
                     &named,
-                    at,
+                    source_lines,
                 );
             }
         }
-        let other_class = seen.volumes.iter().find(|volume| {
+        let other_class = observed.volumes.iter().find(|volume| {
             volume.status.is(VolumeStatus::Available)
-                && filled(&volume.claim).is_none()
+                && non_empty(&volume.claim).is_none()
                 && text(&volume.class).is_some_and(|other| other != class)
         });
         if let Some(volume) = other_class {
             let (pv, other) = (&volume.meta.name, text(&volume.class).unwrap_or_default());
-            self.because(say!("PV {pv} は Available ですが、storageClassName が「{class}」ではなく「{other}」なのでバインドできません。",
+            self.add_reason(localized!("PV {pv} は Available ですが、storageClassName が「{class}」ではなく「{other}」なのでバインドできません。",
 "PV {pv} is Available but cannot bind: its storageClassName is \"{other}\", not \"{class}\"."), &[(Kind::Pv, pv)], &[lines(&volume.class)]);
         }
-        if !seen.lists(Kind::Pv) {
-            self.see_also(
-                format!("kubectl get pvc,pv,storageclass{}", self.space),
-                say!(
+        if !observed.lists(Kind::Pv) {
+            self.set_next_step(
+                format!("kubectl get pvc,pv,storageclass{}", self.namespace_flag),
+                localized!(
                     "どの StorageClass があるか、静的にプロビジョニングされた PV があるか",
                     "which StorageClasses exist, and whether there is a statically provisioned PV"
                 ),
@@ -241,208 +241,208 @@ impl Teller<'_> {
         }
     }
 
-    pub(super) fn misfit(&mut self, claim: &Claim, volume: &Volume, rule: Rule, at: &[Lines]) {
+    pub(super) fn volume_mismatch(&mut self, claim: &Claim, volume: &Volume, rule: Rule, source_lines: &[Lines]) {
         let (name, other, owner) = (claim.name(), volume.meta.name.as_str(), owner(volume));
         let released = volume.status.is(VolumeStatus::Released);
-        let compared = |has: TextFact, wants: TextFact, Text { ja, en }| {
-            let seen =
-                |fact: &TextFact| (lines(fact).0 > 0).then(|| filled(fact).unwrap_or("\"\"").to_owned());
-            match seen(&has).zip(seen(&wants)) {
-                Some((has, wants)) => {
-                    say!("{ja}(PV は {has}、PVC は {wants})", "{en} (the PV has {has}, the PVC requests {wants})")
+        let compared = |actual: TextFact, requested: TextFact, Text { ja, en }| {
+            let value_of =
+                |fact: &TextFact| (lines(fact).0 > 0).then(|| non_empty(fact).unwrap_or("\"\"").to_owned());
+            match value_of(&actual).zip(value_of(&requested)) {
+                Some((actual, requested)) => {
+                    localized!("{ja}(PV は {actual}、PVC は {requested})", "{en} (the PV has {actual}, the PVC requests {requested})")
                 }
                 None => Text { ja, en },
             }
         };
         let Text { ja, en } = match rule {
-            Rule::VolumeTaken if released => say!(
+            Rule::VolumeAlreadyBound if released => localized!(
                 "削除済みの {owner} を claimRef で参照したままです",
                 "still has a claimRef to {owner}, which was deleted"
             ),
-            Rule::VolumeTaken if volume.status.is(VolumeStatus::Available) => {
-                say!("claimRef で {owner} 用に予約されています", "is reserved for {owner} by its claimRef")
+            Rule::VolumeAlreadyBound if volume.status.is(VolumeStatus::Available) => {
+                localized!("claimRef で {owner} 用に予約されています", "is reserved for {owner} by its claimRef")
             }
-            Rule::VolumeTaken => say!("すでに {owner} にバインドされています", "is already bound to {owner}"),
-            Rule::VolumeDeleting => say!("削除中です", "is being deleted"),
+            Rule::VolumeAlreadyBound => localized!("すでに {owner} にバインドされています", "is already bound to {owner}"),
+            Rule::VolumeDeleting => localized!("削除中です", "is being deleted"),
             Rule::VolumeTooSmall => compared(
                 displayed(&volume.capacity),
                 displayed(&claim.request),
-                say!("容量が足りません", "is too small"),
+                localized!("容量が足りません", "is too small"),
             ),
-            Rule::ClassMismatch => compared(
+            Rule::StorageClassMismatch => compared(
                 displayed(&volume.class),
                 displayed(&claim.class),
-                say!("StorageClass が異なります", "has a different StorageClass"),
+                localized!("StorageClass が異なります", "has a different StorageClass"),
             ),
             Rule::VolumeModeMismatch => compared(
                 displayed(&volume.volume_mode),
                 displayed(&claim.volume_mode),
-                say!("volumeMode が異なります", "has a different volumeMode"),
+                localized!("volumeMode が異なります", "has a different volumeMode"),
             ),
             Rule::AccessModesMismatch => compared(
                 displayed(&volume.modes),
                 displayed(&claim.modes),
-                say!("要求されたアクセスモードに対応していません", "does not support the requested access mode"),
+                localized!("要求されたアクセスモードに対応していません", "does not support the requested access mode"),
             ),
             _ if lines(&claim.selector).0 > 0 => {
-                say!("ラベルが PVC の selector に一致しません", "has labels that do not match the PVC's selector")
+                localized!("ラベルが PVC の selector に一致しません", "has labels that do not match the PVC's selector")
             }
             _ => {
-                self.see_also(
-                    format!("kubectl get pvc,pv{} -o yaml", self.space),
-                    say!("どの条件が一致しないか", "which requirement does not match"),
+                self.set_next_step(
+                    format!("kubectl get pvc,pv{} -o yaml", self.namespace_flag),
+                    localized!("どの条件が一致しないか", "which requirement does not match"),
                 );
-                say!(
+                localized!(
                     "容量、アクセスモード、ラベルのいずれかが一致しません",
                     "does not match in capacity, access modes or labels"
                 )
             }
         };
-        let sentence = match filled(&claim.volume) {
-            Some(wanted) => say!(
+        let sentence = match non_empty(&claim.volume) {
+            Some(wanted) => localized!(
                 "PVC {name} が volumeName で指定している {wanted} は、{ja}。",
                 "The volume {wanted}, which PVC {name} requests in volumeName, {en}."
             ),
-            None => say!(
+            None => localized!(
                 "PVC {name} に一致する PV がありません。最も条件に近い {other} は、{ja}。",
                 "No available PV matches PVC {name}. The closest match, {other}, {en}."
             ),
         };
-        self.claim_waits(name, if released { Cause::ReleasedPv } else { Cause::NoMatchingVolume }, sentence);
-        self.because(say!("{name} は Pending です。", "{name} is Pending."), &[], at);
+        self.set_claim_cause(name, if released { Cause::ReleasedPv } else { Cause::NoMatchingVolume }, sentence);
+        self.add_reason(localized!("{name} は Pending です。", "{name} is Pending."), &[], source_lines);
         let wanted = other;
         let sentence = if released {
-            say!(
+            localized!(
                 "{wanted} は Released です。同じ名前で再作成した PVC も、UID が異なるためバインドされません。",
                 "{wanted} is Released. Even a PVC recreated with the same name cannot bind to it, because its UID differs."
             )
         } else {
-            say!("{wanted} は {name} の要求に一致しません。", "{wanted} does not match {name}.")
+            localized!("{wanted} は {name} の要求に一致しません。", "{wanted} does not match {name}.")
         };
-        self.because(
+        self.add_reason(
             sentence,
             &[(Kind::Pv, other)],
-            &[if lines(&volume.status).0 > 0 { lines(&volume.status) } else { at[0] }],
+            &[if lines(&volume.status).0 > 0 { lines(&volume.status) } else { source_lines[0] }],
         );
     }
 
-    fn first_consumer(&mut self, claim: &Claim, at: &[Lines]) {
-        let (name, class) = (claim.name(), filled(&claim.class).unwrap_or(placeholder::CLASS));
-        let user = self.outcome.hypothesis.cluster.pods.iter().find(|pod| pod.mounts(name));
-        if let Some((pod, node)) = user.and_then(|pod| Some((pod, pod.on()?))) {
+    fn first_consumer(&mut self, claim: &Claim, source_lines: &[Lines]) {
+        let (name, class) = (claim.name(), non_empty(&claim.class).unwrap_or(placeholder::CLASS));
+        let consumer = self.outcome.hypothesis.cluster.pods.iter().find(|pod| pod.mounts(name));
+        if let Some((pod, node)) = consumer.and_then(|pod| Some((pod, pod.node_name()?))) {
             let (claim_name, name) = (name, pod.name());
-            let told = self.message_lines(Kind::Pod, name);
-            let at = &[at, &[told]].concat();
-            self.waits(
+            let event_lines = self.message_lines(Kind::Pod, name);
+            let source_lines = &[source_lines, &[event_lines]].concat();
+            self.set_cause(
                 Cause::NodeNameSet,
-                say!(
+                localized!(
                     "{name} は PVC {claim_name} を待っていますが、スケジューラーを経由しないため、WaitForFirstConsumer の PVC はバインドされません。",
                     "{name} is waiting for PVC {claim_name}, which uses WaitForFirstConsumer and never binds because the pod bypasses the scheduler."
                 ),
             );
-            self.because(
-                say!(
+            self.add_reason(
+                localized!(
                     "{name} は nodeName で {node} を指定しているため、スケジューラーを経由しません。",
                     "{name} sets nodeName to {node}, so the scheduler never sees it."
                 ),
                 &[(Kind::Node, node)],
-                &[lines(&pod.node), told],
+                &[lines(&pod.node), event_lines],
             );
-            return self.because(
-                say!(
+            return self.add_reason(
+                localized!(
                     "{claim_name} のノードを選択できるのはスケジューラーだけです。",
                     "Only the scheduler selects a node for {claim_name}."
                 ),
                 &[(Kind::Pvc, claim_name)],
-                at,
+                source_lines,
             );
         }
-        let pod = user.map_or("", Pod::name);
+        let pod = consumer.map_or("", Pod::name);
         let sentence = if pod.is_empty() {
-            say!(
+            localized!(
                 "PVC {name} は、それを使う Pod を待っています。",
                 "PVC {name} is waiting for a pod that uses it."
             )
         } else {
-            say!(
+            localized!(
                 "PVC {name} は、{pod} がスケジュールされるのを待っています。",
                 "PVC {name} is waiting for {pod} to be scheduled."
             )
         };
-        self.waits(Cause::WaitsForFirstConsumer, sentence);
-        self.because(
-            say!(
+        self.set_cause(Cause::WaitsForFirstConsumer, sentence);
+        self.add_reason(
+            localized!(
                 "ストレージクラス {class} は WaitForFirstConsumer のため、Pod がスケジュールされるまでボリュームをプロビジョニングしません。",
                 "The storage class {class} uses WaitForFirstConsumer, so no volume is provisioned until a pod is scheduled."
             ),
             &[(Kind::StorageClass, class), (Kind::Pod, pod)],
-            at,
+            source_lines,
         );
-        if user.is_none() {
-            self.unless(say!(
+        if consumer.is_none() {
+            self.set_stuck_outlook(localized!(
                 "この PVC を使う Pod を作成すると、数秒で Bound になります。",
                 "It will be Bound within seconds once such a pod is created."
             ));
             // No pod is blocked by it.
-            if self.answer.ends == Ends::Never && self.evidence.unused(claim) {
-                self.answer.ends = Ends::Healthy;
-                self.answer.sentence =
-                    self.answer.sentence.clone().and(&say!("問題はありません。", "Nothing is wrong."));
+            if self.diagnostic.resolution == Resolution::Never && self.evidence.is_known_unused(claim) {
+                self.diagnostic.resolution = Resolution::Healthy;
+                self.diagnostic.sentence =
+                    self.diagnostic.sentence.clone().and(&localized!("問題はありません。", "Nothing is wrong."));
             }
         }
     }
 
-    pub(super) fn lost(&mut self, claim: &Claim, told: Lines) {
+    pub(super) fn lost(&mut self, claim: &Claim, event_lines: Lines) {
         let (name, volume) = (claim.name(), text(&claim.volume).unwrap_or(placeholder::VOLUME));
-        self.claim_waits(
+        self.set_claim_cause(
             name,
             Cause::ClaimLost,
-            say!(
+            localized!(
                 "PVC {name} にバインドされていた {volume} が存在しません。",
                 "The volume {volume} that was bound to PVC {name} no longer exists."
             ),
         );
-        self.because(
-            say!(
+        self.add_reason(
+            localized!(
                 "{name} は Lost です。実行中の Pod は動き続けることがありますが、新しい Pod は起動しません。",
                 "{name} is Lost. Running pods may keep working, but new pods will not start."
             ),
             &[(Kind::Pvc, name), (Kind::Pv, volume)],
-            &[told, (claim.meta.line, claim.meta.line)],
+            &[event_lines, (claim.meta.line, claim.meta.line)],
         );
     }
 
-    fn in_use(&mut self, claim: &Claim, at: &[Lines]) {
+    fn in_use(&mut self, claim: &Claim, source_lines: &[Lines]) {
         let name = claim.name();
-        let users = || self.outcome.hypothesis.cluster.pods.iter().filter(|pod| pod.mounts(name));
-        let all = listed(&users().map(Pod::name).collect::<Vec<_>>());
-        let (objects, seen): (Vec<_>, Vec<_>) =
-            users().map(|pod| ((Kind::Pod, pod.name()), pod.lines())).unzip();
-        let finished = users().find(|pod| pod.finished());
-        self.waits(
+        let consumers = || self.outcome.hypothesis.cluster.pods.iter().filter(|pod| pod.mounts(name));
+        let names = format_list(&consumers().map(Pod::name).collect::<Vec<_>>());
+        let (objects, pod_lines): (Vec<_>, Vec<_>) =
+            consumers().map(|pod| ((Kind::Pod, pod.name()), pod.lines())).unzip();
+        let finished = consumers().find(|pod| pod.finished());
+        self.set_cause(
             Cause::InUseProtection,
-            say!(
-                "PVC {name} は、{all} が使用しているため Terminating のままです。",
-                "PVC {name} is Terminating because it is still used by {all}."
+            localized!(
+                "PVC {name} は、{names} が使用しているため Terminating のままです。",
+                "PVC {name} is Terminating because it is still used by {names}."
             ),
         );
-        self.because(
-            say!(
+        self.add_reason(
+            localized!(
                 "{name} は削除されましたが、使用中の間は pvc-protection ファイナライザーにより残ります。",
                 "{name} was deleted, but the pvc-protection finalizer keeps it while a pod uses it."
             ),
             &[],
-            at,
+            source_lines,
         );
-        self.because(say!("{all} が使用しています。", "It is used by {all}."), &objects, &seen);
-        if let Some((done, at)) = finished.map(|pod| (pod.name(), pod.lines())) {
-            self.because(
-                say!(
-                    "{done} は終了済みですが、終了した Pod も PVC を使用中とみなされます。",
-                    "{done} has terminated, but a terminated pod still counts as using the PVC."
+        self.add_reason(localized!("{names} が使用しています。", "It is used by {names}."), &objects, &pod_lines);
+        if let Some((finished_name, source_lines)) = finished.map(|pod| (pod.name(), pod.lines())) {
+            self.add_reason(
+                localized!(
+                    "{finished_name} は終了済みですが、終了した Pod も PVC を使用中とみなされます。",
+                    "{finished_name} has terminated, but a terminated pod still counts as using the PVC."
                 ),
                 &[],
-                &[at],
+                &[source_lines],
             );
         }
     }
@@ -450,5 +450,5 @@ impl Teller<'_> {
 
 /// Returns the PVC in the `claimRef` of a PV.
 fn owner(volume: &Volume) -> &str {
-    filled(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| claim.trim_start_matches('/'))
+    non_empty(&volume.claim).map_or(placeholder::OTHER_CLAIM, |claim| claim.trim_start_matches('/'))
 }

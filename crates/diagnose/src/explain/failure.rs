@@ -1,78 +1,78 @@
 //! Explains a failing operation. The model only knows which operation fails; the reason comes from
 //! the message that reported it.
 
-use super::Teller;
+use super::DiagnosticBuilder;
 use crate::answer::Cause;
-use crate::hypothesis::Sign;
+use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
-use crate::text::{Text, say};
-use tsunagu_kubectl::message::{Fault, Message, Reason, What, reasons, rules_out_storage};
+use crate::text::{Text, localized};
+use tsunagu_kubectl::message::{Fault, Message, FilterReason, MessageKind, reasons, rules_out_storage};
 use tsunagu_kubectl::observed::{Fact, Kind, Meta, Observation, Pod, PodStatus, lines, text};
 use tsunagu_kubectl::{Lines, placeholder};
-use tsunagu_model::cluster::{Link, Operation};
+use tsunagu_model::cluster::{Blocker, Operation};
 
-impl Teller<'_> {
+impl DiagnosticBuilder<'_> {
     /// Appends the explanation of a failed operation. Returns `false` if `blocker` is not one.
-    pub(super) fn failure(&mut self, link: &Link, of: &Objects) -> bool {
+    pub(super) fn failure(&mut self, blocker: &Blocker, objects: &Objects) -> bool {
         let Some(failure) =
-            link.about.operation.and_then(|operation| self.outcome.hypothesis.failure(operation))
+            blocker.refs.operation.and_then(|operation| self.outcome.hypothesis.failure(operation))
         else {
             return false;
         };
-        match (&failure.sign, failure.operation) {
-            (Sign::Message(message, at), Operation::Provision(_)) => self.provisioner(message, *at, of),
-            (Sign::Message(message, _), _) if message.what == What::Unschedulable => {
-                self.filtered_out(message, of.pod.name())
+        match (&failure.symptom, failure.operation) {
+            (Symptom::Message(message, source_lines), Operation::Provision(_)) => self.provisioner(message, *source_lines, objects),
+            (Symptom::Message(message, _), _) if message.kind == MessageKind::Unschedulable => {
+                self.filtered_out(message, objects.pod.name())
             }
-            (Sign::Message(message, at), operation) => self.error(operation, message, *at, of),
-            (_, Operation::Schedule(_)) => self.not_scheduled(&of.pod),
-            (_, Operation::FinalizePod(_)) => self.finalizer(&of.pod.meta),
-            (_, Operation::FinalizeClaim(_)) => self.finalizer(&of.claim.meta),
-            (_, Operation::FinalizeVolume(_)) => self.finalizer(&of.volume.meta),
-            (_, Operation::Start(_)) => self.containers_fail(&of.pod),
-            (_, Operation::Unmount(_)) if self.kind == Kind::Pod && of.pod.name() == self.name => {
-                self.unmount_stuck(of)
+            (Symptom::Message(message, source_lines), operation) => self.error(operation, message, *source_lines, objects),
+            (_, Operation::Schedule(_)) => self.not_scheduled(&objects.pod),
+            (_, Operation::FinalizePod(_)) => self.finalizer(&objects.pod.meta),
+            (_, Operation::FinalizeClaim(_)) => self.finalizer(&objects.claim.meta),
+            (_, Operation::FinalizeVolume(_)) => self.finalizer(&objects.volume.meta),
+            (_, Operation::Start(_)) => self.container_failure(&objects.pod),
+            (_, Operation::Unmount(_)) if self.kind == Kind::Pod && objects.pod.name() == self.name => {
+                self.unmount_stuck(objects)
             }
-            _ => self.not_let_go(of),
+            _ => self.detach_overdue(objects),
         }
         true
     }
 
     /// A full, read-only or unwritable volume crashes a container too, so only some statuses rule out storage.
-    fn containers_fail(&mut self, pod: &Pod) {
-        let (name, space) = (pod.name(), &self.space);
+    fn container_failure(&mut self, pod: &Pod) {
+        let (name, namespace_flag) = (pod.name(), &self.namespace_flag);
         let status = pod.status.value().cloned().unwrap_or_else(|| PodStatus::Other("BackOff".into()));
         // Only a container that has run has a log.
         let command = match status {
-            PodStatus::CrashLoopBackOff => format!("kubectl logs {name}{space} --previous"),
+            PodStatus::CrashLoopBackOff => format!("kubectl logs {name}{namespace_flag} --previous"),
             PodStatus::InitCrashLoopBackOff | PodStatus::InitError | PodStatus::Error => {
-                format!("kubectl logs {name}{space} --all-containers")
+                format!("kubectl logs {name}{namespace_flag} --all-containers")
             }
-            _ => format!("kubectl describe pod {name}{space}"),
+            _ => format!("kubectl describe pod {name}{namespace_flag}"),
         };
-        self.see_also(command, say!("コンテナが失敗する理由", "why the container fails"));
-        self.because(say!("ステータスは {status} です。", "Its status is {status}."), &[], &[pod.lines()]);
+        self.set_next_step(command, localized!("コンテナが失敗する理由", "why the container fails"));
+        self.add_reason(localized!("ステータスは {status} です。", "Its status is {status}."), &[], &[pod.lines()]);
         let (cause, verdict) = if status.is_image_or_memory_failure() {
-            (Cause::NotStorage, say!("ストレージの問題ではありません。", "Storage is not the problem."))
+            (Cause::NotStorage, localized!("ストレージの問題ではありません。", "Storage is not the problem."))
         } else if let Some(&Fact { value: error, line }) = self.evidence.io_error(pod) {
-            self.because(
-                say!("ログに I/O エラーがあります: {error}", "The logs show an I/O error: {error}"),
+            self.add_reason(
+                localized!("ログに I/O エラーがあります: {error}", "The logs show an I/O error: {error}"),
                 &[],
                 &[(line, line)],
             );
-            (Cause::Unknown, say!("ボリュームが原因の可能性があります。", "A volume may be the cause."))
+            (Cause::Unknown, localized!("ボリュームが原因の可能性があります。", "A volume may be the cause."))
         } else {
             (
                 Cause::Unknown,
-                say!(
+                localized!(
                     "ストレージが関係しているかは、このステータスだけでは分かりません。",
                     "The status alone does not show whether storage is involved."
                 ),
             )
         };
-        self.waits(
+        self.set_cause(
             cause,
-            say!(
+            localized!(
                 "{name} のコンテナが失敗しています({status})。",
                 "A container of {name} is failing ({status})."
             )
@@ -80,109 +80,109 @@ impl Teller<'_> {
         );
     }
 
-    fn unmount_stuck(&mut self, of: &Objects) {
-        let (name, node) = (self.name, of.node.meta.name.as_str());
-        self.waits(
+    fn unmount_stuck(&mut self, objects: &Objects) {
+        let (name, node) = (self.name, objects.node.meta.name.as_str());
+        self.set_cause(
             Cause::DetachFailed,
-            say!(
+            localized!(
                 "{name} の削除が完了しません。{node} がボリュームをアンマウントできていないようです。",
                 "{name} is stuck Terminating, likely because {node} cannot unmount its volume."
             ),
         );
-        self.because(say!("コンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
-"Its containers have exited. The kubelet removes a pod only after unmounting its volumes, and reports errors only in its own log."), &[(Kind::Node, node)], &[of.pod.lines()]);
+        self.add_reason(localized!("コンテナは終了済みです。kubelet はアンマウントが終わるまで Pod を削除せず、エラーは kubelet のログにだけ出ます。",
+"Its containers have exited. The kubelet removes a pod only after unmounting its volumes, and reports errors only in its own log."), &[(Kind::Node, node)], &[objects.pod.lines()]);
     }
 
     /// Derives the cause from the scheduler's reasons, because a scale-up event does not show it.
     fn scale_up_cause(&mut self, pod: &Pod) -> Cause {
-        let seen = self.evidence.seen.pods.get(&pod.meta.namespace, placeholder::as_seen(pod.name()));
-        let Some(event) = seen.and_then(|pod| self.evidence.last(pod, &[What::Unschedulable])) else {
+        let observed_pod = self.evidence.observed.pods.get(&pod.meta.namespace, placeholder::observed_name(pod.name()));
+        let Some(event) = observed_pod.and_then(|pod| self.evidence.latest_event(pod, &[MessageKind::Unschedulable])) else {
             return Cause::Unknown;
         };
         let message = &event.message.text;
-        if reasons(message).iter().any(|(reason, ..)| *reason == Reason::VolumePlace) {
-            self.because(say!("PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに必要です。", "The scheduler reports a volume node affinity conflict. A new node helps only in the zone of the PV."), &[], &[event.lines]);
+        if reasons(message).iter().any(|(reason, ..)| *reason == FilterReason::VolumeAffinity) {
+            self.add_reason(localized!("PV のノードアフィニティと競合しています。新しいノードは PV と同じゾーンに必要です。", "The scheduler reports a volume node affinity conflict. A new node helps only in the zone of the PV."), &[], &[event.lines]);
             return Cause::ZoneConflict;
         }
         if rules_out_storage(message) { Cause::NotStorage } else { Cause::Unknown }
     }
 
-    fn error(&mut self, operation: Operation, message: &Message, at: Lines, of: &Objects) {
+    fn error(&mut self, operation: Operation, message: &Message, source_lines: Lines, objects: &Objects) {
         let (name, node, volume, error) =
-            (self.name, of.node.meta.name.as_str(), of.volume.meta.name.as_str(), message.error());
+            (self.name, objects.node.meta.name.as_str(), objects.volume.meta.name.as_str(), message.error());
         let node = message.get("node").filter(|_| message.fault == Fault::DriverMissing).unwrap_or(node);
         let claim = message.get("claim").unwrap_or(placeholder::CLAIM);
-        let (driver_says, node_says) = (
-            say!("ドライバーのエラー: {error}", "Driver error: {error}"),
-            say!("kubelet のエラー: {error}", "Kubelet error: {error}"),
+        let (driver_error, kubelet_error) = (
+            localized!("ドライバーのエラー: {error}", "Driver error: {error}"),
+            localized!("kubelet のエラー: {error}", "Kubelet error: {error}"),
         );
         // A Secret that a CSI driver needs is part of the storage configuration.
         let from_driver =
-            ["kubernetes.io/csi", "rpc error", "MountDevice"].iter().any(|sign| message.text.contains(sign));
-        let (cause, sentence, because) = match (operation, message.what, message.fault) {
-            _ if let Some((kind, what)) = message.missing_object().filter(|_| !from_driver) => (
+            ["kubernetes.io/csi", "rpc error", "MountDevice"].iter().any(|marker| message.text.contains(marker));
+        let (cause, sentence, reason) = match (operation, message.kind, message.fault) {
+            _ if let Some((kind, object_name)) = message.missing_object().filter(|_| !from_driver) => (
                 Cause::NotStorage,
-                say!(
-                    "{name} は {kind} {what} を待っています。ストレージの問題ではありません。",
-                    "{name} is waiting for {kind} {what}. Storage is not the problem."
+                localized!(
+                    "{name} は {kind} {object_name} を待っています。ストレージの問題ではありません。",
+                    "{name} is waiting for {kind} {object_name}. Storage is not the problem."
                 ),
-                node_says,
+                kubelet_error,
             ),
             (Operation::Mount(_), _, Fault::ClaimDeleted) => (
                 Cause::InUseProtection,
-                say!(
+                localized!(
                     "{name} は、削除中の PVC {claim} を参照しています。",
                     "{name} references PVC {claim}, which is being deleted."
                 ),
-                node_says,
+                kubelet_error,
             ),
             (Operation::Mount(_), _, Fault::ClaimMissing) => (
                 Cause::ClaimMissing,
-                say!(
+                localized!(
                     "{name} は、存在しない PVC {claim} を参照しています。",
                     "{name} references PVC {claim}, which does not exist."
                 ),
-                node_says,
+                kubelet_error,
             ),
-            (_, What::SandboxFailed, _) => (
+            (_, MessageKind::SandboxFailed, _) => (
                 Cause::NotStorage,
-                say!(
+                localized!(
                     "{name} の Pod サンドボックス(ネットワークなど)を作成できません。ストレージの問題ではありません。",
                     "The pod sandbox for {name}, which includes its network, cannot be created. Storage is not the problem."
                 ),
-                node_says,
+                kubelet_error,
             ),
-            (_, What::ImageFailed, _) => {
+            (_, MessageKind::ImageFailed, _) => {
                 let image = message.get("image").unwrap_or_default();
                 (
                     Cause::NotStorage,
-                    say!(
+                    localized!(
                         "{name} はイメージ {image} を待っています。ストレージの問題ではありません。",
                         "{name} is waiting for image {image}. Storage is not the problem."
                     ),
-                    say!("イメージを取得できません。", "The image cannot be pulled."),
+                    localized!("イメージを取得できません。", "The image cannot be pulled."),
                 )
             }
-            (_, What::ScaleUp, _) => (
-                self.scale_up_cause(&of.pod),
-                say!(
+            (_, MessageKind::ScaleUp, _) => (
+                self.scale_up_cause(&objects.pod),
+                localized!(
                     "{name} は、Cluster Autoscaler がノードを追加するのを待っています。",
                     "{name} is waiting for the cluster autoscaler to add a node."
                 ),
-                say!("クラスターのスケールアップが開始されました。", "A cluster scale-up was triggered."),
+                localized!("クラスターのスケールアップが開始されました。", "A cluster scale-up was triggered."),
             ),
-            (_, What::ChangingOwner, _) => {
-                self.answer.outlook = say!(
+            (_, MessageKind::ChangingOwnership, _) => {
+                self.diagnostic.outlook = localized!(
                     "自動的に完了します。所要時間はファイル数によります。",
                     "This will finish on its own. The time depends on the number of files."
                 );
                 (
                     Cause::SlowButNormal,
-                    say!(
+                    localized!(
                         "kubelet が、{name} のボリューム内の全ファイルの所有権を変更しています。",
                         "The kubelet is recursively changing file ownership on a volume of {name}."
                     ),
-                    say!(
+                    localized!(
                         "fsGroup を設定すると、fsGroupChangePolicy が OnRootMismatch でない限り、マウントのたびに実行されます。",
                         "With fsGroup set, this happens on every mount unless fsGroupChangePolicy is OnRootMismatch."
                     ),
@@ -192,17 +192,17 @@ impl Teller<'_> {
                 let driver = message
                     .get("driver")
                     .map_or(placeholder::DRIVER, |name| name.trim_end_matches(['.', ',', ')', '"']));
-                self.see_also(
+                self.set_next_step(
                     format!("kubectl describe csinode {node}"),
-                    say!("ノードに登録されている CSI ドライバー", "which CSI drivers are registered on the node"),
+                    localized!("ノードに登録されている CSI ドライバー", "which CSI drivers are registered on the node"),
                 );
                 (
                     Cause::DriverMissing,
-                    say!(
+                    localized!(
                         "{name} は、CSI ドライバー {driver} が {node} に登録されるのを待っています。",
                         "{name} is waiting for the CSI driver {driver} to register on {node}."
                     ),
-                    say!(
+                    localized!(
                         "{driver} は {node} に登録されていません。起動直後のノードでは、1〜2 分は正常です。",
                         "{driver} is not registered on {node}. On a new node, this is normal for a minute or two."
                     ),
@@ -210,32 +210,32 @@ impl Teller<'_> {
             }
             (Operation::Attach(..), _, Fault::TooMany) => (
                 Cause::TooManyVolumes,
-                say!(
+                localized!(
                     "{node} がアタッチ可能なボリューム数の上限に達しているため、{name} のボリュームをアタッチできません。",
                     "The volume for {name} cannot be attached because {node} has reached its volume attachment limit."
                 ),
-                say!("クラウドプロバイダーのエラー: {error}", "Cloud provider error: {error}"),
+                localized!("クラウドプロバイダーのエラー: {error}", "Cloud provider error: {error}"),
             ),
             (Operation::Attach(..), ..) => (
                 Cause::AttachFailed,
-                say!(
+                localized!(
                     "{name} のボリュームを {node} にアタッチできません。",
                     "The volume for {name} failed to attach to {node}."
                 ),
-                driver_says,
+                driver_error,
             ),
             (_, _, Fault::AttachmentDeleted) => {
-                self.see_also(
+                self.set_next_step(
                     "kubectl describe volumeattachment".into(),
-                    say!("デタッチのエラー(Detach Error)", "the detach error"),
+                    localized!("デタッチのエラー(Detach Error)", "the detach error"),
                 );
                 (
                     Cause::DetachFailed,
-                    say!(
+                    localized!(
                         "{name} は、デタッチが完了しない {volume} を待っています。",
                         "{name} is waiting for the volume {volume}, which is stuck detaching."
                     ),
-                    say!(
+                    localized!(
                         "VolumeAttachment が削除中のまま残っています。削除が完了するまで、ボリュームは再アタッチできません。",
                         "Its VolumeAttachment is stuck in deletion. The volume cannot be reattached until it is gone."
                     ),
@@ -243,156 +243,156 @@ impl Teller<'_> {
             }
             (Operation::Detach(_), ..) if self.kind == Kind::Pv => (
                 Cause::DetachFailed,
-                say!(
+                localized!(
                     "{volume} を {node} からデタッチできません。",
                     "{volume} failed to detach from {node}."
                 ),
-                driver_says,
+                driver_error,
             ),
             (Operation::Detach(_), ..) => (
                 Cause::DetachFailed,
-                say!(
+                localized!(
                     "{name} のボリュームを {node} からデタッチできません。",
                     "The volume for {name} failed to detach from {node}."
                 ),
-                driver_says,
+                driver_error,
             ),
-            (Operation::Unmount(_), ..) if of.pod.name() == name => (
+            (Operation::Unmount(_), ..) if objects.pod.name() == name => (
                 Cause::DetachFailed,
-                say!(
+                localized!(
                     "{node} でボリュームをアンマウントできないため、{name} は Terminating のままです。",
                     "{name} is stuck Terminating because {node} cannot unmount its volume."
                 ),
-                node_says,
+                kubelet_error,
             ),
             (Operation::Unmount(_), ..) => (
                 Cause::DetachFailed,
-                say!(
+                localized!(
                     "{name} は、{node} でアンマウントできないボリュームを待っています。",
                     "{name} is waiting for a volume that {node} cannot unmount."
                 ),
-                node_says,
+                kubelet_error,
             ),
             (Operation::Expand(_), ..) => (
                 Cause::Resize,
-                say!("PVC {name} の拡張に失敗しています。", "Volume expansion failed for PVC {name}."),
-                driver_says,
+                localized!("PVC {name} の拡張に失敗しています。", "Volume expansion failed for PVC {name}."),
+                driver_error,
             ),
             (Operation::FinalizeVolume(_), ..) => (
                 Cause::Finalizer,
-                say!("{name} の削除が完了していません。", "Deletion of {name} has not completed."),
-                driver_says,
+                localized!("{name} の削除が完了していません。", "Deletion of {name} has not completed."),
+                driver_error,
             ),
             _ => (
                 Cause::MountFailed,
-                say!(
+                localized!(
                     "{name} のボリュームを {node} でマウントできません。",
                     "A volume for {name} failed to mount on {node}."
                 ),
-                node_says,
+                kubelet_error,
             ),
         };
         if matches!(operation, Operation::FinalizeVolume(_)) {
-            self.see_also(
+            self.set_next_step(
                 "kubectl get volumeattachment".into(),
-                say!("ボリュームがまだアタッチされているか", "whether the volume is still attached"),
+                localized!("ボリュームがまだアタッチされているか", "whether the volume is still attached"),
             );
         }
-        self.waits(cause, sentence);
-        self.unless(say!(
+        self.set_cause(cause, sentence);
+        self.set_stuck_outlook(localized!(
             "自動的に再試行されますが、原因を解消しない限り復旧しません。",
             "The operation is retried, but will not recover until the cause is fixed."
         ));
-        self.because(because, &[(Kind::Pv, volume), (Kind::Node, node)], &[at]);
+        self.add_reason(reason, &[(Kind::Pv, volume), (Kind::Node, node)], &[source_lines]);
     }
 
-    fn provisioner(&mut self, message: &Message, at: Lines, of: &Objects) {
-        let (name, error, who) =
-            (of.claim.name(), message.error(), message.get("provisioner").unwrap_or(placeholder::DRIVER));
-        let failed = say!(
+    fn provisioner(&mut self, message: &Message, source_lines: Lines, objects: &Objects) {
+        let (name, error, provisioner) =
+            (objects.claim.name(), message.error(), message.get("provisioner").unwrap_or(placeholder::DRIVER));
+        let failed = localized!(
             "PVC {name} のボリュームのプロビジョニングに失敗しています。",
             "Provisioning failed for PVC {name}."
         );
-        let (cause, sentence, because) = match message.what {
-            What::Provisioning => (
+        let (cause, sentence, reason) = match message.kind {
+            MessageKind::Provisioning => (
                 Cause::SlowButNormal,
-                say!(
+                localized!(
                     "PVC {name} のボリュームはプロビジョニング中です。",
                     "The volume for PVC {name} is being provisioned."
                 ),
-                say!(
+                localized!(
                     "プロビジョナーは処理を開始しており、エラーは報告されていません。",
                     "The provisioner has started, and no errors have been reported."
                 ),
             ),
-            What::ProvisionerAsked if self.answer.ends == crate::simulation::Ends::Never => {
-                self.see_also(
+            MessageKind::ExternalProvisioning if self.diagnostic.resolution == crate::simulation::Resolution::Never => {
+                self.set_next_step(
                     "kubectl get pods -A".into(),
-                    say!("{who} のプロビジョナーの Pod が実行中か", "whether the provisioner pod for {who} is running"),
+                    localized!("{provisioner} のプロビジョナーの Pod が実行中か", "whether the provisioner pod for {provisioner} is running"),
                 );
                 (
                     Cause::ProvisionerSilent,
-                    say!(
-                        "PVC {name} は {who} によるプロビジョニングを待っていますが、外部プロビジョナーが応答していません。",
-                        "PVC {name} is waiting for {who} to provision its volume, but the external provisioner is not responding."
+                    localized!(
+                        "PVC {name} は {provisioner} によるプロビジョニングを待っていますが、外部プロビジョナーが応答していません。",
+                        "PVC {name} is waiting for {provisioner} to provision its volume, but the external provisioner is not responding."
                     ),
-                    say!(
-                        "プロビジョニングは要求済みですが、{who} からのイベントがありません。",
-                        "Provisioning was requested, but there are no events from {who}."
+                    localized!(
+                        "プロビジョニングは要求済みですが、{provisioner} からのイベントがありません。",
+                        "Provisioning was requested, but there are no events from {provisioner}."
                     ),
                 )
             }
-            What::ProvisionerAsked => (
+            MessageKind::ExternalProvisioning => (
                 Cause::ProvisionerSilent,
-                say!(
-                    "PVC {name} は、{who} がボリュームをプロビジョニングするのを待っています。",
-                    "PVC {name} is waiting for {who} to provision its volume."
+                localized!(
+                    "PVC {name} は、{provisioner} がボリュームをプロビジョニングするのを待っています。",
+                    "PVC {name} is waiting for {provisioner} to provision its volume."
                 ),
-                say!("{who} からのイベントはまだありません。", "There are no events from {who} yet."),
+                localized!("{provisioner} からのイベントはまだありません。", "There are no events from {provisioner} yet."),
             ),
-            What::Unschedulable => (
+            MessageKind::Unschedulable => (
                 Cause::ProvisioningFailed,
                 failed,
-                say!(
+                localized!(
                     "十分なストレージの空き容量があるノードがありません。",
                     "No node has enough free storage capacity."
                 ),
             ),
             _ => {
-                self.unless(say!("最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。", "Provisioning is retried at least every 5 minutes, but will not recover until the cause is fixed."));
+                self.set_stuck_outlook(localized!("最長 5 分間隔で再試行されますが、原因を解消しない限り復旧しません。", "Provisioning is retried at least every 5 minutes, but will not recover until the cause is fixed."));
                 (
                     Cause::ProvisioningFailed,
                     failed,
-                    say!("ドライバーのエラー: {error}", "Driver error: {error}"),
+                    localized!("ドライバーのエラー: {error}", "Driver error: {error}"),
                 )
             }
         };
-        self.claim_waits(name, cause, sentence);
-        self.because(because, &[(Kind::StorageClass, text(&of.claim.class).unwrap_or_default())], &[at]);
+        self.set_claim_cause(name, cause, sentence);
+        self.add_reason(reason, &[(Kind::StorageClass, text(&objects.claim.class).unwrap_or_default())], &[source_lines]);
     }
 
     /// Explains a pod that is rejected by a scheduler filter that the model does not implement.
     fn filtered_out(&mut self, message: &Message, name: &str) {
-        self.scheduler_says(name);
+        self.add_scheduler_reasons(name);
         match reasons(&message.text).into_iter().map(|(reason, ..)| reason).find(|reason| reason.unmodelled())
         {
-            Some(Reason::DriverMissing) => self.waits(
+            Some(FilterReason::DriverMissing) => self.set_cause(
                 Cause::DriverMissing,
-                say!(
+                localized!(
                     "{name} は、必要な CSI ドライバーがインストールされたノードを待っています。",
                     "{name} is waiting for a node with its CSI driver installed."
                 ),
             ),
-            Some(Reason::NotOwner) => self.waits(
+            Some(FilterReason::NotOwner) => self.set_cause(
                 Cause::ClaimMissing,
-                say!(
+                localized!(
                     "{name} の汎用エフェメラルボリュームに必要な名前を、別の PVC が使用しています。",
                     "Another PVC already has the name that the generic ephemeral volume of {name} needs."
                 ),
             ),
-            _ => self.waits(
+            _ => self.set_cause(
                 Cause::HeldByRunningPod,
-                say!(
+                localized!(
                     "{name} は、ほかの Pod が使用中のボリュームを待っています。",
                     "{name} is waiting for a volume that is in use by other pods."
                 ),
@@ -403,93 +403,93 @@ impl Teller<'_> {
     fn not_scheduled(&mut self, pod: &Pod) {
         let name = pod.name();
         let gate = pod.gates.as_ref().map(|gates| gates.value.join(", ")).filter(|gates| !gates.is_empty());
-        let manifest = format!("kubectl get pod {name}{} -o yaml", self.space);
-        let (sentence, because, at): (Text, Text, Lines) = if let Some(node) = text(&pod.nominated) {
-            self.waits(
+        let manifest = format!("kubectl get pod {name}{} -o yaml", self.namespace_flag);
+        let (sentence, reason, source_lines): (Text, Text, Lines) = if let Some(node) = text(&pod.nominated) {
+            self.set_cause(
                 Cause::SlowButNormal,
-                say!(
+                localized!(
                     "{name} は、{node} で優先度の低い Pod がプリエンプトされるのを待っています。",
                     "{name} is waiting for lower-priority pods to be preempted from {node}."
                 ),
             );
-            return self.because(
-                say!("{node} が {name} の候補ノード(nominatedNodeName)です。", "{node} is the nominated node for {name}."),
+            return self.add_reason(
+                localized!("{node} が {name} の候補ノード(nominatedNodeName)です。", "{node} is the nominated node for {name}."),
                 &[(Kind::Node, node)],
                 &[lines(&pod.nominated)],
             );
         } else if let Some(gate) = gate {
             (
-                say!(
+                localized!(
                     "{name} は、スケジューリングゲート {gate} が削除されるのを待っています。ストレージの問題ではありません。",
                     "{name} is waiting for scheduling gate {gate} to be removed. Storage is not the problem."
                 ),
-                say!(
+                localized!(
                     "スケジューリングゲートがある間、スケジューラーはこの Pod を処理しません。",
                     "The scheduler ignores a pod while it has a scheduling gate."
                 ),
                 lines(&pod.gates),
             )
         } else if pod.status.is(PodStatus::SchedulingGated) {
-            self.see_also(
+            self.set_next_step(
                 manifest,
-                say!("どのスケジューリングゲートか(spec.schedulingGates)", "which scheduling gate is set (spec.schedulingGates)"),
+                localized!("どのスケジューリングゲートか(spec.schedulingGates)", "which scheduling gate is set (spec.schedulingGates)"),
             );
             (
-                say!(
+                localized!(
                     "{name} は、スケジューリングゲートが削除されるのを待っています。ストレージの問題ではありません。",
                     "{name} is waiting for a scheduling gate to be removed. Storage is not the problem."
                 ),
-                say!("ステータスは SchedulingGated です。", "Its status is SchedulingGated."),
+                localized!("ステータスは SchedulingGated です。", "Its status is SchedulingGated."),
                 pod.lines(),
             )
-        } else if let Some(by) = pod.other_scheduler() {
+        } else if let Some(scheduler) = pod.other_scheduler() {
             (
-                say!(
-                    "{name} は、スケジューラー {by} を待っています。ストレージの問題ではありません。",
-                    "{name} is waiting for scheduler {by}. Storage is not the problem."
+                localized!(
+                    "{name} は、スケジューラー {scheduler} を待っています。ストレージの問題ではありません。",
+                    "{name} is waiting for scheduler {scheduler}. Storage is not the problem."
                 ),
-                say!(
-                    "{by} はこの Pod をまだ処理していません。実行されていないようです。",
-                    "{by} has not processed this pod, and does not appear to be running."
+                localized!(
+                    "{scheduler} はこの Pod をまだ処理していません。実行されていないようです。",
+                    "{scheduler} has not processed this pod, and does not appear to be running."
                 ),
                 lines(&pod.scheduler),
             )
         } else {
-            self.see_also(
+            self.set_next_step(
                 manifest,
-                say!(
+                localized!(
                     "どのスケジューラーを使うか(spec.schedulerName)",
                     "which scheduler the pod uses (spec.schedulerName)"
                 ),
             );
             (
-                say!(
+                localized!(
                     "{name} はどのスケジューラーにも処理されていません。ストレージの問題ではありません。",
                     "No scheduler has processed {name}. Storage is not the problem."
                 ),
-                say!(
+                localized!(
                     "PodScheduled の Condition も、スケジューラーのイベントもありません。",
                     "It has no PodScheduled condition and no scheduler events."
                 ),
                 pod.lines(),
             )
         };
-        self.waits(Cause::NotStorage, sentence);
-        self.because(because, &[], &[at]);
+        self.set_cause(Cause::NotStorage, sentence);
+        self.add_reason(reason, &[], &[source_lines]);
     }
 
     fn finalizer(&mut self, meta: &Meta) {
         let name = &meta.name;
         let sentence = match meta.foreign_finalizers() {
-            Some(who) => say!(
-                "{name} の削除は、ファイナライザー {who} によってブロックされています。",
-                "Deletion of {name} is blocked by finalizer {who}."
+            Some(finalizers) => localized!(
+                "{name} の削除は、ファイナライザー {finalizers} によってブロックされています。",
+                "Deletion of {name} is blocked by finalizer {finalizers}."
             ),
-            None => say!("{name} の削除が完了していません。", "Deletion of {name} has not completed."),
+            None => localized!("{name} の削除が完了していません。", "Deletion of {name} has not completed."),
         };
-        self.waits(Cause::Finalizer, sentence);
-        self.because(
-            say!(
+        self.set_cause(Cause::Finalizer, sentence);
+        self.add_reason(
+            localized!(
                 "ファイナライザーを追加したコントローラーがそれを取り除くまで、オブジェクトは削除されません。",
                 "The object is deleted only after the controller that added the finalizer removes it."
             ),
@@ -499,47 +499,47 @@ impl Teller<'_> {
     }
 
     /// Explains a volume that has stayed attached to a reachable node for too long.
-    fn not_let_go(&mut self, of: &Objects) {
-        let (name, node) = (self.name, of.node.meta.name.as_str());
-        self.see_also(
+    fn detach_overdue(&mut self, objects: &Objects) {
+        let (name, node) = (self.name, objects.node.meta.name.as_str());
+        self.set_next_step(
             "kubectl describe volumeattachment".into(),
-            say!("デタッチできない理由(Detach Error)", "why the detach fails (Detach Error)"),
+            localized!("デタッチできない理由(Detach Error)", "why the detach fails (Detach Error)"),
         );
         if self.kind == Kind::Pv {
-            let all = self.evidence.index.attachments(name).iter();
-            let (nodes, at): (Vec<_>, Vec<_>) =
-                all.filter_map(|one| Some(((Kind::Node, text(&one.node)?), lines(&one.attached)))).unzip();
-            self.waits(
+            let attachments = self.evidence.index.attachments(name).iter();
+            let (nodes, source_lines): (Vec<_>, Vec<_>) =
+                attachments.filter_map(|attachment| Some(((Kind::Node, text(&attachment.node)?), lines(&attachment.attached)))).unzip();
+            self.set_cause(
                 Cause::DetachFailed,
-                say!(
+                localized!(
                     "{name} は別のノードで使用されていますが、{node} からデタッチされていません。",
                     "{name} is in use on another node, but has not been detached from {node}."
                 ),
             );
-            return self.because(
-                say!(
+            return self.add_reason(
+                localized!(
                     "ReadWriteOnce のボリュームが 2 つのノードにアタッチされています。",
                     "A ReadWriteOnce volume is attached to two nodes."
                 ),
                 &nodes,
-                &at,
+                &source_lines,
             );
         }
-        self.waits(
+        self.set_cause(
             Cause::DetachFailed,
-            say!(
+            localized!(
                 "{name} は、{node} からデタッチされないボリュームを待っています。",
                 "{name} is waiting for a volume that is not detaching from {node}."
             ),
         );
-        self.unless(say!("正常ならデタッチが完了している時間です。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。", "A normal detach would have finished by now. Unless your storage takes minutes to detach, this will not recover without action."));
+        self.set_stuck_outlook(localized!("正常ならデタッチが完了している時間です。デタッチに数分かかるストレージでなければ、対処しない限り復旧しません。", "A normal detach would have finished by now. Unless your storage takes minutes to detach, this will not recover without action."));
         let mut pods = self.outcome.hypothesis.cluster.pods.iter();
         if let Some(last) =
-            pods.find(|pod| pod.on() == Some(node) && (pod.finished() || pod.meta.deleted.is_some()))
+            pods.find(|pod| pod.node_name() == Some(node) && (pod.finished() || pod.meta.deleted.is_some()))
         {
             let other = last.name();
-            self.because(
-                say!(
+            self.add_reason(
+                localized!(
                     "{other} の終了に十分な時間が経過しましたが、ボリュームはまだデタッチされていません。",
                     "{other} has had enough time to terminate, but the volume is still attached."
                 ),
@@ -547,14 +547,14 @@ impl Teller<'_> {
                 &[last.lines()],
             );
         }
-        if of.node.ready() {
-            self.because(
-                say!(
+        if objects.node.ready() {
+            self.add_reason(
+                localized!(
                     "{node} は Ready なので、強制デタッチは行われません。",
                     "{node} is Ready, so the volume will never be force-detached from it."
                 ),
                 &[(Kind::Node, node)],
-                &[lines(&of.node.status)],
+                &[lines(&objects.node.status)],
             );
         }
     }

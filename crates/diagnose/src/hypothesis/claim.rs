@@ -1,70 +1,70 @@
 //! Builds hypotheses for a PVC that is stuck Terminating, is expanding or is Lost, and for the pods
 //! that use it.
 
-use super::objects::{assume, reported, seen_or_blank};
+use super::objects::{assume, reported, observed_or_default};
 use super::question::Question;
-use super::{Draft, Sign};
-use crate::evidence::{ClaimLife, Growth, Life};
-use tsunagu_kubectl::message::What;
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, filled};
+use super::{HypothesisBuilder, Symptom};
+use crate::evidence::{ClaimState, Expansion, PodLifecycle};
+use tsunagu_kubectl::message::MessageKind;
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Fact, Kind, Pod, fact, non_empty};
 use tsunagu_kubectl::placeholder;
-use tsunagu_model::cluster::{ClaimId, Condition, Operation};
+use tsunagu_model::cluster::{ClaimId, ResizeCondition, Operation};
 
-impl Draft<'_> {
-    pub(super) fn waiting_claim(&mut self, claim: &Claim) -> ClaimId {
-        match self.evidence.claim_life(claim) {
-            ClaimLife::Pending => self.pending_alone(claim),
-            ClaimLife::Lost => self.lost_claim(claim.name(), None),
-            ClaimLife::Ending => self.ending_claim(claim),
-            ClaimLife::Growing(growth) => self.growing_claim(claim, &growth),
-            ClaimLife::Bound => self.add_bound_claim(claim.name(), None).0,
+impl HypothesisBuilder<'_> {
+    pub(super) fn blocked_claim(&mut self, claim: &Claim) -> ClaimId {
+        match self.evidence.claim_state(claim) {
+            ClaimState::Pending => self.pending_subject(claim),
+            ClaimState::Lost => self.lost_claim(claim.name(), None),
+            ClaimState::Terminating => self.terminating_claim(claim),
+            ClaimState::Expanding(expansion) => self.expanding_claim(claim, &expansion),
+            ClaimState::Bound => self.add_bound_claim(claim.name(), None).0,
         }
     }
 
     /// Returns the pods that mount a PVC, whether they are in the input or only named.
-    pub(super) fn users(&self, claim: &str) -> Vec<Pod> {
+    pub(super) fn consumers(&self, claim: &str) -> Vec<Pod> {
         let named = self
-            .seen
+            .observed
             .claims
-            .get(self.namespace, placeholder::as_seen(claim))
+            .get(self.namespace, placeholder::observed_name(claim))
             .and_then(|claim| claim.used_by.as_ref());
         let Some(named) = named.filter(|named| !named.value.is_empty()) else {
-            return self.evidence.index.users(self.namespace, claim).cloned().collect();
+            return self.evidence.index.consumers(self.namespace, claim).cloned().collect();
         };
-        let user = |name: &String| {
-            let mut pod = seen_or_blank(&self.seen.pods, self.namespace, name);
+        let consumer = |name: &String| {
+            let mut pod = observed_or_default(&self.observed.pods, self.namespace, name);
             pod.meta.line = named.line;
             pod
         };
-        named.value.iter().map(user).collect()
+        named.value.iter().map(consumer).collect()
     }
 
     /// Adds a Pending PVC that is itself the subject, and the pod that it may be waiting for.
-    fn pending_alone(&mut self, claim: &Claim) -> ClaimId {
+    fn pending_subject(&mut self, claim: &Claim) -> ClaimId {
         let name = claim.name();
         let id = self.pending_claim(name, None);
-        if !self.binds_late(id) {
+        if !self.has_delayed_binding(id) {
             return id;
         }
-        let event = self.evidence.last(claim, &[What::WaitsForConsumer, What::WaitsForPod]);
+        let event = self.evidence.latest_event(claim, &[MessageKind::WaitForFirstConsumer, MessageKind::WaitForPodScheduled]);
         // Every such PVC gets one `WaitForFirstConsumer` event when it is created.
         let outdated = claim.status.is_none()
-            && (self.seen.cut
+            && (self.observed.truncated
                 || !claim.meta.name.is_empty()
                     && event.is_some_and(|event| event.first.ago <= event.last.ago));
-        let user = self.users(name).into_iter().find(|pod| !pod.finished()).or_else(|| {
+        let consumer = self.consumers(name).into_iter().find(|pod| !pod.finished()).or_else(|| {
             let named = event.and_then(|event| event.message.get("pod"));
             let named = named.or_else(|| {
-                (outdated && self.possibly(Question::ClaimUsed(name.into())))
+                (outdated && self.assume_unlikely(Question::ClaimUsed(name.into())))
                     .then_some(placeholder::OTHER_POD)
             });
-            Some(seen_or_blank(&self.seen.pods, self.namespace, named?))
+            Some(observed_or_default(&self.observed.pods, self.namespace, named?))
         });
-        if let Some(mut user) = user {
-            user.claims = user.claims.or(Some(Vec::from_iter(fact(name, 0))));
-            let by_hand = self.evidence.life(&user) == Life::Placed
-                && self.evidence.last(&user, &[What::Scheduled]).is_none();
-            let pod = if by_hand { self.add_neighbour(&user) } else { self.unplaced(&user) };
+        if let Some(mut consumer) = consumer {
+            consumer.claims = consumer.claims.or(Some(Vec::from_iter(fact(name, 0))));
+            let bypasses_scheduler = self.evidence.lifecycle(&consumer) == PodLifecycle::Scheduled
+                && self.evidence.latest_event(&consumer, &[MessageKind::Scheduled]).is_none();
+            let pod = if bypasses_scheduler { self.add_neighbor(&consumer) } else { self.unscheduled(&consumer) };
             self.mount(pod, name);
         }
         id
@@ -73,72 +73,72 @@ impl Draft<'_> {
     pub(super) fn lost_claim(&mut self, name: &str, volume: Option<&str>) -> ClaimId {
         let id = self.add_claim(name, ClaimStatus::Lost);
         let claim = self.claim(id);
-        if filled(&claim.volume).is_none() {
+        if non_empty(&claim.volume).is_none() {
             claim.volume = fact(volume.unwrap_or(placeholder::VOLUME), 0);
         }
         id
     }
 
-    fn ending_claim(&mut self, claim: &Claim) -> ClaimId {
+    fn terminating_claim(&mut self, claim: &Claim) -> ClaimId {
         let name = claim.name();
         let (id, _) = self.add_bound_claim(name, None);
-        let mut users = self.users(name);
-        users.retain(|user| self.evidence.life(user) != Life::Unplaced);
-        users.sort_by_key(|user| (self.evidence.life(user) == Life::Ending, user.finished()));
-        if users.is_empty() {
+        let mut consumers = self.consumers(name);
+        consumers.retain(|consumer| self.evidence.lifecycle(consumer) != PodLifecycle::Unscheduled);
+        consumers.sort_by_key(|consumer| (self.evidence.lifecycle(consumer) == PodLifecycle::Terminating, consumer.finished()));
+        if consumers.is_empty() {
             if claim.meta.foreign_finalizers().is_some() {
                 self.finalizer(Operation::FinalizeClaim(id), claim);
-            } else if !self.evidence.unused(claim) && self.probably(Question::ClaimUsed(name.into())) {
-                users.push(seen_or_blank(&self.seen.pods, self.namespace, placeholder::OTHER_POD));
+            } else if !self.evidence.is_known_unused(claim) && self.assume_likely(Question::ClaimUsed(name.into())) {
+                consumers.push(observed_or_default(&self.observed.pods, self.namespace, placeholder::OTHER_POD));
             } else {
-                self.may_fail(Operation::FinalizeClaim(id), Question::HeldUp(Kind::Pvc, name.into()));
+                self.may_fail(Operation::FinalizeClaim(id), Question::Blocked(Kind::Pvc, name.into()));
             }
         }
-        for (at, user) in users.iter().enumerate() {
-            let all_end = at == 0 && self.evidence.life(user) == Life::Ending;
-            let pod = if all_end { self.waiting_pod(user) } else { self.add_neighbour(user) };
+        for (index, consumer) in consumers.iter().enumerate() {
+            let all_terminating = index == 0 && self.evidence.lifecycle(consumer) == PodLifecycle::Terminating;
+            let pod = if all_terminating { self.blocked_pod(consumer) } else { self.add_neighbor(consumer) };
             self.mount(pod, name);
         }
         id
     }
 
-    fn growing_claim(&mut self, claim: &Claim, growth: &Growth<'_>) -> ClaimId {
+    fn expanding_claim(&mut self, claim: &Claim, expansion: &Expansion<'_>) -> ClaimId {
         let name = claim.name();
         let (id, volume) = self.add_bound_claim(name, None);
         // The sizes may be unknown, and only their order matters.
         let (small, large) = ("1Gi", "2Gi");
-        assume(&mut self.volume(volume).capacity, if growth.disk_grown { large } else { small });
+        assume(&mut self.volume(volume).capacity, if expansion.controller_expanded { large } else { small });
         // The topology of the PV is irrelevant to expansion.
-        (self.volume(volume).affinity, self.volume(volume).places) = (None, None);
+        (self.volume(volume).affinity, self.volume(volume).topology) = (None, None);
         let found = self.claim(id);
         found.capacity = Some(Fact::new(small.into(), 0));
-        found.request = Some(Fact::new(large.into(), growth.line));
+        found.request = Some(Fact::new(large.into(), expansion.line));
         found.conditions = Vec::from_iter(
-            fact(Condition::FileSystemResizePending.as_str(), growth.line).filter(|_| growth.disk_grown),
+            fact(ResizeCondition::FileSystemResizePending.as_str(), expansion.line).filter(|_| expansion.controller_expanded),
         );
-        let mut users = self.users(name);
-        let ending = users.iter().any(|user| self.evidence.life(user) == Life::Ending);
-        users.retain(|user| !matches!(self.evidence.life(user), Life::Over | Life::Stopped | Life::Ending));
-        let runs = users.iter().any(|user| self.evidence.life(user) == Life::Running);
-        if let Some(sign) = growth.failed.map(Sign::from).or(growth.refused.map(reported)) {
+        let mut consumers = self.consumers(name);
+        let terminating = consumers.iter().any(|consumer| self.evidence.lifecycle(consumer) == PodLifecycle::Terminating);
+        consumers.retain(|consumer| !matches!(self.evidence.lifecycle(consumer), PodLifecycle::Finished | PodLifecycle::Stopped | PodLifecycle::Terminating));
+        let any_running = consumers.iter().any(|consumer| self.evidence.lifecycle(consumer) == PodLifecycle::Running);
+        if let Some(symptom) = expansion.failed.map(Symptom::from).or(expansion.error_condition.map(reported)) {
             // Some drivers reject expansion only while the volume is in use.
-            let freed = ending && users.is_empty();
-            let lasts = !freed || self.probably(Question::KeepsFailing(Kind::Pvc, name.into()));
-            self.failure(Operation::Expand(id), sign, lasts);
-            users.clear();
-            users.push(seen_or_blank(&self.seen.pods, self.namespace, placeholder::OTHER_POD));
-        } else if users.is_empty() && growth.disk_grown && self.evidence.idle(claim) {
+            let freed = terminating && consumers.is_empty();
+            let persistent = !freed || self.assume_likely(Question::KeepsFailing(Kind::Pvc, name.into()));
+            self.failure(Operation::Expand(id), symptom, persistent);
+            consumers.clear();
+            consumers.push(observed_or_default(&self.observed.pods, self.namespace, placeholder::OTHER_POD));
+        } else if consumers.is_empty() && expansion.controller_expanded && self.evidence.is_known_idle(claim) {
             return id;
-        } else if users.is_empty() && self.probably(Question::ClaimUsed(name.into())) {
-            users.push(seen_or_blank(&self.seen.pods, self.namespace, placeholder::OTHER_POD));
-        } else if !runs
-            || growth.since.is_none_or(|since| since > super::SLOW_CALL)
-            || !self.seen.all_events_of(Kind::Pvc, &claim.meta.name)
+        } else if consumers.is_empty() && self.assume_likely(Question::ClaimUsed(name.into())) {
+            consumers.push(observed_or_default(&self.observed.pods, self.namespace, placeholder::OTHER_POD));
+        } else if !any_running
+            || expansion.since.is_none_or(|since| since > super::SLOW_CALL_SECS)
+            || !self.observed.has_all_events(Kind::Pvc, &claim.meta.name)
         {
-            self.may_fail(Operation::Expand(id), Question::HeldUp(Kind::Pvc, name.into()));
+            self.may_fail(Operation::Expand(id), Question::Blocked(Kind::Pvc, name.into()));
         }
-        if let Some(user) = users.first() {
-            let pod = self.add_neighbour(user);
+        if let Some(consumer) = consumers.first() {
+            let pod = self.add_neighbor(consumer);
             self.mount(pod, name);
         }
         id

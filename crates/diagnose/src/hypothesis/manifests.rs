@@ -3,14 +3,14 @@
 //! of a node.
 
 use super::pod::unmounting_since;
-use super::{Failure, Hypothesis, SLOW_CALL, Sign};
+use super::{Failure, Hypothesis, SLOW_CALL_SECS, Symptom};
 use crate::convert::{Index, Slice};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Kind, Node, Object, Observation, Pod, PodStatus, Situation, Table, VolumeStatus,
-    filled, text,
+    Claim, ClaimStatus, Kind, Node, Object, Observation, Pod, PodStatus, ObservedState, Table, VolumeStatus,
+    non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
-use tsunagu_model::cluster::seen::Seen;
+use tsunagu_model::cluster::seen::ClusterSnapshot;
 use tsunagu_model::cluster::{Operation, PodId};
 
 /// Larger workloads are too slow to simulate for every fix of every pod.
@@ -23,43 +23,43 @@ impl Hypothesis {
     /// depends on them.
     ///
     /// Pods, PVCs and PVs keep their IDs. Returns `None` unless the input has their manifests.
-    pub(crate) fn observed(&self, index: &Index<'_>) -> Option<(Hypothesis, Seen)> {
+    pub(crate) fn observed(&self, index: &Index<'_>) -> Option<(Hypothesis, ClusterSnapshot)> {
         let slice = self.slice(index).filter(|slice| has_manifests(index, slice))?;
         let sets = slice
             .pods
             .iter()
-            .filter_map(|pod| index.seen.stateful_sets.get(&pod.meta.namespace, pod.controller()?.1));
-        let cluster = Situation {
+            .filter_map(|pod| index.observed.stateful_sets.get(&pod.meta.namespace, pod.controller()?.1));
+        let cluster = ObservedState {
             pods: table(&slice.pods),
             claims: table(&slice.claims),
             volumes: table(&slice.volumes),
             nodes: table(&slice.nodes),
-            classes: index.seen.classes.clone(),
+            classes: index.observed.classes.clone(),
             stateful_sets: table(&sets.collect::<Vec<_>>()),
             attachments: self.cluster.attachments.clone(),
-            ..Situation::default()
+            ..ObservedState::default()
         };
-        let failures = self.failures.iter().filter(|failure| !matches!(failure.sign, Sign::Unseen));
+        let failures = self.failures.iter().filter(|failure| !matches!(failure.symptom, Symptom::Unobserved));
         // The simulator would otherwise let a sibling start whose containers keep failing.
         let crashing = (0..).zip(&slice.pods).filter(|(_, pod)| {
             pod.status.value().is_some_and(PodStatus::is_error_or_backoff) && !pod.finished()
         });
         // It would also let a pod terminate whose unmount is long overdue.
-        let limit = (self.timings.unmount.latest + self.timings.report.latest).as_secs() + SLOW_CALL;
+        let limit = (self.timings.unmount.latest + self.timings.node_status_update.latest).as_secs() + SLOW_CALL_SECS;
         let unmounting = (0..).zip(&slice.pods).filter(|(_, pod)| {
             unmounting_since(pod).is_some_and(|since| since.ago > Some(limit))
-                && slice.nodes.iter().any(|node| !node.silent() && pod.on() == Some(&node.meta.name))
+                && slice.nodes.iter().any(|node| !node.is_not_ready() && pod.node_name() == Some(&node.meta.name))
         });
         let stuck = crashing
-            .map(|(at, _)| Operation::Start(PodId::nth(at)))
+            .map(|(position, _)| Operation::Start(PodId::from_index(position)))
             .chain(
                 unmounting
-                    .map(|(at, _)| PodId::nth(at))
+                    .map(|(position, _)| PodId::from_index(position))
                     .filter(|id| self.failure(Operation::FinalizePod(*id)).is_none())
                     .map(Operation::Unmount),
             )
             .filter(|operation| self.failure(*operation).is_none())
-            .map(|operation| Failure { operation, sign: Sign::State, lasts: true });
+            .map(|operation| Failure { operation, symptom: Symptom::State, persistent: true });
         let hypothesis = Hypothesis {
             cluster,
             failures: failures.cloned().chain(stuck).collect(),
@@ -71,7 +71,7 @@ impl Hypothesis {
     }
 
     fn slice<'s>(&self, index: &Index<'s>) -> Option<Slice<'s>> {
-        let (input, cluster) = (index.seen, &self.cluster);
+        let (input, cluster) = (index.observed, &self.cluster);
         let pods = originals(cluster.pods.iter(), &input.pods)?;
         let claims = originals(cluster.claims.iter(), &input.claims)?;
         let volumes = originals(cluster.volumes.iter(), &input.volumes)?;
@@ -82,10 +82,10 @@ impl Hypothesis {
             return None;
         }
 
-        let users = |claim: &'s Claim| index.users(&claim.meta.namespace, &claim.meta.name);
+        let users = |claim: &'s Claim| index.consumers(&claim.meta.namespace, &claim.meta.name);
         // Fencing or restarting a node also ends the unrelated pods that keep a PVC from being deleted.
         let unreachable =
-            |pod: &&Pod| nodes.iter().any(|node| node.silent() && pod.on() == Some(&node.meta.name));
+            |pod: &&Pod| nodes.iter().any(|node| node.is_not_ready() && pod.node_name() == Some(&node.meta.name));
         let terminating = input.claims.iter().filter(|claim| claim.meta.deleted.is_some());
         let owned = index.owned_claims.iter().map(|(claim, _)| *claim);
         let bystanders = terminating.chain(owned).flat_map(users).filter(unreachable);
@@ -105,7 +105,7 @@ impl Hypothesis {
         // An available PV of another StorageClass may be meant for someone else.
         slice.volumes.retain(|volume| {
             !volume.status.is(VolumeStatus::Available)
-                || filled(&volume.claim).is_some()
+                || non_empty(&volume.claim).is_some()
                 || slice.claims.iter().any(|claim| {
                     text(&claim.volume) == Some(&volume.meta.name)
                         || text(&claim.class) == text(&volume.class)
@@ -115,7 +115,7 @@ impl Hypothesis {
         if slice.nodes.len() > MAX_NODES {
             let attachments = slice.volumes.iter().flat_map(|volume| index.attachments(&volume.meta.name));
             let attached = attachments.filter_map(|attachment| text(&attachment.node));
-            let used: Vec<&str> = slice.pods.iter().filter_map(|pod| pod.on()).chain(attached).collect();
+            let used: Vec<&str> = slice.pods.iter().filter_map(|pod| pod.node_name()).chain(attached).collect();
             slice.nodes.retain(|node| used.contains(&node.meta.name.as_str()));
         }
         put_first(nodes, &mut slice.nodes);
@@ -124,15 +124,15 @@ impl Hypothesis {
 }
 
 fn has_manifests(index: &Index<'_>, slice: &Slice<'_>) -> bool {
-    let claim_shown = |claim: &&Claim| match index.volume_of(claim) {
+    let claim_is_complete = |claim: &&Claim| match index.volume_of(claim) {
         Some(volume) => volume.provisioned.is_some(),
-        None if filled(&claim.volume).is_some() => !claim.status.is(ClaimStatus::Bound),
-        None => !index.seen.classes.is_empty(),
+        None if non_empty(&claim.volume).is_some() => !claim.status.is(ClaimStatus::Bound),
+        None => !index.observed.classes.is_empty(),
     };
     !slice.nodes.is_empty()
         && slice.nodes.iter().all(|node: &&Node| node.status.is_some() && !node.labels.is_empty())
         && slice.pods.iter().all(|pod| pod.terminal.is_some() && pod.claims.is_some())
-        && slice.claims.iter().all(|claim| claim.request.is_some() && claim_shown(claim))
+        && slice.claims.iter().all(|claim| claim.request.is_some() && claim_is_complete(claim))
 }
 
 fn originals<'a, 's, T: Object + 'a>(
@@ -143,7 +143,7 @@ fn originals<'a, 's, T: Object + 'a>(
 }
 
 fn put_first<'s, T>(first: Vec<&'s T>, all: &mut Vec<&'s T>) {
-    all.retain(|one| !first.iter().any(|other| std::ptr::eq(*one, *other)));
+    all.retain(|item| !first.iter().any(|other| std::ptr::eq(*item, *other)));
     all.splice(..0, first);
 }
 

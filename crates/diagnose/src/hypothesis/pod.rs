@@ -3,82 +3,82 @@
 
 use super::objects::{assume, assumed};
 use super::question::Question;
-use super::{Draft, MOST_NEIGHBOURS, SLOW_CALL, Sign};
-use crate::evidence::{Life, NodeLife};
-use tsunagu_kubectl::message::{Fault, Message, What};
+use super::{HypothesisBuilder, MAX_NEIGHBORS, SLOW_CALL_SECS, Symptom};
+use crate::evidence::{PodLifecycle, NodeHealth};
+use tsunagu_kubectl::message::{Fault, Message, MessageKind};
 use tsunagu_kubectl::observed::{
-    AccessModes, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE, Observation, Pod,
-    PodStatus, TaintEffect, When, filled, lines, many_nodes, text,
+    AccessModeList, ClaimStatus, Event, Fact, Kind, NodeStatus, NodeTaint, OUT_OF_SERVICE, Observation, Pod,
+    PodStatus, ObservedEffect, When, non_empty, lines, is_multi_node, text,
 };
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Operation, PodId};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, Binding};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 
 /// How long a pod may take to start, including the image pull, before it is suspect, in seconds.
-const SLOW_START: u64 = 60;
+const SLOW_START_SECS: u64 = 60;
 /// A longer grace period exceeds the forecast horizon.
-const LONGEST_GRACE: Millis = Millis::hours(12);
+const MAX_GRACE_PERIOD: Millis = Millis::hours(12);
 
-impl Draft<'_> {
-    pub(super) fn waiting_pod(&mut self, pod: &Pod) -> PodId {
-        let life = self.evidence.life(pod);
-        if life == Life::Unplaced {
-            return self.unplaced(pod);
+impl HypothesisBuilder<'_> {
+    pub(super) fn blocked_pod(&mut self, pod: &Pod) -> PodId {
+        let state = self.evidence.lifecycle(pod);
+        if state == PodLifecycle::Unscheduled {
+            return self.unscheduled(pod);
         }
-        let node = self.home(pod, placeholder::NODE);
-        let id = self.add_pod(pod, life, &node);
-        if life == Life::Ending && pod.runs == Some(false) && pod.meta.foreign_finalizers().is_some() {
+        let node = self.resolve_node(pod, placeholder::NODE);
+        let id = self.add_pod(pod, state, &node);
+        if state == PodLifecycle::Terminating && pod.running == Some(false) && pod.meta.foreign_finalizers().is_some() {
             self.finalizer(Operation::FinalizePod(id), pod);
             return id;
         }
-        let in_doubt = life == Life::Ending || life == Life::Running && self.evidence.lost(pod).is_some();
-        if !self.node_answers(&node, Some(pod), in_doubt) {
+        let in_doubt = state == PodLifecycle::Terminating || state == PodLifecycle::Running && self.evidence.node_lost_evidence(pod).is_some();
+        if !self.node_reachable(&node, Some(pod), in_doubt) {
             // Most pods with a PVC have a controller.
             if self.pod(id).owner.is_none() {
-                self.some_controller(id);
+                self.assume_controller(id);
             }
             if pod.claims.is_none() {
-                self.volume_in_question(id, None);
+                self.referenced_volume(id, None);
             }
-            self.perhaps_out_of_service(pod, &node, None);
+            self.maybe_out_of_service(pod, &node, None);
             return id;
         }
-        match (life, self.add_node(&node)) {
-            (Life::Placed, Some(node)) => self.starting(pod, id, node),
-            (Life::Ending, _) => self.ending(pod, id),
-            (Life::Failing, _) => self.containers_fail(pod, id),
+        match (state, self.add_node(&node)) {
+            (PodLifecycle::Scheduled, Some(node)) => self.starting(pod, id, node),
+            (PodLifecycle::Terminating, _) => self.terminating(pod, id),
+            (PodLifecycle::Failing, _) => self.container_failure(pod, id),
             _ => {}
         }
         id
     }
 
     /// Returns the name of a pod's node, or `placeholder` if it is unknown.
-    pub(super) fn home(&mut self, pod: &Pod, nameless: &'static str) -> String {
-        let (node, _) = self.evidence.home(pod);
-        if pod.on().is_none() && !node.is_empty() {
-            self.so_far.inferred = Some(Question::PodOnNode(pod.name().into(), node.clone()));
+    pub(super) fn resolve_node(&mut self, pod: &Pod, placeholder: &'static str) -> String {
+        let (node, _) = self.evidence.node_of(pod);
+        if pod.node_name().is_none() && !node.is_empty() {
+            self.hypothesis.inferred = Some(Question::PodOnNode(pod.name().into(), node.clone()));
         }
-        placeholder::or(&node, nameless).into()
+        placeholder::or(&node, placeholder).into()
     }
 
     /// Returns whether the node of `pod` is reachable. A node that is not in the input is assumed
     /// to be, unless it is `in_doubt`.
-    pub(super) fn node_answers(&mut self, name: &str, pod: Option<&Pod>, in_doubt: bool) -> bool {
+    pub(super) fn node_reachable(&mut self, name: &str, pod: Option<&Pod>, in_doubt: bool) -> bool {
         let Some(id) = self.add_node(name) else {
-            self.so_far.head_start += self.so_far.timings.orphaned.earliest.as_secs();
+            self.hypothesis.head_start += self.hypothesis.timings.orphaned_pod_gc.earliest.as_secs();
             return false;
         };
-        let lost = pod.and_then(|pod| self.evidence.lost(pod));
-        let answers = match self.evidence.node_life(name) {
-            NodeLife::Unknown if pod.is_some_and(|pod| self.evidence.home(pod).1 == NodeLife::Silent) => {
+        let lost = pod.and_then(|pod| self.evidence.node_lost_evidence(pod));
+        let reachable = match self.evidence.node_health(name) {
+            NodeHealth::Unknown if pod.is_some_and(|pod| self.evidence.node_of(pod).1 == NodeHealth::NotReady) => {
                 false
             }
-            NodeLife::Unknown => !in_doubt || self.either(Question::NodeAnswers(name.into()), lost.is_none()),
-            life => life == NodeLife::Ready,
+            NodeHealth::Unknown => !in_doubt || self.branch(Question::NodeReachable(name.into()), lost.is_none()),
+            state => state == NodeHealth::Ready,
         };
-        if !answers {
+        if !reachable {
             let node = self.node(id);
             if node.status.as_ref().is_some_and(|status| status.line == 0) && node.ready() {
                 node.status = Some(Fact::new(NodeStatus::NOT_READY, lost.unwrap_or_default().0));
@@ -86,258 +86,258 @@ impl Draft<'_> {
             // Do not evict pods unless the input shows their eviction.
             node.since.ago.get_or_insert(0);
         }
-        answers
+        reachable
     }
 
     /// Considers an out-of-service taint, because a table of nodes does not show taints. `replaced`
     /// is the age of the pod's replacement in seconds.
-    pub(super) fn perhaps_out_of_service(&mut self, pod: &Pod, node: &str, replaced: Option<u64>) {
+    pub(super) fn maybe_out_of_service(&mut self, pod: &Pod, node: &str, replaced: Option<u64>) {
         if let Some(id) = self.add_node(node)
             && self.node(id).taints.is_none()
             && (self.evidence.deleted_early(pod, replaced)
-                || self.so_far.answer_to(&Question::NodeAnswers(node.into())).is_some())
-            && self.possibly(Question::OutOfService(node.into()))
+                || self.hypothesis.answer_to(&Question::NodeReachable(node.into())).is_some())
+            && self.assume_unlikely(Question::OutOfService(node.into()))
         {
             let taint = NodeTaint {
                 key: OUT_OF_SERVICE.into(),
                 value: String::new(),
-                effect: TaintEffect::NoExecute,
+                effect: ObservedEffect::NoExecute,
             };
             self.node(id).taints = Some(Vec::from_iter(assumed(taint)));
         }
     }
 
-    fn ending(&mut self, pod: &Pod, id: PodId) {
-        let deleted = pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.most());
-        let limit = self.grace_period(pod) + self.letting_go();
-        if let Some(event) = self.evidence.last(pod, &[What::UnmountFailed]) {
+    fn terminating(&mut self, pod: &Pod, id: PodId) {
+        let deleted = pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.max_age());
+        let limit = self.grace_period(pod) + self.release_secs();
+        if let Some(event) = self.evidence.latest_event(pod, &[MessageKind::UnmountFailed]) {
             self.fails(Operation::Unmount(id), event.into());
         } else if let Some(since) = unmounting_since(pod)
-            .filter(|since| since.ago > Some(self.so_far.timings.unmount.latest.as_secs()))
+            .filter(|since| since.ago > Some(self.hypothesis.timings.unmount.latest.as_secs()))
         {
-            if since.ago > Some(self.letting_go() + SLOW_CALL)
-                || self.probably(Question::UnmountFails(pod.name().into()))
+            if since.ago > Some(self.release_secs() + SLOW_CALL_SECS)
+                || self.assume_likely(Question::UnmountFails(pod.name().into()))
             {
-                self.fails(Operation::Unmount(id), Sign::State);
+                self.fails(Operation::Unmount(id), Symptom::State);
             }
         } else if deleted.is_none_or(|ago| ago > limit)
             // The latest timestamp in a dump may be this pod's own, however old it is.
-            || unmounting_since(pod).is_some_and(|since| since.most() != since.ago)
+            || unmounting_since(pod).is_some_and(|since| since.max_age() != since.ago)
         {
-            self.may_fail(Operation::Unmount(id), Question::HeldUp(Kind::Pod, pod.name().into()));
+            self.may_fail(Operation::Unmount(id), Question::Blocked(Kind::Pod, pod.name().into()));
         }
     }
 
     /// Returns how many seconds the containers of a terminating pod may take to stop.
     pub(super) fn grace_period(&mut self, pod: &Pod) -> u64 {
         let grace = Millis::secs(pod.constraints.grace.into());
-        if grace > LONGEST_GRACE {
-            self.so_far.untried = Some(Question::PodRuns(pod.name().into()));
+        if grace > MAX_GRACE_PERIOD {
+            self.hypothesis.untried = Some(Question::PodRuns(pod.name().into()));
         }
-        let stop = &mut self.so_far.timings.stop.latest;
-        *stop = (*stop).max(grace.min(LONGEST_GRACE));
+        let stop = &mut self.hypothesis.timings.container_stop.latest;
+        *stop = (*stop).max(grace.min(MAX_GRACE_PERIOD));
         stop.as_secs()
     }
 
     /// Returns the seconds from the exit of a pod's last container until its node reports the
     /// volume as no longer in use.
-    pub(super) fn letting_go(&self) -> u64 {
-        (self.so_far.timings.unmount.latest + self.so_far.timings.report.latest).as_secs()
+    pub(super) fn release_secs(&self) -> u64 {
+        (self.hypothesis.timings.unmount.latest + self.hypothesis.timings.node_status_update.latest).as_secs()
     }
 
-    fn containers_fail(&mut self, pod: &Pod, id: PodId) {
+    fn container_failure(&mut self, pod: &Pod, id: PodId) {
         let image = || self.evidence.newest(pod, |event| event.message.get("image").is_some());
         // A crashing container already has its image and its configuration, whatever older events
         // say.
         let ran = pod.status.value().is_some_and(PodStatus::is_crash_loop);
-        let event = self.evidence.last(pod, &[What::ConfigMissing]).or_else(image).filter(|_| !ran);
-        self.has_its_volumes(id);
-        self.fails(Operation::Start(id), event.map_or(Sign::State, Sign::from));
+        let event = self.evidence.latest_event(pod, &[MessageKind::ConfigMissing]).or_else(image).filter(|_| !ran);
+        self.assume_attached(id);
+        self.fails(Operation::Start(id), event.map_or(Symptom::State, Symptom::from));
     }
 
     /// Attaches the volumes of a pod to its node, unless they already have an attachment.
-    fn has_its_volumes(&mut self, id: PodId) {
-        let node = self.pod(id).on().unwrap_or_default().to_owned();
+    fn assume_attached(&mut self, id: PodId) {
+        let node = self.pod(id).node_name().unwrap_or_default().to_owned();
         for volume in self.volumes_of(id) {
-            let cluster = &self.so_far.cluster;
+            let cluster = &self.hypothesis.cluster;
             let name = cluster.volumes[volume.index()].meta.name.as_str();
-            if !cluster.attachments.iter().any(|one| text(&one.volume) == Some(name)) {
+            if !cluster.attachments.iter().any(|attachment| text(&attachment.volume) == Some(name)) {
                 self.attach(volume, &node);
             }
         }
     }
 
     fn starting(&mut self, pod: &Pod, id: PodId, node: NodeId) {
-        let mut troubles = self.evidence.volume_troubles(pod);
-        troubles.truncate(MOST_NEIGHBOURS);
+        let mut errors = self.evidence.volume_errors(pod);
+        errors.truncate(MAX_NEIGHBORS);
         // Handle attach errors first, because a mount error assumes that the volume is attached. A
         // missing Secret comes last, so that it does not hide a storage error.
-        troubles.sort_by_key(|event| {
+        errors.sort_by_key(|event| {
             (
-                matches!(event.message.what, What::MountFailed | What::ConfigMissing),
+                matches!(event.message.kind, MessageKind::MountFailed | MessageKind::ConfigMissing),
                 event.message.missing_object().is_some(),
             )
         });
-        troubles.iter().for_each(|event| self.trouble(pod, id, node, event));
-        if !self.by_attachments(pod, id, node, &troubles) && troubles.is_empty() {
-            self.quiet(pod, id, node);
+        errors.iter().for_each(|event| self.volume_error(pod, id, node, event));
+        if !self.check_attachments(pod, id, node, &errors) && errors.is_empty() {
+            self.no_errors(pod, id, node);
         }
     }
 
     /// Checks the VolumeAttachments of the volumes that no event mentions. Returns whether any
     /// shows a problem.
-    fn by_attachments(&mut self, pod: &Pod, id: PodId, node: NodeId, told: &[&Event]) -> bool {
-        let (evidence, mut trouble) = (self.evidence, false);
-        let Some(here) = pod.on() else { return false };
+    fn check_attachments(&mut self, pod: &Pod, id: PodId, node: NodeId, reported: &[&Event]) -> bool {
+        let (evidence, mut found_error) = (self.evidence, false);
+        let Some(node_name) = pod.node_name() else { return false };
         for claim in evidence.claims_of(pod) {
-            let Some(name) = filled(&claim.volume) else { continue };
+            let Some(name) = non_empty(&claim.volume) else { continue };
             let shared =
-                many_nodes(evidence.index.volume_of(claim).map_or(&claim.modes, |volume| &volume.modes));
-            match evidence.attachment(name, here) {
-                _ if told
+                is_multi_node(evidence.index.volume_of(claim).map_or(&claim.modes, |volume| &volume.modes));
+            match evidence.attachment(name, node_name) {
+                _ if reported
                     .iter()
                     .any(|event| event.message.get("volume").is_none_or(|volume| volume == name)) =>
                 {
                     continue;
                 }
-                None if !shared && evidence.attached_elsewhere(name, here).is_some() => {
-                    self.held(pod, id, Some(name), None)
+                None if !shared && evidence.attached_elsewhere(name, node_name).is_some() => {
+                    self.held_by_other_node(pod, id, Some(name), None)
                 }
-                Some(one) if let Some(error) = &one.attach_error => {
-                    let (message, lines) = (Message::read(&error.value), lines(&one.attach_error));
-                    let (_, volume) = self.volume_in_question(id, Some(name));
+                Some(attachment) if let Some(error) = &attachment.attach_error => {
+                    let (message, lines) = (Message::read(&error.value), lines(&attachment.attach_error));
+                    let (_, volume) = self.referenced_volume(id, Some(name));
                     self.error(
                         Operation::Attach(volume, node),
-                        &Event { message, lines, first: one.meta.made, ..Event::default() },
+                        &Event { message, lines, first: attachment.meta.creation_timestamp, ..Event::default() },
                     );
                 }
                 _ => continue,
             }
-            trouble = true;
+            found_error = true;
         }
-        trouble
+        found_error
     }
 
-    fn trouble(&mut self, pod: &Pod, id: PodId, node: NodeId, event: &Event) {
-        let (message, here) = (&event.message, self.node(node).meta.name.clone());
+    fn volume_error(&mut self, pod: &Pod, id: PodId, node: NodeId, event: &Event) {
+        let (message, node_name) = (&event.message, self.node(node).meta.name.clone());
         self.cite(Kind::Pod, pod.name(), message, event.lines);
         let volume = message.get("volume");
         let exclusive = self
-            .seen
+            .observed
             .volumes
             .get("", volume.unwrap_or_default())
-            .is_some_and(|one| one.modes.is_some() && !many_nodes(&one.modes));
-        let held = message.what.is_multi_attach()
-            || message.what == What::AttachFailed
-                && (message.fault == Fault::HeldElsewhere || exclusive && pod.on().is_some())
-                && self.evidence.attached_elsewhere(volume.unwrap_or_default(), &here).is_some();
-        match (message.what, message.fault) {
-            _ if held => self.held(pod, id, volume, Some(event)),
-            (What::ConfigMissing, _) => self.containers_fail(pod, id),
+            .is_some_and(|pv| pv.modes.is_some() && !is_multi_node(&pv.modes));
+        let held = message.kind.is_multi_attach()
+            || message.kind == MessageKind::AttachFailed
+                && (message.fault == Fault::HeldElsewhere || exclusive && pod.node_name().is_some())
+                && self.evidence.attached_elsewhere(volume.unwrap_or_default(), &node_name).is_some();
+        match (message.kind, message.fault) {
+            _ if held => self.held_by_other_node(pod, id, volume, Some(event)),
+            (MessageKind::ConfigMissing, _) => self.container_failure(pod, id),
             (_, Fault::ClaimUnbound) if let Some(claim) = message.get("claim") => {
                 self.mount(id, claim);
-                if self.seen.claims.get(self.namespace, claim).is_none() {
-                    self.pending_claim(claim, Some(Binding::WaitForFirstConsumer));
+                if self.observed.claims.get(self.namespace, claim).is_none() {
+                    self.pending_claim(claim, Some(VolumeBindingMode::WaitForFirstConsumer));
                 }
-                self.quiet(pod, id, node);
+                self.no_errors(pod, id, node);
             }
             (_, Fault::SinglePod) => {
                 self.single_pod_claim(pod, id);
-                self.has_its_volumes(id);
+                self.assume_attached(id);
             }
-            (_, Fault::WrongPlace) => {
-                let (_, volume) = self.volume_in_question(id, volume);
+            (_, Fault::WrongTopology) => {
+                let (_, volume) = self.referenced_volume(id, volume);
                 self.add_node(placeholder::OTHER_NODE);
                 self.pin(volume, placeholder::OTHER_NODE);
             }
             (_, Fault::AttachmentDeleted) => {
-                let (_, volume) = self.volume_in_question(id, volume);
-                self.attach(volume, &here).meta.deleted = assumed(When::default());
+                let (_, volume) = self.referenced_volume(id, volume);
+                self.attach(volume, &node_name).meta.deleted = assumed(When::default());
                 self.error(Operation::Detach(volume), event);
             }
-            (What::AttachFailed, _) => {
-                let (_, volume) = self.volume_in_question(id, volume);
-                self.attach(volume, &here).attached = assumed(false);
+            (MessageKind::AttachFailed, _) => {
+                let (_, volume) = self.referenced_volume(id, volume);
+                self.attach(volume, &node_name).attached = assumed(false);
                 self.error(Operation::Attach(volume, node), event);
             }
             _ => {
-                self.has_its_volumes(id);
+                self.assume_attached(id);
                 self.error(Operation::Mount(id), event);
             }
         }
     }
 
     /// Handles a starting pod for which no event reports a volume error.
-    fn quiet(&mut self, pod: &Pod, id: PodId, node: NodeId) {
-        let (evidence, here) = (self.evidence, self.node(node).meta.name.clone());
-        let scheduled = evidence.last(pod, &[What::Scheduled]);
+    fn no_errors(&mut self, pod: &Pod, id: PodId, node: NodeId) {
+        let (evidence, node_name) = (self.evidence, self.node(node).meta.name.clone());
+        let scheduled = evidence.latest_event(pod, &[MessageKind::Scheduled]);
         let claims = evidence.claims_of(pod);
         // The scheduler does not bind a pod until its PVCs are bound.
         for claim in
             claims.iter().filter(|claim| scheduled.is_none() && claim.status.is(ClaimStatus::Pending))
         {
-            self.pending_claim(claim.name(), Some(Binding::WaitForFirstConsumer));
+            self.pending_claim(claim.name(), Some(VolumeBindingMode::WaitForFirstConsumer));
         }
         let mounted = evidence.mounted(pod);
-        if let Some(event) = mounted.filter(|event| event.message.what == What::SandboxFailed) {
-            self.has_its_volumes(id);
+        if let Some(event) = mounted.filter(|event| event.message.kind == MessageKind::SandboxFailed) {
+            self.assume_attached(id);
             return self.error(Operation::Start(id), event);
         }
-        if let Some(event) = evidence.last(pod, &[What::ChangingOwner]).filter(|_| mounted.is_none()) {
-            self.has_its_volumes(id);
+        if let Some(event) = evidence.latest_event(pod, &[MessageKind::ChangingOwnership]).filter(|_| mounted.is_none()) {
+            self.assume_attached(id);
             // The kubelet reports its progress every minute while it is changing ownership.
-            let stalled = event.outdated() && self.possibly(Question::HeldUp(Kind::Pod, pod.name().into()));
+            let stalled = event.outdated() && self.assume_unlikely(Question::Blocked(Kind::Pod, pod.name().into()));
             return self.failure(
                 Operation::Mount(id),
-                if stalled { Sign::Unseen } else { event.into() },
+                if stalled { Symptom::Unobserved } else { event.into() },
                 stalled,
             );
         }
         let mut attachments =
-            claims.iter().filter_map(|claim| evidence.attachment(text(&claim.volume)?, &here));
+            claims.iter().filter_map(|claim| evidence.attachment(text(&claim.volume)?, &node_name));
         let (attachment, attaching) =
-            (attachments.clone().next().is_some(), attachments.any(|one| !one.is_attached()));
-        let timeout = evidence.last(pod, &[What::MountTimeout]);
+            (attachments.clone().next().is_some(), attachments.any(|attachment| !attachment.is_attached()));
+        let timeout = evidence.latest_event(pod, &[MessageKind::MountTimeout]);
         if let Some(event) = timeout {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
-        let timings = &mut self.so_far.timings;
+        let timings = &mut self.hypothesis.timings;
         let (slow, patience) =
-            if attaching { (&mut timings.attach, SLOW_CALL) } else { (&mut timings.start, SLOW_START) };
-        (slow.usual, slow.latest) = (Millis::secs(patience), Millis::secs(patience));
-        let since = scheduled.and_then(|event| event.last.most()).or(pod.meta.made.most());
+            if attaching { (&mut timings.attach, SLOW_CALL_SECS) } else { (&mut timings.container_start, SLOW_START_SECS) };
+        (slow.typical, slow.latest) = (Millis::secs(patience), Millis::secs(patience));
+        let since = scheduled.and_then(|event| event.last.max_age()).or(pod.meta.creation_timestamp.max_age());
         let warning =
             evidence.newest(pod, |event| event.unrecognized_failure() && event.reason != "FailedScheduling");
-        let young = timeout.or(warning).is_none() && since.is_some_and(|since| since < patience);
-        if let Some(event) = scheduled.filter(|_| young) {
+        let recent = timeout.or(warning).is_none() && since.is_some_and(|since| since < patience);
+        if let Some(event) = scheduled.filter(|_| recent) {
             self.cite(Kind::Pod, pod.name(), &event.message, event.lines);
         }
         // The absence of errors counts only if the input has all of the pod's events.
-        let all_events = self.seen.all_events_of(Kind::Pod, &pod.meta.name);
-        let attached = evidence.last(pod, &[What::Attached]).or(mounted).is_some();
+        let all_events = self.observed.has_all_events(Kind::Pod, &pod.meta.name);
+        let attached = evidence.latest_event(pod, &[MessageKind::Attached]).or(mounted).is_some();
         // The Multi-Attach event is emitted once, and expires after an hour.
         if let [claim] = claims[..]
             && claim.modes.is(AccessMode::ReadWriteOnce)
             && evidence.index.volume_of(claim).is_none_or(|volume| evidence.attachable(volume))
-            && !(young || attached || attachment || self.seen.lists(Kind::VolumeAttachment))
-            && pod.on().is_some()
-            && evidence.user_elsewhere(pod, claim.name()).is_some()
-            && (all_events || self.probably(Question::AttachedElsewhere))
+            && !(recent || attached || attachment || self.observed.lists(Kind::VolumeAttachment))
+            && pod.node_name().is_some()
+            && evidence.consumer_on_other_node(pod, claim.name()).is_some()
+            && (all_events || self.assume_likely(Question::AttachedElsewhere))
         {
-            return self.held(pod, id, filled(&claim.volume), None);
+            return self.held_by_other_node(pod, id, non_empty(&claim.volume), None);
         }
         // There is no evidence that an attachment to another node blocks these volumes.
         for volume in self.volumes_of(id) {
-            assume(&mut self.volume(volume).modes, AccessModes::of([AccessMode::ReadWriteMany]));
+            assume(&mut self.volume(volume).modes, AccessModeList::of([AccessMode::ReadWriteMany]));
         }
         if attached && !attaching {
-            self.has_its_volumes(id);
+            self.assume_attached(id);
         }
         // If the pod bypassed the scheduler, nothing has checked that the volumes are accessible
         // from the node.
         let checked = scheduled.is_some() || !self.node(node).labels.is_empty();
-        if !(young && all_events && checked) {
-            self.may_fail(Operation::Start(id), Question::HeldUp(Kind::Pod, pod.name().into()));
+        if !(recent && all_events && checked) {
+            self.may_fail(Operation::Start(id), Question::Blocked(Kind::Pod, pod.name().into()));
         }
     }
 }

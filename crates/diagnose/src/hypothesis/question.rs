@@ -5,16 +5,16 @@ use tsunagu_kubectl::observed::Kind;
 /// A yes-or-no question, with the name of the object that it is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Question {
-    NodeAnswers(String),
+    NodeReachable(String),
     OutOfService(String),
     NodeJoins,
     PodRuns(String),
     PodFinishes(String),
     PodOnNode(String, String),
-    MakesRoom(String),
+    FreesCapacity(String),
     AttachedElsewhere,
     DetachFails,
-    DiskAtNode(String),
+    VolumeAtNode(String),
     ClaimPending(String),
     ClaimUsed(String),
     ClaimExists(String),
@@ -25,5 +25,5 @@ pub(crate) enum Question {
     /// Whether an error that is often transient persists.
     KeepsFailing(Kind, String),
     /// Whether an object is blocked by something that the input does not show.
-    HeldUp(Kind, String),
+    Blocked(Kind, String),
 }

@@ -4,19 +4,19 @@ use crate::answer::action::{ObjectRef, WorkloadRef};
 use crate::convert::workload_key;
 use crate::simulation::Outcome;
 use crate::simulation::data_loss::Loss;
-use tsunagu_kubectl::observed::{Claim, Kind, Observation, Owner, Pod, Situation, text};
+use tsunagu_kubectl::observed::{Claim, Kind, Observation, Owner, Pod, ObservedState, text};
 use tsunagu_model::cluster::{ClaimId, DataLoss, PodId};
 
 /// The input, and the simulated outcome that is to be fixed.
 #[derive(Clone, Copy)]
 pub(super) struct Context<'a> {
-    pub(super) input: &'a Situation,
+    pub(super) input: &'a ObservedState,
     pub(super) outcome: &'a Outcome,
 }
 
 impl<'a> Context<'a> {
     /// Returns the simulated objects, in the order of their IDs.
-    pub(super) fn cluster(&self) -> &'a Situation {
+    pub(super) fn cluster(&self) -> &'a ObservedState {
         &self.outcome.hypothesis.cluster
     }
 
@@ -40,7 +40,7 @@ impl<'a> Context<'a> {
             .map(|((id, _), pod)| (id, pod))
     }
 
-    pub(super) fn users(&self, claim: &'a Claim) -> impl Iterator<Item = &'a Pod> + use<'a> {
+    pub(super) fn consumers(&self, claim: &'a Claim) -> impl Iterator<Item = &'a Pod> + use<'a> {
         self.cluster()
             .pods
             .iter()
@@ -49,8 +49,8 @@ impl<'a> Context<'a> {
 
     /// Returns the StatefulSet pod for which a PVC was created from `volumeClaimTemplates`. Unless
     /// the input has the StatefulSet, this is inferred from the names.
-    pub(super) fn template_user(&self, claim: &'a Claim) -> Option<&'a Pod> {
-        self.users(claim).find(|pod| {
+    pub(super) fn template_consumer(&self, claim: &'a Claim) -> Option<&'a Pod> {
+        self.consumers(claim).find(|pod| {
             let owner = self.input_owner(pod).or(pod.owner.value().map(Option::as_ref));
             claim.name().ends_with(&format!("-{}", pod.name()))
                 && owner.is_none_or(|owner| owner.is_some_and(|owner| owner.kind == Kind::StatefulSet))
@@ -86,7 +86,7 @@ impl<'a> Context<'a> {
             self.input.replica_sets.get(namespace, pod.controller()?.1).filter(|_| kind == Kind::Deployment);
         set.is_none_or(|set| set.deployment() == Some(name)).then(|| WorkloadRef {
             object: ObjectRef { kind, namespace: namespace.into(), name: name.into() },
-            pod: ObjectRef::of(pod),
+            pod: ObjectRef::from_object(pod),
         })
     }
 }

@@ -3,18 +3,18 @@
 use super::join;
 use super::simulation::{Simulation, related};
 use crate::answer::action::Action;
-use crate::answer::{Answer, Cause, Remedy};
+use crate::answer::{Diagnostic, Cause, Fix};
 use crate::convert::Index;
 use crate::simulation::coverage::{Coverage, Gap};
-use crate::simulation::{Ends, Outcome};
-use crate::text::say;
+use crate::simulation::{Resolution, Outcome};
+use crate::text::localized;
 
 /// Removes the duration of a fix that depends on something unmodelled, and says why.
-pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Remedy) {
+pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Fix) {
     let Some(gap) = fix.after.and_then(|_| gaps(index, outcome, &fix.actions).into_iter().next()) else {
         return;
     };
-    let caveat = say!(
+    let caveat = localized!(
         "Pod が起動するかどうかは確認できていません。",
         "It could not be verified that the pod then starts."
     );
@@ -24,17 +24,17 @@ pub(super) fn qualify_fix(index: &Index<'_>, outcome: &Outcome, fix: &mut Remedy
 
 /// Turns "resolves on its own" into "unknown" if a manifest has something unmodelled that could
 /// prevent recovery. What the input omits is already covered by the hypotheses.
-pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, answer: &mut Answer) {
-    if answer.ends != Ends::Itself {
+pub(crate) fn qualify_recovery(index: &Index<'_>, outcome: &Outcome, diagnostic: &mut Diagnostic) {
+    if diagnostic.resolution != Resolution::Itself {
         return;
     }
     let Some(gap) = gaps(index, outcome, &[]).into_iter().find(|gap| !gap.is_omission()) else { return };
-    (answer.ends, answer.within) = (Ends::Unknown, None);
-    answer.outlook =
-        say!("自動的に解消するかどうかは判定できません。", "Cannot tell whether this will resolve on its own.")
+    (diagnostic.resolution, diagnostic.within) = (Resolution::Unknown, None);
+    diagnostic.outlook =
+        localized!("自動的に解消するかどうかは判定できません。", "Cannot tell whether this will resolve on its own.")
             .and(&gap.sentence());
-    if answer.cause == Cause::SlowButNormal {
-        answer.cause = Cause::Unknown;
+    if diagnostic.cause == Cause::SlowButNormal {
+        diagnostic.cause = Cause::Unknown;
     }
 }
 
@@ -44,16 +44,16 @@ fn gaps(index: &Index<'_>, outcome: &Outcome, actions: &[Action]) -> Vec<Gap> {
     let Some(end) = Simulation::run(before, actions).map(Simulation::settled) else { return Vec::new() };
     let scheduled = end
         .pods()
-        .filter(|(id, pod)| pod.on().is_some() && before.pod(*id).is_none_or(|old| old.on().is_none()));
+        .filter(|(id, pod)| pod.node_id().is_some() && before.pod(*id).is_none_or(|old| old.node_id().is_none()));
     let scheduled = Vec::from_iter(scheduled);
     let mut coverage = Coverage::new(index);
     for ((id, old), pod) in before.pods().zip(outcome.hypothesis.cluster.pods.iter()) {
-        let deleted = end.pod(id).is_some_and(|pod| !pod.active());
+        let deleted = end.pod(id).is_some_and(|pod| !pod.is_active());
         if !scheduled.iter().any(|(new_id, new)| *new_id == id || deleted && related(old, new)) {
             continue;
         }
         match index
-            .seen
+            .observed
             .pods
             .get(&pod.meta.namespace, &pod.meta.name)
             .filter(|pod| pod.constraints.from_manifest)

@@ -7,12 +7,12 @@ use super::{Context, Intent, Plan, script};
 use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::shell::{cluster_options, in_namespace, is_plain};
 use crate::simulation::data_loss::Loss;
-use crate::text::{Text, listed, say};
+use crate::text::{Text, format_list, localized};
 use std::cell::LazyCell;
-use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Parsed, Pod, filled, text};
+use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Parsed, Pod, non_empty, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{self, Command, Goal, PodId, VolumeId, World};
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 
 impl Context<'_> {
     /// Returns the plan with its protective steps, or `None` if the simulator rejects it.
@@ -31,7 +31,7 @@ impl Context<'_> {
         self.restore_pods(&mut plan, &end);
         self.check_operators(&mut plan);
         self.check_finalizers(&mut plan);
-        plan.warnings.extend(self.unseen_claims(&plan, &end));
+        plan.warnings.extend(self.unverified_claims(&plan, &end));
         plan.warnings.extend(self.still_terminating(&end));
         // Nothing is started that a quota would keep from finishing.
         plan.actions.sort_by_key(|action| !matches!(action, Action::Manual(effect) if matches!(**effect, Command::DeleteQuota(..))));
@@ -66,15 +66,15 @@ impl Context<'_> {
         let Text { ja, en } = match (volumes, volumes.len()) {
             ([], _) => return None,
             ([(_, loss)], _) => loss.subject(),
-            (_, count) => say!("{count} 個の PV", "{count} PVs"),
+            (_, count) => localized!("{count} 個の PV", "{count} PVs"),
         };
         let retain = |(id, loss): &(VolumeId, Loss)| {
             let claim = self.outcome.forecast.world().volume(*id).and_then(|volume| volume.claim);
-            let claim = ObjectRef::of(claim.and_then(|id| self.claim(id)).unwrap_or(&Claim::default()));
+            let claim = ObjectRef::from_object(claim.and_then(|id| self.claim(id)).unwrap_or(&Claim::default()));
             Action::RetainVolume(VolumeRef { name: loss.volume.clone(), claim })
         };
         let mut plan = Plan::new(
-            say!(
+            localized!(
                 "データを残すため、{ja} の再クレームポリシーを Retain にする。",
                 "Set the reclaim policy of {en} to Retain to keep the data."
             ),
@@ -95,17 +95,17 @@ impl Context<'_> {
             let claim =
                 cluster.claims.get(&pod.meta.namespace, name).filter(|claim| !self.is_unbound(claim))?;
             let volume =
-                filled(&claim.volume).filter(|volume| !placeholder::is(volume) || !placeholder::is(name))?;
+                non_empty(&claim.volume).filter(|volume| !placeholder::is(volume) || !placeholder::is(name))?;
             let known =
                 input.claims.get(&pod.meta.namespace, name).is_some_and(|claim| claim.request.is_some());
             (!known && !self.is_retained(volume, deleted) && !pod.ephemeral.iter().any(|own| own == name))
-                .then(|| Action::RetainVolume(VolumeRef { name: volume.into(), claim: ObjectRef::of(claim) }))
+                .then(|| Action::RetainVolume(VolumeRef { name: volume.into(), claim: ObjectRef::from_object(claim) }))
         };
         let claims = self
-            .ended_pods(end)
+            .terminated_pods(end)
             .filter(may_own)
             .flat_map(|pod| pod.claim_names().map(move |name| (pod, name)));
-        let sentence = say!(
+        let sentence = localized!(
             "PV の再クレームポリシーを Retain にする。PVC が Pod とともに削除される(ownerReferences)かどうかが、入力から分からないためです。",
             "Set the PV's reclaim policy to Retain: the input does not show whether its PVC is deleted with the pod (ownerReferences)."
         );
@@ -120,11 +120,11 @@ impl Context<'_> {
                     && pod.spec.namespace == claim.spec.namespace
                     && pod.spec.claims.contains(&claim.spec.name)
             };
-            claim.deleted.is_some() && !claim.gone && end.pods().any(|(_, pod)| holds(pod))
+            claim.deletion_timestamp.is_some() && !claim.removed && end.pods().any(|(_, pod)| holds(pod))
         });
         held.filter_map(|(id, _)| self.claim(id)).map(|claim| {
             let name = claim.name();
-            say!(
+            localized!(
                 "PVC {name} は Terminating のままで、次に Pod が停止すると削除されます。続けて pvc/{name} を診断してください。",
                 "PVC {name} stays Terminating and is deleted when its pod next stops: diagnose pvc/{name} next."
             )
@@ -133,10 +133,10 @@ impl Context<'_> {
 
     /// Warns if the plan terminates pods whose PVCs or PVs may be Terminating, as far as the input
     /// shows.
-    fn unseen_claims(&self, plan: &Plan, end: &World) -> Option<Text> {
+    fn unverified_claims(&self, plan: &Plan, end: &World) -> Option<Text> {
         let input = self.input;
         // A Bound PV does not show whether its PVC is Terminating.
-        let shown = |pod: &Pod, name: &str| {
+        let status_known = |pod: &Pod, name: &str| {
             input.claims.get(&pod.meta.namespace, name).is_some_and(|claim| {
                 let volume = input.volumes.get("", text(&claim.volume).unwrap_or_default());
                 self.is_unbound(claim)
@@ -145,13 +145,13 @@ impl Context<'_> {
                         && (volume.is_some_and(|volume| volume.status.is_some()) || input.lists(Kind::Pv))
             })
         };
-        let unseen = |pod: &Pod| match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
-            Some(pod) if pod.claims.is_some() => !pod.claim_names().all(|name| shown(pod, name)),
+        let unverified = |pod: &Pod| match input.pods.get(&pod.meta.namespace, &pod.meta.name) {
+            Some(pod) if pod.claims.is_some() => !pod.claim_names().all(|name| status_known(pod, name)),
             _ => !input.lists(Kind::Pvc) || !input.lists(Kind::Pv),
         };
-        let ended = self.ended_pods(end).find(|pod| unseen(pod));
+        let terminated = self.terminated_pods(end).find(|pod| unverified(pod));
         let whole_node = plan.actions.iter().any(|action| action.clears_node().is_some());
-        let scope = match ended {
+        let scope = match terminated {
             _ if whole_node && (input.scope.is_some() || !input.lists(Kind::Pvc)) => " -A".into(),
             Some(pod) => in_namespace(
                 Some(pod.meta.namespace.as_str()).filter(|name| is_plain(name)).unwrap_or_default(),
@@ -159,7 +159,7 @@ impl Context<'_> {
             None => return None,
         };
         let command = format!("kubectl get pvc,pv{scope}{}", cluster_options(input));
-        Some(say!(
+        Some(localized!(
             "先に Terminating の PVC や PV がないか確認してください({command})。Pod が停止すると、そのデータは失われるおそれがあります。",
             "Check first that no PVC or PV is Terminating ({command}): its data can be lost once its pod stops."
         ))
@@ -180,7 +180,7 @@ impl Context<'_> {
             // Without a list of pods, any replica of a workload may be missing from the input.
             let mut workloads = plan.actions.iter().filter_map(Action::workload);
             stopped.iter().any(may_mount)
-                || !input.lists(Kind::Pod) && workloads.any(|one| claim.meta.may_be_in(&one.namespace))
+                || !input.lists(Kind::Pod) && workloads.any(|workload| claim.meta.may_be_in(&workload.namespace))
         };
         let fails_with_job = |claim: &Claim| {
             claim.is_owned_by_job()
@@ -191,19 +191,19 @@ impl Context<'_> {
                 })
         };
         let retain = |claim: &Claim| {
-            let name = filled(&claim.volume)?;
+            let name = non_empty(&claim.volume)?;
             let terminating =
                 claim.status.is(ClaimStatus::Terminating) && self.cluster().volumes.get("", name).is_none();
             ((terminating && at_risk(claim) || fails_with_job(claim)) && !self.is_retained(name, deleted))
-                .then(|| Action::RetainVolume(VolumeRef { name: name.into(), claim: ObjectRef::of(claim) }))
+                .then(|| Action::RetainVolume(VolumeRef { name: name.into(), claim: ObjectRef::from_object(claim) }))
         };
-        let sentence = say!(
+        let sentence = localized!(
             "Pod が停止すると PVC が削除されるおそれのある、ほかの PV を Retain にする。",
             "Retain the other PVs whose PVCs may be deleted when the affected pods stop."
         );
         let mut retain = Plan::new(sentence, input.claims.iter().filter_map(retain));
         retain.warn(
-            say!(
+            localized!(
                 "それらの Pod は、再バインドするまで空のボリュームで起動するか、Pending のままになります。",
                 "Until you rebind them, those pods start on empty volumes or stay Pending."
             )
@@ -217,11 +217,11 @@ impl Context<'_> {
         for action in &mut plan.actions {
             let Some(ObjectRef { kind, namespace, name }) = action.rolls_out() else { continue };
             if self.input.workloads(*kind).get(namespace, name).is_some_and(|workload| workload.paused) {
-                plan.warnings.push(say!(
+                plan.warnings.push(localized!(
                     "deployment/{name} は一時停止中です。保留中の変更を確認してから、再開(rollout resume)してください。",
                     "deployment/{name} is paused: review its pending changes, then resume it (rollout resume)."
                 ));
-                *action = action.clone().by_hand();
+                *action = action.clone().without_command();
             }
         }
     }
@@ -233,12 +233,12 @@ impl Context<'_> {
             Some((object.kind.object(&object.name), workload.operator()?))
         });
         let Some((workload, owner)) = owned else { return };
-        plan.warn(say!(
+        plan.warn(localized!(
             "{workload} は {owner} (metadata.ownerReferences) に管理されています。直接の変更は元に戻されるので、そちらを変更してください。",
             "{workload} is managed by {owner} (metadata.ownerReferences). Make the change there, or its operator will revert it."
         ));
         for action in plan.actions.iter_mut().filter(|action| action.workload().is_some()) {
-            *action = action.clone().by_hand();
+            *action = action.clone().without_command();
         }
     }
 
@@ -249,12 +249,12 @@ impl Context<'_> {
             Some((claim.name(), claim.meta.foreign_finalizers()?))
         });
         let Some((claim, finalizers)) = held else { return };
-        plan.warn(say!(
+        plan.warn(localized!(
             "PVC {claim} にはファイナライザー {finalizers} があります。そのコントローラーが取り除くまで削除は完了しないため、先にコントローラーの状態を確認してください。",
             "PVC {claim} has the finalizer {finalizers}. Its deletion hangs until the controller that set it removes it, so check on that controller first."
         ));
         for action in plan.actions.iter_mut().filter(|action| !action.is_independent()) {
-            *action = action.clone().by_hand();
+            *action = action.clone().without_command();
         }
     }
 
@@ -266,12 +266,12 @@ impl Context<'_> {
             let Action::Scale(workload, _) = action.inner() else { continue };
             let ObjectRef { kind: Kind::StatefulSet, namespace, name } = &workload.object else { continue };
             plan.warn(match self.input.stateful_sets.get(namespace, name).and_then(|set| set.when_scaled.value()) {
-                Some(Parsed::Known(Reclaim::Retain)) => continue,
-                Some(_) => say!(
+                Some(Parsed::Known(ReclaimPolicy::Retain)) => continue,
+                Some(_) => localized!(
                     "{name} は whenScaled: Delete なので、スケールダウンすると PVC が削除されます。先に Retain に変えれば、PVC はバインドされたまま残ります。",
                     "{name} has whenScaled: Delete, so scaling down would delete its PVCs. Changing it to Retain first keeps them bound."
                 ),
-                None => say!(
+                None => localized!(
                     "{name} の whenScaled が入力にないため、Delete と仮定しています。先に Retain に変えれば、PVC はバインドされたまま残ります。",
                     "The whenScaled policy of {name} is not in the input, so Delete is assumed. Changing it to Retain first keeps its PVCs bound."
                 ),
@@ -285,8 +285,8 @@ impl Context<'_> {
     fn restore_claims(&self, plan: &mut Plan, end: &World) {
         let before = self.outcome.forecast.world();
         for ((id, old), claim) in before.claims().zip(self.cluster().claims.iter()) {
-            let object = ObjectRef::of(claim);
-            let disappears = old.bound && !before.lost(id) && end.claim(id).is_some_and(|claim| claim.gone);
+            let object = ObjectRef::from_object(claim);
+            let disappears = old.bound && !before.is_claim_lost(id) && end.claim(id).is_some_and(|claim| claim.removed);
             // A pod that has exited but is still Terminating is replaced, unless it belongs to a Job.
             let replaced = |pod: &Pod| {
                 pod.meta.deleted.is_some()
@@ -295,37 +295,37 @@ impl Context<'_> {
                         .is_some_and(|owner| owner.is_some_and(|owner| owner.kind != Kind::Job))
             };
             let needed = self
-                .users(claim)
+                .consumers(claim)
                 .any(|pod| (!pod.finished() || replaced(pod)) && !pod.ephemeral.contains(&object.name));
             // It is deleted only some time after its Job has failed.
             let owned_by_job = claim.meta.deleted.is_none() && claim.is_owned_by_job();
             if !disappears || !needed || owned_by_job || plan.has(&Action::DeleteClaim(object.clone())) {
                 continue;
             }
-            let Some(volume) = filled(&claim.volume).filter(|_| !self.is_unbound(claim)) else { continue };
+            let Some(volume) = non_empty(&claim.volume).filter(|_| !self.is_unbound(claim)) else { continue };
             if plan.cannot_rebind.iter().any(|name| name == volume) {
                 continue;
             }
             plan.actions
                 .insert(0, Action::ReserveVolume(VolumeRef { name: volume.into(), claim: object.clone() }));
             let name = claim.name();
-            if let Some(user) = self.template_user(claim) {
-                if self.input.controller_of(user).is_none() {
+            if let Some(consumer) = self.template_consumer(claim) {
+                if self.input.controller_of(consumer).is_none() {
                     let file = script::file(&object);
                     plan.actions.insert(0, Action::Save(Manifest::Claim(object.clone(), ClaimEdit::Rebind)));
-                    plan.warn(say!(
+                    plan.warn(localized!(
                         "PVC {name} は、今も PV と一致する volumeClaimTemplates から作成されたものと仮定しています。再作成されない場合は、{file} から作成してください。",
                         "PVC {name} is assumed to come from volumeClaimTemplates that still match its PV. If it is not recreated, create it from {file}."
                     ));
                 }
                 plan.actions.push(Action::AwaitClaim(object));
-                plan.describe(say!(
+                plan.describe(localized!(
                     "先に claimRef.uid を削除しておくと、StatefulSet が再作成する PVC {name} は同じ PV に再バインドされます。",
                     "Clearing claimRef.uid beforehand rebinds the PV when the StatefulSet recreates PVC {name}."
                 ));
             } else {
                 plan.recreate(Manifest::Claim(object, ClaimEdit::Rebind));
-                plan.describe(say!(
+                plan.describe(localized!(
                     "事前に PVC {name} をファイルに保存して PV の claimRef.uid を削除し、最後に PVC を再作成して再バインドする。",
                     "Beforehand, save PVC {name} to a file and clear the PV's claimRef.uid. Finally recreate the PVC, which rebinds the PV."
                 ));
@@ -338,17 +338,17 @@ impl Context<'_> {
         let before = self.outcome.forecast.world();
         let mut names = Vec::new();
         for ((id, old), pod) in before.pods().zip(self.cluster().pods.iter()) {
-            let object = ObjectRef::of(pod);
+            let object = ObjectRef::from_object(pod);
             // On an unreachable node, a Terminating pod was evicted. Elsewhere it was deleted on
             // purpose.
-            let evicted = old.on().and_then(|node| before.node(node)).is_some_and(|node| !node.ready());
+            let evicted = old.node_id().and_then(|node| before.node(node)).is_some_and(|node| !node.ready());
             let blocks_goal =
                 matches!(self.outcome.goal, Goal::Pod(goal) if goal != id && self.shares_claim(goal, pod));
-            let wanted = !old.finished() && if evicted { !blocks_goal } else { old.active() };
+            let wanted = !old.is_finished() && if evicted { !blocks_goal } else { old.is_active() };
             let saved = plan
                 .actions
                 .iter()
-                .any(|one| matches!(one.inner(), Action::Save(copy) if *copy.object() == object));
+                .any(|action| matches!(action.inner(), Action::Save(copy) if *copy.object() == object));
             if old.owner.is_some() || !wanted || saved || object.pod(end).is_some() {
                 continue;
             }
@@ -357,15 +357,15 @@ impl Context<'_> {
                 Some(None) => plan.recreate(manifest),
                 None if !evicted => {
                     plan.actions.insert(0, Action::Save(manifest.clone()));
-                    plan.actions.push(Action::Create(manifest).by_hand());
+                    plan.actions.push(Action::Create(manifest).without_command());
                 }
                 _ => continue,
             }
             names.push(pod.name());
         }
         if !names.is_empty() {
-            let names = listed(&names);
-            plan.describe(say!(
+            let names = format_list(&names);
+            plan.describe(localized!(
                 "コントローラーのない Pod ({names}) は、マニフェストを保存しておいて再作成する。",
                 "Save and recreate pods that have no controller ({names})."
             ));
@@ -374,14 +374,14 @@ impl Context<'_> {
 
     /// Whether a PV has the reclaim policy `Retain`, or gets it because the simulation has `deleted` it.
     fn is_retained(&self, volume: &str, deleted: &[(VolumeId, Loss)]) -> bool {
-        self.input.volumes.get("", volume).is_some_and(|pv| pv.reclaim.is(Reclaim::Retain))
+        self.input.volumes.get("", volume).is_some_and(|pv| pv.reclaim.is(ReclaimPolicy::Retain))
             || deleted.iter().any(|(_, loss)| loss.volume == volume)
     }
 
     /// Returns the scheduled pods that are gone in `end`.
-    fn ended_pods(&self, end: &World) -> impl Iterator<Item = &Pod> {
+    fn terminated_pods(&self, end: &World) -> impl Iterator<Item = &Pod> {
         let pods = self.outcome.forecast.world().pods().zip(self.cluster().pods.iter());
-        pods.filter(|((id, old), _)| old.on().is_some() && end.pod(*id).is_some_and(|pod| pod.gone))
+        pods.filter(|((id, old), _)| old.node_id().is_some() && end.pod(*id).is_some_and(|pod| pod.removed))
             .map(|(_, pod)| pod)
     }
 
@@ -392,7 +392,7 @@ impl Context<'_> {
 
 impl Plan {
     fn has(&self, action: &Action) -> bool {
-        self.actions.iter().any(|one| one.inner() == action)
+        self.actions.iter().any(|existing| existing.inner() == action)
     }
 
     fn describe(&mut self, sentence: Text) {

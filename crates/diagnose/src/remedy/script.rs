@@ -7,7 +7,7 @@ use crate::answer::ManualStep;
 use crate::answer::action::{Action, ClaimEdit, Manifest, ObjectRef, PodEdit, VolumeRef};
 use crate::shell::{cluster_options, is_plain};
 use std::cell::Cell;
-use tsunagu_kubectl::observed::{Kind, OUT_OF_SERVICE, Observation, Situation};
+use tsunagu_kubectl::observed::{Kind, OUT_OF_SERVICE, Observation, ObservedState};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{Command, HOSTNAME, Operation};
 
@@ -32,7 +32,7 @@ pub(super) struct Script {
 }
 
 impl Script {
-    pub(super) fn new(input: &Situation, actions: &[Action]) -> Script {
+    pub(super) fn new(input: &ObservedState, actions: &[Action]) -> Script {
         let kubectl = Kubectl { input, options: cluster_options(input), namespace_unknown: Cell::new(false) };
         let printable = actions.iter().take_while(|action| kubectl.commands(action).is_some()).count();
         // Nothing is deleted or stopped for a fix that the user still has to work out.
@@ -47,7 +47,7 @@ impl Script {
         let printable = actions[..printable].iter().take_while(|action| !withheld(action)).count();
         let (prefix, rest) = actions.split_at(complete_prefix(actions, printable));
         let mut printed: Vec<_> =
-            prefix.iter().chain(rest.iter().filter(|one| one.is_independent())).collect();
+            prefix.iter().chain(rest.iter().filter(|action| action.is_independent())).collect();
         while printed.pop_if(|last| matches!(last, Action::RestartNode(_) | Action::AwaitClaim(_))).is_some()
         {
         }
@@ -84,7 +84,7 @@ fn manual_step(action: &Action) -> ManualStep {
             Command::Repair(Provision(_) | Attach(..) | Mount(_) | Expand(_) | Unmount(_) | Detach(_)) => {
                 ManualStep::RepairDriver
             }
-            Command::Join(_) => ManualStep::AddNode,
+            Command::RegisterNode(_) => ManualStep::AddNode,
             Command::DeleteQuota(..) => ManualStep::RaiseQuota,
             _ => ManualStep::Other,
         },
@@ -112,7 +112,7 @@ fn complete_prefix(actions: &[Action], end: usize) -> usize {
 }
 
 struct Kubectl<'a> {
-    input: &'a Situation,
+    input: &'a ObservedState,
     /// The cluster options, such as ` --context prod`.
     options: String,
     namespace_unknown: Cell<bool>,
@@ -185,7 +185,7 @@ impl Kubectl<'_> {
             Action::SetTemplateClass { workload, index, class } => {
                 return self.set_template_class(&workload.object, *index, class);
             }
-            Action::CreateMissingClaim(_) | Action::ByHand(_) | Action::Manual(_) => return None,
+            Action::CreateMissingClaim(_) | Action::WithoutCommand(_) | Action::Manual(_) => return None,
         };
         Some(vec![self.command(&arguments)])
     }

@@ -9,12 +9,12 @@ use std::sync::Arc;
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimSpec, Class, Command, DataLoss, Effect, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
-    Taint, VolumeSpec, When, WorkloadId, WorkloadKind, WorkloadSpec, World, seen,
+    ClaimSpec, StorageClass, Command, DataLoss, TaintEffect, Goal, HOSTNAME, Label, LossKind, Pod, PodId, PodSpec, Rule,
+    Taint, VolumeSpec, Eta, WorkloadId, WorkloadKind, WorkloadSpec, World, seen,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{Binding, Reclaim};
+use tsunagu_model::volume::{VolumeBindingMode, ReclaimPolicy};
 
 /// How long the controllers get after a fix. Their longest chain, eviction and force detach, takes 12 minutes.
 const SETTLE: Millis = Millis::minutes(30);
@@ -23,7 +23,7 @@ const SETTLE: Millis = Millis::minutes(30);
 /// only partitioned.
 pub(super) struct Trial {
     /// When the goal is reached.
-    pub(super) ready: When,
+    pub(super) ready: Eta,
     pub(super) losses: BTreeSet<DataLoss>,
     /// The running pods that are terminated and not replaced.
     pub(super) stopped: BTreeSet<PodId>,
@@ -40,9 +40,9 @@ impl Trial {
         let (mut losses, mut stopped, mut restarted) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
         for before in outcome.forecast.worlds() {
             let mut run = Simulation::run(before, actions)?;
-            let limit = SETTLE + outcome.hypothesis.timings.stop.latest;
+            let limit = SETTLE + outcome.hypothesis.timings.container_stop.latest;
             let reached = run.world.run_until(limit, |world| {
-                world.reached(outcome.goal, before) || awaits_first_pod(world, before, outcome.goal)
+                world.is_goal_reached(outcome.goal, before) || awaits_first_pod(world, before, outcome.goal)
             });
             let recovers = |world: &World| waiting_pod(world, before, outcome.goal).is_none();
             let mut time = run.world.now();
@@ -53,18 +53,18 @@ impl Trial {
 
             let end = run.settled();
             losses.extend(losses_between(before, &end));
-            for (id, pod) in before.pods().filter(|(id, pod)| runs(pod) && !end.pod(*id).is_some_and(runs)) {
+            for (id, pod) in before.pods().filter(|(id, pod)| is_running(pod) && !end.pod(*id).is_some_and(is_running)) {
                 let count = |world: &World| {
-                    world.pods().filter(|(_, other)| runs(other) && related(pod, other)).count()
+                    world.pods().filter(|(_, other)| is_running(other) && related(pod, other)).count()
                 };
                 if count(&end) < count(before) { &mut stopped } else { &mut restarted }.insert(id);
             }
             let waiting = waiting_pod(&end, before, outcome.goal).map(Goal::Pod);
             let unreached = (!reached).then_some(outcome.goal);
-            let goal = unreached.filter(|goal| !end.why_not(*goal).is_empty()).or(waiting).or(unreached);
+            let goal = unreached.filter(|goal| !end.goal_blockers(*goal).is_empty()).or(waiting).or(unreached);
             stuck = stuck.or(goal.map(|goal| (end, goal)));
         }
-        Some(Trial { ready: When::of(&times), losses, stopped, restarted, stuck })
+        Some(Trial { ready: Eta::from_runs(&times), losses, stopped, restarted, stuck })
     }
 }
 
@@ -82,41 +82,41 @@ fn awaits_first_pod(world: &World, before: &World, goal: Goal) -> bool {
     let unused = |world: &World| {
         let current =
             before.claim(id).and_then(|claim| world.claim_named(&claim.spec.namespace, &claim.spec.name));
-        let chain = current.map(|id| world.why_not(Goal::Claim(id))).unwrap_or_default();
-        matches!(&chain[..], [link] if link.rule == Rule::WaitsForFirstConsumer && link.about.pod.is_none())
+        let chain = current.map(|id| world.goal_blockers(Goal::Claim(id))).unwrap_or_default();
+        matches!(&chain[..], [blocker] if blocker.rule == Rule::WaitForFirstConsumer && blocker.refs.pod.is_none())
     };
     unused(world) && !unused(before)
 }
 
-fn runs(pod: &Pod) -> bool {
-    pod.ready && pod.active()
+fn is_running(pod: &Pod) -> bool {
+    pod.ready && pod.is_active()
 }
 
 /// Whether two pods belong to one workload, or one was recreated from the other.
-pub(super) fn related(one: &Pod, other: &Pod) -> bool {
-    match one.owner.zip(other.owner) {
-        Some((one, other)) => one.workload == other.workload,
-        None => one.name == other.name && one.spec.namespace == other.spec.namespace,
+pub(super) fn related(pod: &Pod, other: &Pod) -> bool {
+    match pod.owner.zip(other.owner) {
+        Some((pod, other)) => pod.workload == other.workload,
+        None => pod.name == other.name && pod.spec.namespace == other.spec.namespace,
     }
 }
 
 /// Returns a pod that is not Ready and belongs to the workload of the goal's pod or of a consumer
 /// of its PVC. Failing that, returns one of those pods whose workload lacks replicas.
 fn waiting_pod(world: &World, before: &World, goal: Goal) -> Option<PodId> {
-    let concerned = |(id, pod): &(PodId, &Pod)| match goal {
+    let is_affected = |(id, pod): &(PodId, &Pod)| match goal {
         Goal::Pod(goal) => goal == *id,
         Goal::Claim(claim) => {
             before.claim(claim).is_some_and(|claim| pod.spec.claims.contains(&claim.spec.name))
         }
         Goal::Volume(_) => false,
     };
-    let mut waiting = world.pods().filter(|(_, pod)| pod.active() && !pod.ready && !pod.finished());
-    let short = |(_, pod): &(PodId, &Pod)| {
+    let mut waiting = world.pods().filter(|(_, pod)| pod.is_active() && !pod.ready && !pod.is_finished());
+    let lacks_replicas = |(_, pod): &(PodId, &Pod)| {
         let workload = pod.owner.and_then(|owner| world.workload(owner.workload));
         workload.is_some_and(|workload| workload.pods.len() < workload.spec.replicas as usize)
     };
-    let waiting = waiting.find(|(_, pod)| before.pods().filter(concerned).any(|(_, own)| related(own, pod)));
-    waiting.or_else(|| before.pods().filter(concerned).find(short)).map(|(id, _)| id)
+    let waiting = waiting.find(|(_, pod)| before.pods().filter(is_affected).any(|(_, own)| related(own, pod)));
+    waiting.or_else(|| before.pods().filter(is_affected).find(lacks_replicas)).map(|(id, _)| id)
 }
 
 /// A simulated cluster to which actions have been applied.
@@ -173,16 +173,16 @@ impl<'a> Simulation<'a> {
         let volume = |volume: &str| self.before.volume_named(&name(volume)?);
         let command = match action {
             Action::RetainVolume(pv) if volume(&pv.name).is_none() => return Some(()),
-            Action::RetainVolume(pv) => Command::SetReclaim(volume(&pv.name)?, Reclaim::Retain),
+            Action::RetainVolume(pv) => Command::SetReclaimPolicy(volume(&pv.name)?, ReclaimPolicy::Retain),
             Action::ReserveVolume(pv) => Command::ClearClaimRef(volume(&pv.name)?, true),
             Action::AssignReleased(pv) => Command::ClearClaimRef(volume(&pv.name)?, false),
             Action::RebindReleased(pv) => {
                 let (id, (namespace, claim)) = (volume(&pv.name)?, pv.claim.model_name()?);
-                let VolumeSpec { name, class, size, modes, block, .. } = self.before.volume(id)?.spec.clone();
+                let VolumeSpec { name, class, size, access_modes: modes, block, .. } = self.before.volume(id)?.spec.clone();
                 let spec = ClaimSpec {
                     class,
                     size,
-                    modes,
+                    access_modes: modes,
                     block,
                     ..seen::Claim::bound(namespace, claim, name).spec
                 };
@@ -192,9 +192,9 @@ impl<'a> Simulation<'a> {
             Action::SetDefaultClass(class) => {
                 // The simulator cannot change a StorageClass, so a copy becomes the default.
                 let class = self.class(class)?;
-                Command::CreateClass(Class {
+                Command::CreateStorageClass(StorageClass {
                     name: name(&placeholder::nth(placeholder::CLASS, 2))?,
-                    default: true,
+                    is_default: true,
                     ..class
                 })
             }
@@ -219,9 +219,9 @@ impl<'a> Simulation<'a> {
             Action::ForceDeletePod(pod) => Command::ForceDeletePod(pod.pod(&self.world)?),
             Action::Cordon(name) => Command::Cordon(node(name)?),
             Action::Uncordon(name) => Command::Uncordon(node(name)?),
-            Action::TaintOutOfService(name) => Command::TaintOutOfService(node(name)?, Effect::NoExecute),
+            Action::TaintOutOfService(name) => Command::TaintOutOfService(node(name)?, TaintEffect::NoExecute),
             Action::RemoveTaint { node: name, key } if key == Taint::OUT_OF_SERVICE => {
-                Command::Untaint(node(name)?)
+                Command::RemoveOutOfServiceTaint(node(name)?)
             }
             Action::RemoveTaint { node: name, key } => Command::RemoveTaint(node(name)?, key.as_str().into()),
             Action::RestartNode(name) => {
@@ -231,7 +231,7 @@ impl<'a> Simulation<'a> {
             }
             Action::Scale(workload, replicas) => Command::Scale(self.workload(workload)?, *replicas),
             Action::RetainClaims(workload) => {
-                self.update(workload, |spec| spec.when_scaled = Reclaim::Retain)?
+                self.update(workload, |spec| spec.when_scaled = ReclaimPolicy::Retain)?
             }
             Action::UseRecreateStrategy(workload) => {
                 Command::SetStrategy(self.workload(workload)?, WorkloadKind::Recreate)
@@ -241,7 +241,7 @@ impl<'a> Simulation<'a> {
             Action::SetTemplateClass { workload, index, class } => {
                 let class = self.class(class)?.name;
                 self.update(workload, |spec| {
-                    if let Some(template) = spec.claims.get_mut(*index) {
+                    if let Some(template) = spec.claim_templates.get_mut(*index) {
                         template.class = Some(class);
                     }
                 })?
@@ -251,7 +251,7 @@ impl<'a> Simulation<'a> {
                 let class = Some(self.class(&placeholder::nth(placeholder::CLASS, 1))?.name);
                 Command::CreateClaim(ClaimSpec { class, ..seen::Claim::pending(namespace, claim).spec })
             }
-            Action::ByHand(action) => return self.perform(action),
+            Action::WithoutCommand(action) => return self.perform(action),
             Action::Manual(effect) => Command::clone(effect),
         };
         self.apply(command)
@@ -289,10 +289,10 @@ impl<'a> Simulation<'a> {
     }
 
     /// Returns a StorageClass. One that is not in the simulation is added, and assumed to work.
-    fn class(&mut self, class: &str) -> Option<Class> {
+    fn class(&mut self, class: &str) -> Option<StorageClass> {
         let name = name(class)?;
         if !self.world.classes().iter().any(|class| class.name == name) {
-            self.apply(Command::CreateClass(working_class(name.clone())?))?;
+            self.apply(Command::CreateStorageClass(working_class(name.clone())?))?;
         }
         self.world.classes().iter().find(|class| class.name == name).cloned()
     }
@@ -302,7 +302,7 @@ impl<'a> Simulation<'a> {
         if let ClaimEdit::Provision(class) = edit {
             spec = ClaimSpec {
                 class: Some(self.class(class)?.name),
-                volume: None,
+                volume_name: None,
                 selector: Vec::new(),
                 ..spec
             };
@@ -316,7 +316,7 @@ impl<'a> Simulation<'a> {
     fn await_claim(&mut self, claim: &ObjectRef) -> Option<()> {
         let has_template = self.world.workloads().any(|(_, set)| {
             set.spec
-                .claims
+                .claim_templates
                 .iter()
                 .any(|template| claim.name.starts_with(&format!("{}-{}-", template.name, set.name())))
         });
@@ -329,12 +329,12 @@ fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
     match edit {
         PodEdit::Reschedule => {}
         PodEdit::Selector { remove, host } => {
-            spec.selector.retain(|label| !remove.iter().any(|key| **key == *label.key));
-            spec.selector.extend(host.iter().map(|host| Label::new(HOSTNAME, host)));
+            spec.node_selector.retain(|label| !remove.iter().any(|key| **key == *label.key));
+            spec.node_selector.extend(host.iter().map(|host| Label::new(HOSTNAME, host)));
         }
         PodEdit::RemoveNodeAffinity => Arc::make_mut(&mut spec.scheduling).node_affinity = None,
         PodEdit::Unconstrain => {
-            spec.selector.clear();
+            spec.node_selector.clear();
             let scheduling = Arc::make_mut(&mut spec.scheduling);
             scheduling.node_affinity = None;
             scheduling.pod_affinity.clear();
@@ -348,14 +348,14 @@ fn edited(spec: &PodSpec, edit: &PodEdit) -> PodSpec {
 
 /// Returns a StorageClass whose volumes are provisioned immediately and are accessible from every
 /// node.
-pub(super) fn working_class(class: Name) -> Option<Class> {
-    Some(Class {
+pub(super) fn working_class(class: Name) -> Option<StorageClass> {
+    Some(StorageClass {
         name: class,
         driver: name(placeholder::DRIVER)?,
-        binding: Binding::Immediate,
-        reclaim: Reclaim::Delete,
-        expand: false,
-        default: false,
-        allowed: Vec::new(),
+        binding_mode: VolumeBindingMode::Immediate,
+        reclaim_policy: ReclaimPolicy::Delete,
+        allow_volume_expansion: false,
+        is_default: false,
+        allowed_topologies: Vec::new(),
     })
 }

@@ -1,16 +1,16 @@
 //! The entry points that diagnose the observed state and return the answers in one language.
 
 use super::next_step::next_steps;
-use crate::answer::{Answer, Answers, LocalizedAnswer, LocalizedAsk};
+use crate::answer::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
 use crate::shell::cluster_options;
 use crate::triage;
-use tsunagu_kubectl::observed::Situation;
+use tsunagu_kubectl::observed::ObservedState;
 use tsunagu_words::Lang;
 
 /// Diagnoses every blocked object, in one language.
 #[must_use]
-pub fn answer(seen: &Situation, lang: Lang) -> Answers {
-    Answers::new(&triage::answers(seen), seen, lang)
+pub fn diagnose_all(observed: &ObservedState, lang: Lang) -> Diagnostics {
+    Diagnostics::new(&triage::diagnostics(observed), observed, lang)
 }
 
 /// Diagnoses the given objects, such as `pod/web-0`, `pvc/data` or `pv/old`, whether or not they
@@ -18,32 +18,32 @@ pub fn answer(seen: &Situation, lang: Lang) -> Answers {
 ///
 /// # Errors
 /// Returns the first object that is not in the input.
-pub fn answer_about<'o>(seen: &Situation, objects: &[&'o str], lang: Lang) -> Result<Answers, &'o str> {
-    let answers: Result<Vec<_>, _> =
-        objects.iter().map(|object| triage::about(seen, object).ok_or(*object)).collect();
-    Ok(Answers::new(&answers?, seen, lang))
+pub fn diagnose_objects<'o>(observed: &ObservedState, objects: &[&'o str], lang: Lang) -> Result<Diagnostics, &'o str> {
+    let diagnostics: Result<Vec<_>, _> =
+        objects.iter().map(|object| triage::diagnose_object(observed, object).ok_or(*object)).collect();
+    Ok(Diagnostics::new(&diagnostics?, observed, lang))
 }
 
 /// Diagnoses every blocked PVC, PV and pod with a PVC. Problems that will not recover without
 /// action come first.
 #[must_use]
-pub fn waits(seen: &Situation, lang: Lang) -> Vec<LocalizedAnswer> {
-    Answers::new(&triage::storage_waits(seen), seen, lang).answers
+pub fn storage_diagnostics(observed: &ObservedState, lang: Lang) -> Vec<LocalizedDiagnostic> {
+    Diagnostics::new(&triage::storage_diagnostics(observed), observed, lang).answers
 }
 
-impl Answers {
-    fn new(answers: &[Answer], seen: &Situation, lang: Lang) -> Answers {
-        let mut ask: Vec<LocalizedAsk> = Vec::new();
-        for one in answers.iter().flat_map(|answer| next_steps(answer, seen)) {
-            let said = LocalizedAsk { command: one.command.clone(), settles: one.settles.get(lang).into() };
-            if !ask.iter().any(|known| known.command == said.command) {
-                ask.push(said);
+impl Diagnostics {
+    fn new(answers: &[Diagnostic], observed: &ObservedState, lang: Lang) -> Diagnostics {
+        let mut ask: Vec<LocalizedNextStep> = Vec::new();
+        for step in answers.iter().flat_map(|diagnostic| next_steps(diagnostic, observed)) {
+            let localized_step = LocalizedNextStep { command: step.command.clone(), settles: step.settles.get(lang).into() };
+            if !ask.iter().any(|known| known.command == localized_step.command) {
+                ask.push(localized_step);
             }
         }
-        let answers: Vec<LocalizedAnswer> = answers.iter().map(|answer| answer.localized(lang)).collect();
-        let cluster = cluster_options(seen);
+        let answers: Vec<LocalizedDiagnostic> = answers.iter().map(|diagnostic| diagnostic.localized(lang)).collect();
+        let cluster = cluster_options(observed);
         let commands = ask.iter_mut().map(|ask| &mut ask.command);
         commands.filter(|command| command.starts_with("kubectl")).for_each(|command| *command += &cluster);
-        Answers { answers, ask, unread: seen.unread.clone() }
+        Diagnostics { answers, ask, unread: observed.unread.clone() }
     }
 }

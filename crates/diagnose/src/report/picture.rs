@@ -4,12 +4,12 @@
 
 mod sketch;
 
-use crate::answer::{Cause, LocalizedAnswer, LocalizedRemedy};
+use crate::answer::{Cause, LocalizedDiagnostic, LocalizedFix};
 use crate::evidence::{Evidence, Subject};
 use crate::remedy;
-use crate::simulation::{Diagnosis, Ends, Outcome};
+use crate::simulation::{Diagnosis, Resolution, Outcome};
 use serde::{Deserialize, Serialize};
-use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, Situation, text};
+use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, ObservedState, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{Command, PodId, PodPhase, VolumeId, World};
@@ -92,52 +92,52 @@ pub struct Frame {
 }
 
 /// The maximum number of times that the simulation of a fix is sampled.
-const LOOKS: u64 = 60;
+const MAX_SAMPLES: u64 = 60;
 
 /// Returns the pictures for a diagnostic, or `None` if no pod is waiting for a volume: everything
 /// is healthy, storage is not the cause, a PVC is expanding, or a finalizer blocks a deletion.
 #[must_use]
-pub fn pictures(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
-    played(seen, answer).or_else(|| sketch::pictures(seen, answer))
+pub fn pictures(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Option<Pictures> {
+    simulated(observed, diagnostic).or_else(|| sketch::pictures(observed, diagnostic))
 }
 
 /// Draws the simulation of the most likely hypothesis, if the volume has to be detached from
 /// another node.
-fn played(seen: &Situation, answer: &LocalizedAnswer) -> Option<Pictures> {
-    if !matches!(answer.cause, Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait) {
+fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Option<Pictures> {
+    if !matches!(diagnostic.cause, Cause::HeldByRunningPod | Cause::NodeDead | Cause::ForceDetachWait) {
         return None;
     }
-    let evidence = Evidence::new(seen);
-    let diagnosis = Diagnosis::of(&evidence, Subject::named(seen, &answer.namespace, &answer.object)?);
+    let evidence = Evidence::new(observed);
+    let diagnosis = Diagnosis::new(&evidence, Subject::find(observed, &diagnostic.namespace, &diagnostic.object)?);
     let outcome = diagnosis.outcomes.first()?;
     let world = outcome.forecast.world();
-    let held = outcome.chain.iter().find_map(|link| link.about.volume);
+    let held = outcome.chain.iter().find_map(|blocker| blocker.refs.volume);
     let scene = Scene { outcome, volume: held.or_else(|| Some(world.attachments().first()?.volume))? };
     let mut now = scene.draw(world)?;
-    if diagnosis.ends() == Ends::Unknown {
+    if diagnosis.resolution() == Resolution::Unknown {
         // Do not draw an assumption as a fact.
         for node in &mut now.nodes {
             if node.state == NodeState::Silent
-                && !seen.nodes.get("", &node.name).is_some_and(|node| node.silent())
+                && !observed.nodes.get("", &node.name).is_some_and(|node| node.is_not_ready())
             {
                 node.state = NodeState::Well;
             }
-            let unseen = |name: &str| {
-                seen.pods.get(&answer.namespace, name).is_none_or(|pod| !pod.status.is(PodStatus::Running))
+            let unconfirmed = |name: &str| {
+                observed.pods.get(&diagnostic.namespace, name).is_none_or(|pod| !pod.status.is(PodStatus::Running))
             };
             node.pods
                 .iter_mut()
-                .filter(|pod| pod.state == PodState::Uses && unseen(&pod.name))
+                .filter(|pod| pod.state == PodState::Uses && unconfirmed(&pod.name))
                 .for_each(|pod| pod.state = PodState::Unconfirmed);
         }
         return Some(Pictures { now, itself: Vec::new(), ways: Vec::new() });
     }
     let fixes = remedy::fixes(&evidence.index, outcome);
-    let frames = |way: &LocalizedRemedy| {
-        let fix = fixes.iter().find(|fix| [&fix.sentence.ja, &fix.sentence.en].contains(&&way.sentence))?;
+    let frames = |localized_fix: &LocalizedFix| {
+        let fix = fixes.iter().find(|fix| [&fix.sentence.ja, &fix.sentence.en].contains(&&localized_fix.sentence))?;
         scene.frames(&remedy::Simulation::run(world, &fix.actions)?.commands)
     };
-    let ways = answer.ways.iter().map(|way| frames(way).unwrap_or_default()).collect();
+    let ways = diagnostic.ways.iter().map(|localized_fix| frames(localized_fix).unwrap_or_default()).collect();
     Some(Pictures { now, itself: scene.frames(&[]).unwrap_or_default(), ways })
 }
 
@@ -154,7 +154,7 @@ impl Scene<'_> {
         let mut world = self.outcome.forecast.world().clone();
         let last = (end.now() - world.now()).as_secs().max(1);
         commands.iter().try_for_each(|command| world.apply(command).map(drop)).ok()?;
-        let step = last.div_ceil(LOOKS);
+        let step = last.div_ceil(MAX_SAMPLES);
         let mut frames = Vec::new();
         for at in (step..last).step_by(step as usize) {
             world.apply(&Command::Advance(Millis::secs(step))).ok()?;
@@ -172,19 +172,19 @@ impl Scene<'_> {
             .into_iter()
             .find(|name| !placeholder::is(name))
             .unwrap_or_default();
-        let users = |world: &World, node| -> Vec<PodId> {
-            let here = world
+        let consumers = |world: &World, node| -> Vec<PodId> {
+            let on_node = world
                 .pods()
-                .filter(|(_, pod)| pod.on() == Some(node) && (!pod.gone || pod.alive) && !pod.finished());
-            here.filter(|(_, pod)| pod.volumes.iter().flatten().any(|one| *one == self.volume))
+                .filter(|(_, pod)| pod.node_id() == Some(node) && (!pod.removed || pod.process_running) && !pod.is_finished());
+            on_node.filter(|(_, pod)| pod.volumes.iter().flatten().any(|item| *item == self.volume))
                 .map(|(id, _)| id)
                 .collect()
         };
-        let first = before.attachments_of(self.volume).find(|one| one.attached)?.node;
+        let first = before.attachments_of(self.volume).find(|item| item.attached)?.node;
         let others = || world.nodes().filter(|(id, _)| *id != first);
         let mut ids: Vec<_> = others()
             .map(|(id, _)| id)
-            .filter(|id| !users(before, *id).is_empty() || !users(world, *id).is_empty())
+            .filter(|id| !consumers(before, *id).is_empty() || !consumers(world, *id).is_empty())
             .collect();
         if ids.is_empty() {
             // Show a node on which the replacement pod could run.
@@ -193,16 +193,16 @@ impl Scene<'_> {
         let nodes = [first].into_iter().chain(ids).filter_map(|id| {
             let state = match world.node(id)? {
                 node if node.ready() => NodeState::Well,
-                node if node.gone.is_some() => NodeState::Gone,
+                node if node.removed_at.is_some() => NodeState::Gone,
                 _ => NodeState::Silent,
             };
             let pods: Vec<_> =
-                users(world, id).into_iter().filter_map(|pod| self.pod(world, pod, state)).collect();
+                consumers(world, id).into_iter().filter_map(|pod| self.pod(world, pod, state)).collect();
             let disk = world
                 .attachments_of(self.volume)
-                .any(|one| one.node == id && one.attached)
+                .any(|item| item.node == id && item.attached)
                 .then(|| label.into());
-            let name = placeholder::as_seen(&self.outcome.node(id).meta.name).into();
+            let name = placeholder::observed_name(&self.outcome.node(id).meta.name).into();
             (state != NodeState::Gone || disk.is_some() || !pods.is_empty()).then_some(NodePicture {
                 name,
                 state,
@@ -214,17 +214,17 @@ impl Scene<'_> {
     }
 
     fn pod(&self, world: &World, id: PodId, node: NodeState) -> Option<PodPicture> {
-        let (pod, seen) = (world.pod(id)?, &self.outcome.hypothesis.cluster.pods);
-        let namesake = || {
-            seen.get("", world.workload(pod.owner?.workload)?.name().as_str())
-                .filter(|one| matches!(one.controller(), Some((Kind::StatefulSet, _))))
+        let (pod, observed) = (world.pod(id)?, &self.outcome.hypothesis.cluster.pods);
+        let same_name = || {
+            observed.get("", world.workload(pod.owner?.workload)?.name().as_str())
+                .filter(|item| matches!(item.controller(), Some((Kind::StatefulSet, _))))
         };
-        let name = match seen.iter().nth(id.index()).or(seen.get("", pod.name.as_str())).or_else(namesake) {
-            Some(seen) => placeholder::as_seen(seen.name()).into(),
+        let name = match observed.iter().nth(id.index()).or(observed.get("", pod.name.as_str())).or_else(same_name) {
+            Some(observed) => placeholder::observed_name(observed.name()).into(),
             // The controller generates a random suffix for its name.
             None => {
                 let owner = format!("{}-", world.workload(pod.owner?.workload)?.name());
-                if seen.iter().any(|one| one.name().starts_with(&owner)) {
+                if observed.iter().any(|item| item.name().starts_with(&owner)) {
                     owner + "…"
                 } else {
                     String::new()

@@ -5,10 +5,10 @@ mod anonymize;
 mod print;
 
 use super::localized;
-use crate::answer::LocalizedAnswer;
+use crate::answer::LocalizedDiagnostic;
 pub use anonymize::Names;
 use print::{Item, items, print};
-use tsunagu_kubectl::observed::Situation;
+use tsunagu_kubectl::observed::ObservedState;
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
@@ -18,28 +18,28 @@ use tsunagu_words::Lang;
 /// No text is copied from the input: every line is regenerated, and free-form driver errors are
 /// omitted. Returns `None` if the result does not lead to the same cause and resolution.
 #[must_use]
-pub fn reduced(seen: &Situation, answer: &LocalizedAnswer, names: Names) -> Option<String> {
-    let names = anonymize::Dictionary::new(names);
-    let object = match answer.object.split_once('/') {
-        Some((kind, name)) => format!("{kind}/{}", names.of(name)),
-        None => answer.object.clone(),
+pub fn minimize(observed: &ObservedState, diagnostic: &LocalizedDiagnostic, names: Names) -> Option<String> {
+    let names = anonymize::Anonymizer::new(names);
+    let object = match diagnostic.object.split_once('/') {
+        Some((kind, name)) => format!("{kind}/{}", names.anonymize(name)),
+        None => diagnostic.object.clone(),
     };
-    let judged = |items: &[Item], prompt| {
-        let all = localized::answer(&read(&print(seen, items, prompt)), Lang::En).answers;
-        let mut found = all.into_iter().find(|one| one.object == object)?;
-        found.because.iter_mut().for_each(|because| because.lines.clear());
+    let diagnose = |items: &[Item], prompt| {
+        let diagnostics = localized::diagnose_all(&read(&print(observed, items, prompt)), Lang::En).answers;
+        let mut found = diagnostics.into_iter().find(|candidate| candidate.object == object)?;
+        found.because.iter_mut().for_each(|reason| reason.lines.clear());
         Some(found)
     };
-    let mut items = items(seen, answer, &names);
-    let same = |again: &LocalizedAnswer| (again.cause, again.ends) == (answer.cause, answer.ends);
-    let (prompt, whole) =
-        [true, false].into_iter().find_map(|prompt| Some((prompt, judged(&items, prompt).filter(same)?)))?;
+    let mut items = items(observed, diagnostic, &names);
+    let same = |other: &LocalizedDiagnostic| (other.cause, other.ends) == (diagnostic.cause, diagnostic.ends);
+    let (prompt, expected) =
+        [true, false].into_iter().find_map(|prompt| Some((prompt, diagnose(&items, prompt).filter(same)?)))?;
     // Drop everything that does not affect the diagnostic, so that it is not shared.
-    for at in (0..items.len()).rev() {
-        let item = items.remove(at);
-        if item.needed || judged(&items, prompt).as_ref() != Some(&whole) {
-            items.insert(at, item);
+    for index in (0..items.len()).rev() {
+        let item = items.remove(index);
+        if item.needed || diagnose(&items, prompt).as_ref() != Some(&expected) {
+            items.insert(index, item);
         }
     }
-    Some(print(seen, &items, prompt))
+    Some(print(observed, &items, prompt))
 }

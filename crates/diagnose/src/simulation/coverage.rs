@@ -3,13 +3,13 @@
 //! `allowlist` finds unknown fields in one manifest. This module follows a pod to the
 //! objects that it depends on, and adds the gaps that only show in combination.
 
-use crate::convert::{Index, reaches, workload_key};
-use crate::text::{Text, say};
+use crate::convert::{Index, is_accessible, workload_key};
+use crate::text::{Text, localized};
 use tsunagu_kubectl::observed::{
-    Claim, ClaimStatus, Class, Kind, Node, Observation, PER_POD_LABELS, Pod, Volume, filled, text,
+    Claim, ClaimStatus, StorageClass, Kind, Node, Observation, PER_POD_LABELS, Pod, Volume, non_empty, text,
 };
-use tsunagu_model::cluster::{Effect, Requirement};
-use tsunagu_model::volume::{AccessMode, Binding};
+use tsunagu_model::cluster::{TaintEffect, Requirement};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode};
 
 /// A reason why a prediction cannot be trusted. Objects are written as `kind/name`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -94,87 +94,87 @@ impl Gap {
         match self {
             Gap::MissingKind(kind) => {
                 let kind = kind.short();
-                say!(
+                localized!(
                     "入力に {kind} の完全な一覧がありません。",
                     "The input has no complete list of the resource kind {kind}."
                 )
             }
             Gap::MissingObject(object) => {
-                say!("{object} が入力にありません。", "{object} is missing from the input.")
+                localized!("{object} が入力にありません。", "{object} is missing from the input.")
             }
-            Gap::LimitedScope(name) => say!(
+            Gap::LimitedScope(name) => localized!(
                 "入力は Namespace {name} だけです。ほかの Namespace の Pod もノードを使うので、-A で取得してください。",
                 "The input covers only namespace {name}. Pods of other namespaces share the nodes, so use -A."
             ),
-            Gap::Truncated => say!(
+            Gap::Truncated => localized!(
                 "入力の YAML または JSON が途中で切れているか、不正な形式です。",
                 "A YAML or JSON document in the input is truncated or malformed."
             ),
-            Gap::NoManifests => say!(
+            Gap::NoManifests => localized!(
                 "表や describe の出力には Pod の spec がありません。-o yaml を使ってください。",
                 "Tables and kubectl describe output omit the pod spec. Use -o yaml."
             ),
-            Gap::Inconsistent(object) => say!(
+            Gap::Inconsistent(object) => localized!(
                 "{object} の状態をシミュレートできません。まず tsunagu why で確認してください。",
                 "The state of {object} cannot be simulated. Run tsunagu why first."
             ),
-            Gap::Field { object, path } => say!(
+            Gap::Field { object, path } => localized!(
                 "{object}: {path} はシミュレーションの対象外です。",
                 "{object}: {path} is not simulated."
             ),
-            Gap::CustomController { pod, owner } => say!(
+            Gap::CustomController { pod, owner } => localized!(
                 "pod/{pod}: metadata.ownerReferences のコントローラー {owner} はシミュレーションの対象外です。",
                 "pod/{pod}: its controller {owner} (metadata.ownerReferences) is of a kind that is not simulated."
             ),
-            Gap::Operator { object, owner } => say!(
+            Gap::Operator { object, owner } => localized!(
                 "{object} は {owner} (metadata.ownerReferences) に管理されています。そのオペレーターが変更を元に戻す可能性があります。",
                 "{object} is managed by {owner} (metadata.ownerReferences), whose operator may revert the change."
             ),
-            Gap::Pending(pod) => say!(
+            Gap::Pending(pod) => localized!(
                 "pod/{pod} はまもなくスケジュールされ、新しい Pod に必要な空きを使う可能性があります。",
                 "pod/{pod} is about to be scheduled, and may take the capacity that a new pod needs."
             ),
-            Gap::OutdatedStatus(object) => say!(
+            Gap::OutdatedStatus(object) => localized!(
                 "{object}: status がないか、最新ではありません。",
                 "{object}: status is missing or out of date."
             ),
-            Gap::Unhealthy(object) => say!(
+            Gap::Unhealthy(object) => localized!(
                 "{object} は現在正常ではなく、回復するかどうかは予測できません。tsunagu why で確認してください。",
                 "{object} is not healthy now, and whether it recovers cannot be predicted. Run tsunagu why."
             ),
-            Gap::LimitRange { range, pod } => say!(
+            Gap::LimitRange { range, pod } => localized!(
                 "limitrange/{range}: {pod} は spec.limits の範囲外なので、新しい Pod はおそらく拒否されます。",
                 "limitrange/{range}: {pod} is outside spec.limits, so the new pod will probably be rejected."
             ),
-            Gap::MissingDriver { node, driver } => say!(
+            Gap::MissingDriver { node, driver } => localized!(
                 "csinode/{node}: spec.drivers に {driver} がありません。ここにスケジュールされた Pod は起動しません。",
                 "csinode/{node}: spec.drivers lacks {driver}. A pod that is scheduled there will not start."
             ),
-            Gap::Provisioning { class } => say!(
+            Gap::Provisioning { class } => localized!(
                 "storageclass/{class}: 新しいボリュームをプロビジョニングできるという根拠が入力にありません。",
                 "storageclass/{class}: nothing in the input shows that it can provision the new volume."
             ),
-            Gap::Preemption => say!(
+            Gap::Preemption => localized!(
                 "spec.priority: 新しい Pod が優先度の低い Pod をプリエンプトする可能性があり、対象は予測できません。",
                 "spec.priority: a new pod may preempt pods of lower priority, and the victims cannot be predicted."
             ),
-            Gap::Scoring => say!(
+            Gap::Scoring => localized!(
                 "最も可能性の高い配置では成功しますが、スケジューラーが別のノードや順序を選ぶと失敗します。",
                 "The most likely placement works, but it fails if the scheduler picks other nodes or another order."
             ),
-            Gap::ControlPlane { node } => say!(
+            Gap::ControlPlane { node } => localized!(
                 "node/{node} はコントロールプレーンノードです。etcd と API サーバーへの影響はシミュレーションの対象外です。",
                 "node/{node} is a control plane node. The effect on etcd and the API server is not simulated."
             ),
-            Gap::ProportionalScaling(object) => say!(
+            Gap::ProportionalScaling(object) => localized!(
                 "{object} はロールアウト中です。比例スケーリングはシミュレーションの対象外です。",
                 "{object} is in the middle of a rollout. Proportional scaling is not simulated."
             ),
-            Gap::QuotaContender(object) => say!(
+            Gap::QuotaContender(object) => localized!(
                 "{object} は ResourceQuota の空きを待っており、新しい Pod より先にそれを使う可能性があります。",
                 "{object} is waiting for ResourceQuota, and may take it before a replacement pod does."
             ),
-            Gap::QuotaResync { pod } => say!(
+            Gap::QuotaResync { pod } => localized!(
                 "ResourceQuota は、再同期されるまで Terminating の {pod} を数え続けます。再同期はシミュレーションの対象外です。",
                 "The ResourceQuota counts the Terminating {pod} until its next resync, which is not simulated."
             ),
@@ -200,19 +200,19 @@ impl<'a, 's> Coverage<'a, 's> {
         self.check_finalizers(pod);
         let Some((kind, name)) = pod.controller() else { return };
         let new = self.index.replacement(pod);
-        match self.index.seen.controller_of(pod) {
+        match self.index.observed.controller_of(pod) {
             Some(owner) => self.gaps.extend(Gap::fields(kind, name, &owner.meta.unmodelled)),
             None if Kind::WORKLOADS.contains(&kind) => self.missing(kind, name),
             None => self.gaps.push(Gap::CustomController { pod: pod.name().into(), owner: name.into() }),
         }
         if let Some(key) = workload_key(pod).filter(|key| self.index.is_rolling_out(*key)) {
-            match self.index.seen.manifest(key.0, key.1, key.2) {
+            match self.index.observed.manifest(key.0, key.1, key.2) {
                 Some(deployment) => self.gaps.extend(Gap::fields(key.0, key.2, &deployment.meta.unmodelled)),
                 None => self.missing(key.0, key.2),
             }
             self.index.latest_pod(key).iter().for_each(|latest| self.check_new_pod(latest));
         }
-        self.check_host_path(&new, pod.on());
+        self.check_host_path(&new, pod.node_name());
         self.check_new_pod(&new);
     }
 
@@ -235,7 +235,7 @@ impl<'a, 's> Coverage<'a, 's> {
     /// Checks the admission, scheduling and volumes of a pod that is about to be created.
     pub(crate) fn check_new_pod(&mut self, pod: &Pod) {
         self.gaps.extend(Gap::fields(Kind::Pod, pod.name(), &pod.constraints.unmodelled));
-        if pod.on().is_some() && pod.controller().is_none() {
+        if pod.node_name().is_some() && pod.controller().is_none() {
             // It bypasses the scheduler, and the kubelet's own admission is not simulated.
             self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.nodeName"));
         }
@@ -251,13 +251,13 @@ impl<'a, 's> Coverage<'a, 's> {
     }
 
     fn missing(&mut self, kind: Kind, name: &str) {
-        let listed = self.index.seen.lists(kind);
+        let listed = self.index.observed.lists(kind);
         self.gaps.push(if listed { Gap::MissingObject(kind.object(name)) } else { Gap::MissingKind(kind) });
     }
 
     /// Checks that the input has the PV of a bound PVC.
     pub(crate) fn check_volume_is_present(&mut self, claim: &Claim) {
-        let name = filled(&claim.volume)
+        let name = non_empty(&claim.volume)
             .filter(|_| !matches!(claim.status.value(), Some(ClaimStatus::Pending | ClaimStatus::Lost)));
         if let Some(name) = name.filter(|_| self.index.volume_of(claim).is_none()) {
             self.missing(Kind::Pv, name);
@@ -266,57 +266,57 @@ impl<'a, 's> Coverage<'a, 's> {
 
     /// Checks that the input has the PVCs and VolumeAttachments that an existing pod uses.
     pub(crate) fn check_storage_is_complete(&mut self, pod: &Pod) {
-        let seen = self.index.seen;
+        let observed = self.index.observed;
         for name in pod.claim_names() {
             // Without a list, a PVC may only have been inferred from its PV.
-            let Some(claim) = seen.claims.get(&pod.meta.namespace, name).filter(|_| seen.lists(Kind::Pvc))
+            let Some(claim) = observed.claims.get(&pod.meta.namespace, name).filter(|_| observed.lists(Kind::Pvc))
             else {
-                if pod.phase_running || pod.on().is_some() && !seen.lists(Kind::Pvc) {
+                if pod.phase_running || pod.node_name().is_some() && !observed.lists(Kind::Pvc) {
                     self.missing(Kind::Pvc, name);
                 }
                 continue;
             };
             let Some(volume) = self.index.volume_of(claim) else { continue };
             let attaches =
-                |driver| seen.drivers.get("", driver).is_none_or(|driver| driver.attaches != Some(false));
+                |driver| observed.drivers.get("", driver).is_none_or(|driver| driver.attaches != Some(false));
             if pod.is_ready()
                 && text(&volume.driver).is_some_and(attaches)
                 && self.index.attachments(&volume.meta.name).is_empty()
             {
                 self.gaps.push(Gap::MissingKind(Kind::VolumeAttachment));
-                self.gaps.extend((!seen.lists(Kind::CsiDriver)).then_some(Gap::MissingKind(Kind::CsiDriver)));
+                self.gaps.extend((!observed.lists(Kind::CsiDriver)).then_some(Gap::MissingKind(Kind::CsiDriver)));
             }
         }
     }
 
     fn claims(&self, pod: &Pod) -> Vec<&'s Claim> {
-        pod.claim_names().filter_map(|name| self.index.seen.claims.get(&pod.meta.namespace, name)).collect()
+        pod.claim_names().filter_map(|name| self.index.observed.claims.get(&pod.meta.namespace, name)).collect()
     }
 
     /// The schedulable nodes that a pod's own constraints and its volumes allow.
     fn feasible_nodes<'p>(&self, pod: &'p Pod) -> impl Iterator<Item = &'s Node> + use<'p, 's> {
         let volumes =
             Vec::from_iter(self.claims(pod).into_iter().filter_map(|claim| self.index.volume_of(claim)));
-        self.index.seen.nodes.iter().filter(move |node| {
-            node.open() && pod.allows(node) && volumes.iter().all(|volume| reaches(volume, node))
+        self.index.observed.nodes.iter().filter(move |node| {
+            node.is_schedulable() && pod.allows(node) && volumes.iter().all(|volume| is_accessible(volume, node))
         })
     }
 
     fn check_admission(&mut self, pod: &Pod) {
-        let seen = self.index.seen;
-        for quota in seen.quotas.in_namespace(&pod.meta.namespace) {
+        let observed = self.index.observed;
+        for quota in observed.quotas.in_namespace(&pod.meta.namespace) {
             self.gaps.extend(Gap::fields(Kind::ResourceQuota, &quota.meta.name, &quota.meta.unmodelled));
             // Without the defaults that its predecessor got, the quota would reject the pod.
             let limits_compute =
                 quota.hard.iter().any(|(name, _)| name.ends_with(".cpu") || name.ends_with(".memory"));
-            if limits_compute && pod.constraints.has_limit_range_defaults && !seen.lists(Kind::LimitRange) {
+            if limits_compute && pod.constraints.has_limit_range_defaults && !observed.lists(Kind::LimitRange) {
                 self.gaps.push(Gap::MissingKind(Kind::LimitRange));
             }
             if quota.status_outdated() {
                 self.gaps.push(Gap::OutdatedStatus(Kind::ResourceQuota.object(&quota.meta.name)));
             }
         }
-        for range in seen.limit_ranges.in_namespace(&pod.meta.namespace) {
+        for range in observed.limit_ranges.in_namespace(&pod.meta.namespace) {
             self.gaps.extend(Gap::fields(Kind::LimitRange, &range.meta.name, &range.meta.unmodelled));
             if !range.admits_pod(&pod.constraints.resources) {
                 self.gaps.push(Gap::LimitRange { range: range.meta.name.clone(), pod: pod.name().into() });
@@ -327,7 +327,7 @@ impl<'a, 's> Coverage<'a, 's> {
     fn check_nodes(&mut self, pod: &Pod) {
         let (index, scheduling) = (self.index, &pod.constraints.scheduling);
         let drivers = Vec::from_iter(index.drivers_of(pod));
-        if !drivers.is_empty() && !index.seen.lists(Kind::CsiNode) {
+        if !drivers.is_empty() && !index.observed.lists(Kind::CsiNode) {
             self.gaps.push(Gap::MissingKind(Kind::CsiNode));
         }
         for node in self.feasible_nodes(pod) {
@@ -338,17 +338,17 @@ impl<'a, 's> Coverage<'a, 's> {
             if node.allocatable.is_none() {
                 self.gaps.push(Gap::OutdatedStatus(Kind::Node.object(name)));
             }
-            let mut evicting = node.custom_taints().filter(|taint| taint.effect == Effect::NoExecute);
+            let mut evicting = node.custom_taints().filter(|taint| taint.effect == TaintEffect::NoExecute);
             if evicting.any(|taint| {
                 scheduling
                     .toleration(&taint.key, &taint.value, taint.effect)
-                    .is_some_and(|one| one.seconds.is_some())
+                    .is_some_and(|item| item.seconds.is_some())
             }) {
                 self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.tolerations.tolerationSeconds"));
             }
         }
         // Anti-affinity is symmetric, so the unmodelled terms of other pods apply too.
-        for other in index.seen.pods.iter().filter(|other| !other.constraints.unmodelled.is_empty()) {
+        for other in index.observed.pods.iter().filter(|other| !other.constraints.unmodelled.is_empty()) {
             let mut selectors = other
                 .constraints
                 .scheduling
@@ -356,7 +356,7 @@ impl<'a, 's> Coverage<'a, 's> {
                 .iter()
                 .filter_map(|term| term.pods.labels.as_ref());
             let may_hold =
-                |one: &Requirement| one.holds(&scheduling.labels) || PER_POD_LABELS.contains(&&*one.key);
+                |item: &Requirement| item.matches(&scheduling.labels) || PER_POD_LABELS.contains(&&*item.key);
             if selectors.any(|selector| selector.iter().all(may_hold)) {
                 let paths =
                     other.constraints.unmodelled.iter().filter(|path| path.contains("podAntiAffinity"));
@@ -372,24 +372,24 @@ impl<'a, 's> Coverage<'a, 's> {
         if attachments.is_empty() && !local {
             self.gaps.extend(Gap::fields(Kind::Pv, name, &volume.meta.unmodelled));
         }
-        if attachments.iter().any(|one| one.attach_error.is_some() || one.detach_error.is_some()) {
+        if attachments.iter().any(|attachment| attachment.attach_error.is_some() || attachment.detach_error.is_some()) {
             self.gaps.push(Gap::Unhealthy(Kind::Pv.object(name)));
         }
     }
 
-    fn class_of(&self, claim: &Claim) -> Option<&'s Class> {
-        let seen = self.index.seen;
-        filled(&claim.class)
-            .map_or(seen.default_class().filter(|_| !claim.classless), |name| seen.classes.get("", name))
+    fn class_of(&self, claim: &Claim) -> Option<&'s StorageClass> {
+        let observed = self.index.observed;
+        non_empty(&claim.class)
+            .map_or(observed.default_class().filter(|_| !claim.classless), |name| observed.classes.get("", name))
     }
 
     /// Looks for evidence that the real driver can provision the PVC. The simulated driver
     /// provisions anything anywhere.
     pub(crate) fn check_provisioning(&mut self, claim: &Claim, pod: &Pod) {
-        let seen = self.index.seen;
+        let observed = self.index.observed;
         self.gaps.extend(Gap::fields(Kind::Pvc, claim.name(), &claim.meta.unmodelled));
         for range in
-            seen.limit_ranges.in_namespace(&pod.meta.namespace).filter(|range| range.restricts_claims())
+            observed.limit_ranges.in_namespace(&pod.meta.namespace).filter(|range| range.restricts_claims())
         {
             self.gaps.push(Gap::field(
                 Kind::LimitRange,
@@ -397,15 +397,15 @@ impl<'a, 's> Coverage<'a, 's> {
                 "spec.limits (PersistentVolumeClaim)",
             ));
         }
-        let Some(class) = self.class_of(claim).filter(|class| !class.by_hand()) else { return };
+        let Some(class) = self.class_of(claim).filter(|class| !class.is_static()) else { return };
         let (name, driver) = (&class.meta.name, text(&class.provisioner).unwrap_or_default());
         self.gaps.extend(Gap::fields(Kind::StorageClass, name, &class.meta.unmodelled));
-        if let Some(object) = seen.drivers.get("", driver) {
+        if let Some(object) = observed.drivers.get("", driver) {
             self.gaps.extend(Gap::fields(Kind::CsiDriver, driver, &object.meta.unmodelled));
         }
-        let precedents = || seen.volumes.iter().filter(|volume| text(&volume.class) == Some(name));
+        let precedents = || observed.volumes.iter().filter(|volume| text(&volume.class) == Some(name));
         let registered = |node: &Node| node.drivers.is_some() && !node.lacks_driver(driver);
-        let is_csi = seen.nodes.iter().any(registered);
+        let is_csi = observed.nodes.iter().any(registered);
         let proven = precedents().any(|volume| volume.modes.value() == claim.modes.value())
             || is_csi && claim.modes.is(AccessMode::ReadWriteOnce);
         // An existing PVC that was already handed to the provisioner is evidence to the contrary.
@@ -417,10 +417,10 @@ impl<'a, 's> Coverage<'a, 's> {
         }
         // With Immediate binding the provisioner picks a zone without knowing the pod.
         let zonal = precedents().all(|volume| volume.affinity.is_some());
-        let fits = |node: &Node| node.open() && pod.allows(node) && self.index.has_room(node, pod);
+        let fits = |node: &Node| node.is_schedulable() && pod.allows(node) && self.index.has_room(node, pod);
         let restricted =
-            || pod.constraints.scheduling.depends_on_other_pods() || !seen.nodes.iter().all(fits);
-        if class.binding.is(Binding::Immediate) && zonal && restricted() {
+            || pod.constraints.scheduling.depends_on_other_pods() || !observed.nodes.iter().all(fits);
+        if class.binding.is(VolumeBindingMode::Immediate) && zonal && restricted() {
             self.gaps.push(Gap::field(Kind::StorageClass, name, "volumeBindingMode: Immediate"));
         }
     }
@@ -429,7 +429,7 @@ impl<'a, 's> Coverage<'a, 's> {
     /// simulated.
     fn check_ephemeral(&mut self, template: &Claim, pod: &Pod) {
         let mut quotas =
-            self.index.seen.quotas.in_namespace(&pod.meta.namespace).flat_map(|quota| quota.hard.iter());
+            self.index.observed.quotas.in_namespace(&pod.meta.namespace).flat_map(|quota| quota.hard.iter());
         let limited = quotas
             .any(|(name, _)| name.ends_with("persistentvolumeclaims") || name.ends_with("requests.storage"));
         let class = self.class_of(template);
@@ -440,7 +440,7 @@ impl<'a, 's> Coverage<'a, 's> {
             node.attach_limit(driver).is_some_and(|limit| attached.saturating_add(needed) > limit)
         };
         if limited
-            || class.is_none_or(|class| class.by_hand() || class.places.is_some())
+            || class.is_none_or(|class| class.is_static() || class.topology.is_some())
             || self.feasible_nodes(pod).any(lacks_slots)
         {
             self.gaps.push(Gap::field(Kind::Pod, pod.name(), "spec.volumes.ephemeral"));

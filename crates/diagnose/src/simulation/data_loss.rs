@@ -1,8 +1,8 @@
 //! Simulated data loss, described with the names and policies of the input.
 
 use crate::convert;
-use crate::text::{Text, say};
-use tsunagu_kubectl::observed::{Claim, Kind, Situation, text};
+use crate::text::{Text, localized};
+use tsunagu_kubectl::observed::{Claim, Kind, ObservedState, text};
 use tsunagu_kubectl::placeholder;
 use tsunagu_model::cluster::{DataLoss, LossKind, World};
 
@@ -22,7 +22,7 @@ pub(crate) struct Loss {
 
 impl Loss {
     /// Describes a result of `data_loss_since(before)`, where `before` was built from `input`.
-    pub(crate) fn new(input: &Situation, before: &World, loss: DataLoss) -> Loss {
+    pub(crate) fn new(input: &ObservedState, before: &World, loss: DataLoss) -> Loss {
         let name = before.volume(loss.volume).map(|volume| &volume.spec.name);
         let volume = input.volumes.iter().find(|volume| convert::name(&volume.meta.name).as_ref() == name);
         let volume_name = volume.map_or(placeholder::VOLUME, |volume| &volume.meta.name);
@@ -46,16 +46,16 @@ impl Loss {
     pub(crate) fn sentence(&self) -> Text {
         let Text { ja, en } = self.subject();
         let sentence = match self.kind {
-            LossKind::Deleted => say!("{ja} はデータごと削除されます。", "Deletes {en} and its data."),
-            LossKind::Doomed => say!(
+            LossKind::Deleted => localized!("{ja} はデータごと削除されます。", "Deletes {en} and its data."),
+            LossKind::Doomed => localized!(
                 "{ja} は、PVC を使う Pod がなくなり次第、データごと削除されます。",
                 "Deletes {en} and its data as soon as no pod uses the PVC."
             ),
-            LossKind::Replaced => say!(
+            LossKind::Replaced => localized!(
                 "Pod は {ja} ではなく、新しい空のボリュームで起動します。",
                 "The pod starts on a new, empty volume instead of {en}."
             ),
-            LossKind::ConcurrentWriters => say!(
+            LossKind::ConcurrentWriters => localized!(
                 "古い Pod がまだ動いていると、2 つの Pod が {ja} に同時に書き込み、データが壊れるおそれがあります。",
                 "If the old pod is still running, two pods write to {en} at once and can corrupt it."
             ),
@@ -66,7 +66,7 @@ impl Loss {
     /// Returns the warning about a deletion that happens even if no action is taken.
     pub(crate) fn headline(&self) -> Text {
         let Text { ja, en } = self.subject();
-        let headline = say!(
+        let headline = localized!(
             "データが失われます: {ja} は、PVC がなくなり次第削除されます。",
             "Data will be lost: {en} will be deleted as soon as the PVC is gone."
         );
@@ -75,24 +75,24 @@ impl Loss {
 
     /// Formats the PV and PVC as `PV pvc-1 (PVC data)`, omitting names that are not in the input.
     pub(crate) fn subject(&self) -> Text {
-        match (placeholder::as_seen(&self.volume), placeholder::as_seen(&self.claim)) {
-            ("", "") => say!("この PV", "the PV"),
-            ("", claim) => say!("PVC {claim} の PV", "the PV of PVC {claim}"),
-            (volume, "") => say!("PV {volume}", "PV {volume}"),
-            (volume, claim) => say!("PV {volume} (PVC {claim})", "PV {volume} (PVC {claim})"),
+        match (placeholder::observed_name(&self.volume), placeholder::observed_name(&self.claim)) {
+            ("", "") => localized!("この PV", "the PV"),
+            ("", claim) => localized!("PVC {claim} の PV", "the PV of PVC {claim}"),
+            (volume, "") => localized!("PV {volume}", "PV {volume}"),
+            (volume, claim) => localized!("PV {volume} (PVC {claim})", "PV {volume} (PVC {claim})"),
         }
     }
 
     /// One sentence for each policy behind a deletion that the input does not show.
     pub(crate) fn assumptions(&self) -> impl Iterator<Item = Text> {
         let reclaim = self.reclaim_assumed.then(|| {
-            say!(
+            localized!(
                 "再クレームポリシーが入力にないため、Delete と仮定しています。",
                 "The reclaim policy is not in the input, so Delete is assumed."
             )
         });
         let retention = self.retention_assumed.then(|| {
-            say!(
+            localized!(
                 "StatefulSet の persistentVolumeClaimRetentionPolicy が入力にないため、Delete と仮定しています。",
                 "The StatefulSet's persistentVolumeClaimRetentionPolicy is not in the input, so Delete is assumed."
             )
@@ -101,13 +101,13 @@ impl Loss {
     }
 }
 
-fn is_ephemeral(input: &Situation, claim: &Claim) -> bool {
+fn is_ephemeral(input: &ObservedState, claim: &Claim) -> bool {
     let mut pods = input.pods.iter().filter(|pod| pod.meta.namespace == claim.meta.namespace);
     pods.any(|pod| pod.ephemeral.contains(&claim.meta.name))
 }
 
 /// Whether a PVC that is not yet Terminating belongs to a StatefulSet with an unknown retention policy.
-fn retention_unknown(input: &Situation, claim: &Claim) -> bool {
+fn retention_unknown(input: &ObservedState, claim: &Claim) -> bool {
     let namespace = &claim.meta.namespace;
     let users = input.pods.iter().filter(|pod| pod.meta.namespace == *namespace && pod.mounts(claim.name()));
     let mut owners =

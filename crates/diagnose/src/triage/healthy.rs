@@ -1,21 +1,21 @@
 //! Reports objects that the input shows to be healthy. There is nothing for the model to simulate.
 
-use super::{MOST, of};
-use crate::answer::{Answer, Ask, Cause};
-use crate::evidence::{Evidence, Life};
+use super::{MAX_DIAGNOSTICS, with_namespace};
+use crate::answer::{Diagnostic, NextStep, Cause};
+use crate::evidence::{Evidence, PodLifecycle};
 use crate::shell::in_namespace;
-use crate::simulation::Ends;
-use crate::text::{Text, say};
-use tsunagu_kubectl::message::What;
+use crate::simulation::Resolution;
+use crate::text::{Text, localized};
+use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Claim, ClaimStatus, Kind, Observation, Pod, VolumeStatus, lines};
 
 /// How long after a volume moves its old node is still worth checking, in seconds.
-const MAKING_SURE: u64 = 120;
+const RECENT_MOVE_SECS: u64 = 120;
 
 /// Reports what is working when nothing is blocked. The state of a PVC that is only mentioned is
 /// unknown.
-pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
-    let mut answers = Vec::new();
+pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Diagnostic> {
+    let mut diagnostics = Vec::new();
     // A PV stays Bound while its PVC is being deleted.
     let inferred = |claim: &Claim| {
         evidence.index.volume_of(claim).is_some_and(|volume| {
@@ -27,117 +27,117 @@ pub(super) fn healthy(evidence: &Evidence<'_>) -> Vec<Answer> {
         })
     };
     // One pod represents all, unless another is uncertain because its volume has just moved.
-    let pods = evidence.seen.pods.iter().filter(|pod| evidence.life(pod) == Life::Running);
-    answers.extend(
-        pods.map(|pod| of(&pod.meta, running(evidence, pod)))
-            .min_by_key(|answer| answer.cause != Cause::SlowButNormal),
+    let pods = evidence.observed.pods.iter().filter(|pod| evidence.lifecycle(pod) == PodLifecycle::Running);
+    diagnostics.extend(
+        pods.map(|pod| with_namespace(&pod.meta, running(evidence, pod)))
+            .min_by_key(|diagnostic| diagnostic.cause != Cause::SlowButNormal),
     );
     if let Some(bound) =
-        evidence.seen.claims.iter().find(|claim| claim.status.is(ClaimStatus::Bound) && !inferred(claim))
-        && answers.is_empty()
+        evidence.observed.claims.iter().find(|claim| claim.status.is(ClaimStatus::Bound) && !inferred(claim))
+        && diagnostics.is_empty()
     {
-        answers.push(of(&bound.meta, has_volume(bound)));
+        diagnostics.push(with_namespace(&bound.meta, bound_claim(bound)));
     }
-    let unread = |pod: &&Pod| pod.status.is_some() && evidence.life(pod) == Life::Unknown;
-    answers.extend(
-        evidence.seen.pods.iter().filter(unread).take(MOST).map(|pod| of(&pod.meta, running(evidence, pod))),
+    let unrecognized = |pod: &&Pod| pod.status.is_some() && evidence.lifecycle(pod) == PodLifecycle::Unknown;
+    diagnostics.extend(
+        evidence.observed.pods.iter().filter(unrecognized).take(MAX_DIAGNOSTICS).map(|pod| with_namespace(&pod.meta, running(evidence, pod))),
     );
-    let mentioned = evidence.seen.pods.iter().flat_map(|pod| {
+    let mentioned = evidence.observed.pods.iter().flat_map(|pod| {
         pod.claims.iter().flatten().map(move |claim| (&pod.meta.namespace, &claim.value, claim.line))
     });
     let only_events =
-        evidence.seen.claims.iter().map(|claim| (&claim.meta.namespace, &claim.meta.name, claim.meta.line));
-    let mut unseen: Vec<&str> = Vec::new();
-    for (namespace, name, line) in mentioned.chain(only_events).take(MOST) {
+        evidence.observed.claims.iter().map(|claim| (&claim.meta.namespace, &claim.meta.name, claim.meta.line));
+    let mut unobserved: Vec<&str> = Vec::new();
+    for (namespace, name, line) in mentioned.chain(only_events).take(MAX_DIAGNOSTICS) {
         let status = evidence
-            .seen
+            .observed
             .claims
             .get(namespace, name)
             .filter(|claim| !inferred(claim))
             .and_then(|claim| claim.status.as_ref());
-        if status.is_some() || name.is_empty() || unseen.contains(&name.as_str()) {
+        if status.is_some() || name.is_empty() || unobserved.contains(&name.as_str()) {
             continue;
         }
-        unseen.push(name);
-        let space = in_namespace(namespace);
-        let sentence = say!(
+        unobserved.push(name);
+        let namespace_flag = in_namespace(namespace);
+        let sentence = localized!(
             "PVC {name} の現在のステータスは入力に含まれていません。",
             "The current status of PVC {name} is not in the input."
         );
-        answers.push(
-            Answer {
+        diagnostics.push(
+            Diagnostic {
                 namespace: namespace.clone(),
-                ..Answer::new(Kind::Pvc.object(name), Ends::Unknown, Cause::Unknown, sentence)
+                ..Diagnostic::new(Kind::Pvc.object(name), Resolution::Unknown, Cause::Unknown, sentence)
             }
             .outlook(Text::default())
-            .because(say!("入力には名前しかありません。", "Only its name appears."), &[], &[(line, line)])
+            .because(localized!("入力には名前しかありません。", "Only its name appears."), &[], &[(line, line)])
             .ask(
-                format!("kubectl get pvc {name}{space}"),
-                say!("PVC {name} のステータス", "the status of PVC {name}"),
+                format!("kubectl get pvc {name}{namespace_flag}"),
+                localized!("PVC {name} のステータス", "the status of PVC {name}"),
             ),
         );
     }
     // A pod stays Running and a PVC stays Bound for a while after their node fails or their PV is
     // deleted.
-    let seen = evidence.seen;
-    let whole =
-        [Kind::Pod, Kind::Node, Kind::Pv, Kind::VolumeAttachment].into_iter().all(|kind| seen.lists(kind))
-            && seen
+    let observed = evidence.observed;
+    let complete =
+        [Kind::Pod, Kind::Node, Kind::Pv, Kind::VolumeAttachment].into_iter().all(|kind| observed.lists(kind))
+            && observed
                 .claims
                 .iter()
                 .all(|claim| evidence.index.volume_of(claim).is_some_and(|volume| volume.modes.is_some()))
-            && !seen.cut
-            && seen.last_row.is_none();
-    if let [only @ Answer { ends: Ends::Healthy, .. }] = &mut answers[..]
-        && !whole
+            && !observed.truncated
+            && observed.last_row.is_none();
+    if let [only @ Diagnostic { resolution: Resolution::Healthy, .. }] = &mut diagnostics[..]
+        && !complete
     {
-        only.ask.extend(Ask::new(
+        only.ask.extend(NextStep::new(
             "kubectl get node,pv,volumeattachment",
-            say!("ノードと PV にも問題がないか", "whether the nodes and PVs are healthy too"),
+            localized!("ノードと PV にも問題がないか", "whether the nodes and PVs are healthy too"),
         ));
     }
-    answers
+    diagnostics
 }
 
 /// Reports a running pod. Right after its volume has moved, the detach from the old node may still
 /// be failing.
-pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
+pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Diagnostic {
     let name = pod.name();
     if pod.finished() {
-        return at_rest(Kind::Pod, name, pod.status.display());
+        return settled(Kind::Pod, name, pod.status.display());
     }
     let (line, _) = pod.lines();
-    let of = Kind::Pod.object(&pod.meta.name);
-    if evidence.life(pod) != Life::Running {
-        let sentence = say!(
+    let object = Kind::Pod.object(&pod.meta.name);
+    if evidence.lifecycle(pod) != PodLifecycle::Running {
+        let sentence = localized!(
             "{name} の状態は、入力からは判断できません。",
             "The state of {name} cannot be determined from the input."
         );
         let command = format!("kubectl describe pod {name}{}", in_namespace(&pod.meta.namespace));
-        return Answer::new(of, Ends::Unknown, Cause::Unknown, sentence)
+        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
             .outlook(Text::default())
-            .ask(command, say!("最新のイベント", "its latest events"));
+            .ask(command, localized!("最新のイベント", "its latest events"));
     }
-    let old = evidence.newest(pod, |event| {
-        use What::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
+    let warning = evidence.newest(pod, |event| {
+        use MessageKind::{AttachFailed, AttachedElsewhere, MountFailed, MountTimeout, UsedByPods};
         matches!(
-            event.message.what,
+            event.message.kind,
             UsedByPods | AttachedElsewhere | AttachFailed | MountFailed | MountTimeout
         )
     });
-    let moved = old.filter(|event| {
-        event.message.what == What::AttachedElsewhere && event.last.ago.is_some_and(|ago| ago < MAKING_SURE)
+    let moved = warning.filter(|event| {
+        event.message.kind == MessageKind::AttachedElsewhere && event.last.ago.is_some_and(|ago| ago < RECENT_MOVE_SECS)
     });
-    let shown = |volume: &str| !evidence.index.attachments(volume).is_empty();
-    if let Some(event) = moved.filter(|event| !event.message.get("volume").is_some_and(shown)) {
-        let sentence = say!("{name} は実行中です。", "{name} is running.");
-        return Answer::new(of, Ends::Unknown, Cause::SlowButNormal, sentence)
-            .outlook(say!(
+    let has_attachments = |volume: &str| !evidence.index.attachments(volume).is_empty();
+    if let Some(event) = moved.filter(|event| !event.message.get("volume").is_some_and(has_attachments)) {
+        let sentence = localized!("{name} は実行中です。", "{name} is running.");
+        return Diagnostic::new(object, Resolution::Unknown, Cause::SlowButNormal, sentence)
+            .outlook(localized!(
                 "ボリュームが以前のノードからデタッチされたかどうかは、まだ分かりません。",
                 "The input does not show whether the volume has been detached from the old node."
             ))
             .because(
-                say!(
+                localized!(
                     "ボリュームは少し前まで、別のノードにアタッチされていました。",
                     "The volume was recently still attached to another node."
                 ),
@@ -146,83 +146,83 @@ pub(super) fn running(evidence: &Evidence<'_>, pod: &Pod) -> Answer {
             )
             .ask(
                 "kubectl get volumeattachments".into(),
-                say!(
+                localized!(
                     "ボリュームが以前のノードにもアタッチされたままか",
                     "whether the volume is also still attached to the old node"
                 ),
             );
     }
-    if pod.on().is_none()
-        && let Some(node) = evidence.seen.nodes.iter().find(|node| node.silent())
+    if pod.node_name().is_none()
+        && let Some(node) = evidence.observed.nodes.iter().find(|node| node.is_not_ready())
     {
-        let (at, node) = (lines(&node.status), &node.meta.name);
-        let sentence = say!(
+        let (source_lines, node) = (lines(&node.status), &node.meta.name);
+        let sentence = localized!(
             "{name} は Running と表示されていますが、{node} は NotReady です。",
             "{name} is shown as Running, but {node} is NotReady."
         );
-        return Answer::new(of, Ends::Unknown, Cause::Unknown, sentence)
+        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
             .outlook(Text::default())
             .because(
-                say!(
+                localized!(
                     "到達できないノードの Pod は、Running のまま表示されます。",
                     "Pods on an unreachable node keep their last status."
                 ),
                 &[],
-                &[at],
+                &[source_lines],
             )
             .ask(
                 format!("kubectl get pod{} -o wide", in_namespace(&pod.meta.namespace)),
-                say!("{node} にある Pod", "which pods are on {node}"),
+                localized!("{node} にある Pod", "which pods are on {node}"),
             );
     }
-    let started = pod.status.is_some() && evidence.last(pod, &[What::Started]).is_some();
-    let sure = pod.ready.is_some() || started || evidence.seen.all_events_of(Kind::Pod, &pod.meta.name);
-    if !sure {
-        let sentence = say!("{name} は実行中のようです。", "{name} appears to be running.");
-        return Answer::new(of, Ends::Unknown, Cause::Unknown, sentence)
-            .outlook(say!("入力には一部の情報しかありません。", "The input is incomplete."))
-            .because(say!("{name} は起動済みです。", "{name} has started."), &[], &[(line, line)])
+    let started = pod.status.is_some() && evidence.latest_event(pod, &[MessageKind::Started]).is_some();
+    let confirmed = pod.ready.is_some() || started || evidence.observed.has_all_events(Kind::Pod, &pod.meta.name);
+    if !confirmed {
+        let sentence = localized!("{name} は実行中のようです。", "{name} appears to be running.");
+        return Diagnostic::new(object, Resolution::Unknown, Cause::Unknown, sentence)
+            .outlook(localized!("入力には一部の情報しかありません。", "The input is incomplete."))
+            .because(localized!("{name} は起動済みです。", "{name} has started."), &[], &[(line, line)])
             .ask(
                 format!("kubectl get pod {name}{} -o wide", in_namespace(&pod.meta.namespace)),
-                say!("{name} が現在も実行中か", "whether {name} is still running"),
+                localized!("{name} が現在も実行中か", "whether {name} is still running"),
             );
     }
-    let sentence = say!(
+    let sentence = localized!(
         "{name} は実行中で、ボリュームを待っていません。",
         "{name} is running and is not waiting for a volume."
     );
-    let answer = Answer::new(of, Ends::Healthy, Cause::Healthy, sentence).because(
-        say!("{name} は Running です。", "{name} is Running."),
+    let diagnostic = Diagnostic::new(object, Resolution::Healthy, Cause::Healthy, sentence).because(
+        localized!("{name} は Running です。", "{name} is Running."),
         &[],
         &[(line, line)],
     );
-    match old {
-        Some(event) => answer.because(
-            say!(
+    match warning {
+        Some(event) => diagnostic.because(
+            localized!(
                 "イベントに残っているボリュームの警告は、もう解消しています。",
                 "Its events still include a volume warning, which has been resolved."
             ),
             &[],
             &[event.lines],
         ),
-        None => answer,
+        None => diagnostic,
     }
 }
 
 /// Reports a terminated pod or a healthy PV.
-pub(super) fn at_rest(kind: Kind, name: &str, status: Option<String>) -> Answer {
+pub(super) fn settled(kind: Kind, name: &str, status: Option<String>) -> Diagnostic {
     let status = status.unwrap_or_default();
     let sentence =
-        say!("{name} は {status} で、ブロックされていません。", "{name} is {status} and is not blocked.");
-    Answer::new(kind.object(name), Ends::Healthy, Cause::Healthy, sentence)
+        localized!("{name} は {status} で、ブロックされていません。", "{name} is {status} and is not blocked.");
+    Diagnostic::new(kind.object(name), Resolution::Healthy, Cause::Healthy, sentence)
 }
 
 /// Reports a healthy, bound PVC.
-pub(super) fn has_volume(claim: &Claim) -> Answer {
+pub(super) fn bound_claim(claim: &Claim) -> Diagnostic {
     let name = claim.name();
-    let sentence = say!("PVC {name} は PV にバインドされています。", "PVC {name} is bound to a PV.");
-    Answer::new(Kind::Pvc.object(&claim.meta.name), Ends::Healthy, Cause::Healthy, sentence).because(
-        say!("{name} は Bound です。", "{name} is Bound."),
+    let sentence = localized!("PVC {name} は PV にバインドされています。", "PVC {name} is bound to a PV.");
+    Diagnostic::new(Kind::Pvc.object(&claim.meta.name), Resolution::Healthy, Cause::Healthy, sentence).because(
+        localized!("{name} は Bound です。", "{name} is Bound."),
         &[],
         &[lines(&claim.status)],
     )

@@ -5,8 +5,8 @@ use super::simulation::{Simulation, covering_budgets};
 use super::target::Target;
 use crate::convert::Index;
 use crate::simulation::coverage::{Coverage, Gap};
-use tsunagu_kubectl::observed::{Kind, Observation, Pod, ResourceQuota, Situation, VolumeStatus, Workload};
-use tsunagu_kubectl::parse::Get;
+use tsunagu_kubectl::observed::{Kind, Observation, Pod, ResourceQuota, ObservedState, VolumeStatus, Workload};
+use tsunagu_kubectl::parse::KubectlArgs;
 use tsunagu_model::cluster::PodImpact;
 
 const CONTROL_PLANE_LABELS: [&str; 3] = [
@@ -16,51 +16,51 @@ const CONTROL_PLANE_LABELS: [&str; 3] = [
 ];
 
 /// Returns the gaps in the input that rule out any simulation.
-pub(super) fn prerequisites(seen: &Situation, action: &Action) -> Vec<Gap> {
+pub(super) fn prerequisites(observed: &ObservedState, action: &Action) -> Vec<Gap> {
     let mut kinds = vec![Kind::Pod, Kind::Node];
     if let Action::Scale { namespace, kind, name, replicas } = action {
         let provisions = |set: &Workload| *replicas > set.replicas && !set.claim_templates.is_empty();
         kinds.push(*kind);
         kinds.extend(
-            seen.manifest(*kind, namespace, name).is_some_and(provisions).then_some(Kind::StorageClass),
+            observed.manifest(*kind, namespace, name).is_some_and(provisions).then_some(Kind::StorageClass),
         );
     }
     // A pod can own a PVC without mounting it.
-    let has_bound_volumes = seen.volumes.iter().any(|volume| volume.status.is(VolumeStatus::Bound));
+    let has_bound_volumes = observed.volumes.iter().any(|volume| volume.status.is(VolumeStatus::Bound));
     kinds.extend(has_bound_volumes.then_some(Kind::Pvc));
     let mut gaps: Vec<Gap> =
-        kinds.into_iter().filter(|kind| !seen.lists(*kind)).map(Gap::MissingKind).collect();
-    gaps.extend(seen.has_incomplete_document.then_some(Gap::Truncated));
-    if seen.pods.iter().any(|pod| pod.status.is_some() && !pod.constraints.from_manifest) {
+        kinds.into_iter().filter(|kind| !observed.lists(*kind)).map(Gap::MissingKind).collect();
+    gaps.extend(observed.has_incomplete_document.then_some(Gap::Truncated));
+    if observed.pods.iter().any(|pod| pod.status.is_some() && !pod.constraints.from_manifest) {
         gaps.push(Gap::NoManifests);
     }
     gaps
 }
 
 /// Returns the policy kinds that could stop the action and that the input does not list.
-pub(super) fn unlisted_policies(seen: &Situation, action: &Action) -> Vec<Kind> {
+pub(super) fn unlisted_policies(observed: &ObservedState, action: &Action) -> Vec<Kind> {
     let budgets = action.uses_eviction().then_some(Kind::DisruptionBudget);
     budgets
         .into_iter()
         .chain([Kind::ResourceQuota, Kind::LimitRange])
-        .filter(|kind| !seen.lists(*kind))
+        .filter(|kind| !observed.lists(*kind))
         .collect()
 }
 
 /// Returns the gaps that concern the action as a whole.
-pub(super) fn of_action<'s>(
+pub(super) fn action_gaps<'s>(
     index: &Index<'s>,
     action: &Action,
     target: &Target<'s>,
     simulation: &Simulation<'s>,
 ) -> Vec<Gap> {
-    let seen = index.seen;
+    let observed = index.observed;
     let mut coverage = Coverage::new(index);
-    coverage.gaps.extend(limited_scope(seen).map(Gap::LimitedScope));
-    if seen.request_known {
-        coverage.gaps.extend(unlisted_policies(seen, action).into_iter().map(Gap::MissingKind));
+    coverage.gaps.extend(limited_scope(observed).map(Gap::LimitedScope));
+    if observed.request_known {
+        coverage.gaps.extend(unlisted_policies(observed, action).into_iter().map(Gap::MissingKind));
     }
-    let forbidden = unlisted_policies(seen, action).into_iter().filter(|kind| seen.forbidden.contains(kind));
+    let forbidden = unlisted_policies(observed, action).into_iter().filter(|kind| observed.forbidden.contains(kind));
     coverage.gaps.extend(forbidden.map(Gap::MissingKind));
     for budget in covering_budgets(index, target).filter(|_| action.uses_eviction()) {
         let (kind, name) = (Kind::DisruptionBudget, &budget.meta.name);
@@ -91,7 +91,7 @@ pub(super) fn of_action<'s>(
     target.pods.iter().filter(|_| !action.is_outage()).for_each(|pod| coverage.check_finalizers(pod));
     for pod in simulation.slice.pods.iter().filter(|pod| pod.meta.deleted.is_some()) {
         coverage.check_finalizers(pod);
-        coverage.gaps.extend(is_overdue(seen, pod).then(|| Gap::Unhealthy(Kind::Pod.object(pod.name()))));
+        coverage.gaps.extend(is_overdue(observed, pod).then(|| Gap::Unhealthy(Kind::Pod.object(pod.name()))));
     }
     if !simulation.likely.pods.is_empty() {
         let stalled = simulation.unhealthy.iter().filter_map(|id| simulation.pod(*id));
@@ -103,14 +103,14 @@ pub(super) fn of_action<'s>(
     let simulated = simulation.slice.membership();
     let preempts =
         [&simulation.likely, &simulation.arbitrary].iter().any(|impact| !impact.preempted.is_empty());
-    if preempts || seen.pods.iter().any(|pod| simulation.may_preempt(pod) && !simulated(pod)) {
+    if preempts || observed.pods.iter().any(|pod| simulation.may_preempt(pod) && !simulated(pod)) {
         coverage.gaps.push(Gap::Preemption);
     }
     coverage.gaps
 }
 
 /// Returns the gaps that concern one pod that is stopped or added.
-pub(super) fn of_pod<'s>(
+pub(super) fn pod_gaps<'s>(
     index: &Index<'s>,
     target: &Target<'s>,
     simulation: &Simulation<'s>,
@@ -123,7 +123,7 @@ pub(super) fn of_pod<'s>(
     if let Some(pod) = simulation.pod(impact.pod) {
         coverage.check_replacement(pod);
         // A replacement is likely to fail as other pods from its template do, unless the old pod disproves it.
-        let latest = index.seen.controller_of(pod).and_then(|owner| owner.update_revision.as_deref());
+        let latest = index.observed.controller_of(pod).and_then(|owner| owner.update_revision.as_deref());
         let proven = pod.is_ready() && (latest.is_none() || latest == pod.revision_hash());
         let same_owner = |other: &&Pod| {
             other.meta.namespace == pod.meta.namespace && other.controller() == pod.controller()
@@ -139,7 +139,7 @@ pub(super) fn of_pod<'s>(
             Some(mounted.filter_map(|name| tsunagu_kubectl::observed::fact(name.as_str(), 0)).collect());
         coverage.check_new_pod(&new);
         coverage.check_host_path(&new, None);
-        if new.claim_names().any(|name| index.seen.claims.get(&new.meta.namespace, name).is_none()) {
+        if new.claim_names().any(|name| index.observed.claims.get(&new.meta.namespace, name).is_none()) {
             workload.claim_templates.iter().for_each(|template| coverage.check_provisioning(template, &new));
         }
         let siblings = unhealthy.filter(|pod| crate::convert::workload_key(pod) == Some(workload.key()));
@@ -152,7 +152,7 @@ pub(super) fn of_pod<'s>(
 /// rejects. Such a workload keeps retrying, and can take the quota that a stopped pod frees before
 /// its replacement does.
 fn quota_contenders(index: &Index<'_>, target: &Target<'_>, simulation: &Simulation<'_>) -> Vec<Gap> {
-    let seen = index.seen;
+    let observed = index.observed;
     let is_contender = |workload: &&Workload| {
         let namespace = &workload.meta.namespace;
         if !workload.lacks_pods || !target.pods.iter().any(|pod| pod.meta.namespace == *namespace) {
@@ -165,46 +165,46 @@ fn quota_contenders(index: &Index<'_>, target: &Target<'_>, simulation: &Simulat
                 .iter()
                 .any(|(name, hard)| needed.amount(name) > hard.saturating_sub(quota.used.amount(name)))
         };
-        let owns = |pod: &&Pod| seen.controller_of(pod).is_some_and(|owner| std::ptr::eq(owner, *workload));
-        seen.quotas.in_namespace(namespace).any(rejects) && !simulation.slice.pods.iter().any(owns)
+        let owns = |pod: &&Pod| observed.controller_of(pod).is_some_and(|owner| std::ptr::eq(owner, *workload));
+        observed.quotas.in_namespace(namespace).any(rejects) && !simulation.slice.pods.iter().any(owns)
     };
     let kinds = [Kind::ReplicaSet, Kind::StatefulSet, Kind::DaemonSet, Kind::Job];
     let contenders = kinds.into_iter().flat_map(|kind| {
-        seen.workloads(kind)
+        observed.workloads(kind)
             .iter()
             .filter(is_contender)
-            .map(move |one| Gap::QuotaContender(kind.object(&one.meta.name)))
+            .map(move |workload| Gap::QuotaContender(kind.object(&workload.meta.name)))
     });
     contenders.collect()
 }
 
 /// Returns whether the scheduler has yet to process a pod, or is preempting other pods for it.
 fn is_being_scheduled(pod: &Pod) -> bool {
-    pod.on().is_none()
+    pod.node_name().is_none()
         && (pod.nominated.is_some() || pod.considered == Some(false) && pod.other_scheduler().is_none())
 }
 
 /// Whether a pod on a Ready node is still Terminating after its grace period.
-fn is_overdue(seen: &Situation, pod: &Pod) -> bool {
-    let age = pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.most());
-    pod.on().and_then(|node| seen.nodes.get("", node)).is_some_and(|node| node.ready())
+fn is_overdue(observed: &ObservedState, pod: &Pod) -> bool {
+    let age = pod.meta.deleted.as_ref().and_then(|deleted| deleted.value.max_age());
+    pod.node_name().and_then(|node| observed.nodes.get("", node)).is_some_and(|node| node.ready())
         && age.is_none_or(|age| age > pod.constraints.grace.into())
 }
 
 /// Returns the namespaces to which the input is known to be limited, judging by its command lines
 /// or its PVs. PVs are cluster-scoped, so one that is bound to a PVC outside the input reveals a
 /// partial dump.
-fn limited_scope(seen: &Situation) -> Option<String> {
-    if seen.scope.is_some() {
-        return seen.scope.clone();
+fn limited_scope(observed: &ObservedState) -> Option<String> {
+    if observed.scope.is_some() {
+        return observed.scope.clone();
     }
-    let namespaces = super::namespaces(seen);
-    let commands = seen.commands.iter().map(|command| Get::read(command));
+    let namespaces = super::namespaces(observed);
+    let commands = observed.commands.iter().map(|command| KubectlArgs::read(command));
     let listings = Vec::from_iter(commands.filter(|get| get.verb == "get" && get.kinds.contains(&Kind::Pod)));
     let namespaced = !listings.is_empty() && listings.iter().all(|get| !get.all_namespaces);
-    let bound = seen.volumes.iter().filter(|volume| volume.status.is(VolumeStatus::Bound));
+    let bound = observed.volumes.iter().filter(|volume| volume.status.is(VolumeStatus::Bound));
     let mut claims = bound.filter_map(|volume| volume.claim_ref());
     let outside =
-        |(namespace, name)| !namespaces.contains(&namespace) && seen.claims.get(namespace, name).is_none();
+        |(namespace, name)| !namespaces.contains(&namespace) && observed.claims.get(namespace, name).is_none();
     (namespaced || namespaces.len() == 1 && claims.any(outside)).then(|| namespaces.join(", "))
 }

@@ -6,7 +6,7 @@ use crate::convert::{self, Index, Slice};
 use crate::simulation::coverage::{Coverage, Gap};
 use std::ptr;
 use tsunagu_kubectl::observed::{self, Kind, Pod};
-use tsunagu_model::cluster::seen::{ClaimOwner, Seen};
+use tsunagu_model::cluster::seen::{ClaimOwner, ClusterSnapshot};
 use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase, PodSelector,
 };
@@ -39,10 +39,10 @@ impl<'s> Simulation<'s> {
         action: &Action,
         target: &Target<'s>,
     ) -> Result<Simulation<'s>, Vec<Gap>> {
-        let live = || index.seen.pods.iter().filter(|pod| !pod.finished());
+        let live = || index.observed.pods.iter().filter(|pod| !pod.finished());
         // Pending pods are ahead in the queue for whatever the action frees.
         let mut pods = target.pods.clone();
-        pods.extend(live().filter(|pod| pod.on().is_none()));
+        pods.extend(live().filter(|pod| pod.node_name().is_none()));
         let first = Simulation::run_on(index, action, target, pods.clone())?;
         let victims = Vec::from_iter(live().filter(|pod| first.may_preempt(pod)));
         if victims.is_empty() || victims.len() > MAX_VICTIMS {
@@ -66,11 +66,11 @@ impl<'s> Simulation<'s> {
         }
         let failed = || vec![Gap::Inconsistent(action.object())];
         let state = initial_state(index, &slice, target).ok_or_else(failed)?;
-        let mut forecast = Forecast::new(&state)
-            .map_err(|bad| vec![Gap::Inconsistent(format!("{}/{}", bad.kind, bad.name))])?;
+        let mut forecast = Forecast::from_snapshot(&state)
+            .map_err(|error| vec![Gap::Inconsistent(format!("{}/{}", error.kind, error.name))])?;
         let unhealthy = unhealthy_pods(&forecast);
         for operation in unhealthy.iter().flat_map(|&id| [Operation::Schedule(id), Operation::Start(id)]) {
-            forecast = forecast.with(&Command::Stall(operation)).ok_or_else(failed)?;
+            forecast = forecast.with_command(&Command::Stall(operation)).ok_or_else(failed)?;
         }
         let disruption = disruption(index, &slice, &forecast, action, target);
         let likely = forecast.impact(&disruption).map_err(|_| failed())?;
@@ -92,11 +92,11 @@ impl<'s> Simulation<'s> {
     /// Whether a new pod that found no node has a higher priority than this scheduled one.
     pub(super) fn may_preempt(&self, pod: &Pod) -> bool {
         let highest = self.likely.preemptor_priority.max(self.arbitrary.preemptor_priority);
-        pod.on().is_some() && !pod.finished() && Some(pod.constraints.priority) < highest
+        pod.node_name().is_some() && !pod.finished() && Some(pod.constraints.priority) < highest
     }
 }
 
-fn initial_state<'s>(index: &Index<'s>, slice: &Slice<'s>, target: &Target<'s>) -> Option<Seen> {
+fn initial_state<'s>(index: &Index<'s>, slice: &Slice<'s>, target: &Target<'s>) -> Option<ClusterSnapshot> {
     let mut state = index.world(slice)?;
     for (pod, converted) in slice.pods.iter().zip(&mut state.pods) {
         // The eviction API goes by the phase and the Ready condition, not by the containers.
@@ -108,7 +108,7 @@ fn initial_state<'s>(index: &Index<'s>, slice: &Slice<'s>, target: &Target<'s>) 
             && let Some(owner) = converted.owner.take()
         {
             let job = (&converted.spec.namespace, &owner.workload);
-            state.workloads.retain(|one| (&one.spec.template.namespace, &one.spec.template.name) != job);
+            state.workloads.retain(|workload| (&workload.spec.template.namespace, &workload.spec.template.name) != job);
         }
     }
     // A Job that the action makes fail takes its PVCs with it, whichever of its pods is stopped.
@@ -129,23 +129,23 @@ fn initial_state<'s>(index: &Index<'s>, slice: &Slice<'s>, target: &Target<'s>) 
 
 /// Whether the action stops more pods of this pod's Job than the Job has retries left.
 fn exhausts_job(index: &Index<'_>, pod: &Pod, target: &Target<'_>) -> bool {
-    let Some((job, policy)) = index.seen.controller_of(pod).and_then(|owner| Some((owner, owner.job?)))
+    let Some((job, policy)) = index.observed.controller_of(pod).and_then(|owner| Some((owner, owner.job?)))
     else {
         return false;
     };
     let owners =
-        target.pods.iter().filter(|pod| !pod.finished()).filter_map(|pod| index.seen.controller_of(pod));
+        target.pods.iter().filter(|pod| !pod.finished()).filter_map(|pod| index.observed.controller_of(pod));
     owners.filter(|owner| ptr::eq(*owner, job)).count() > policy.retries_left as usize
 }
 
 fn unhealthy_pods(forecast: &Forecast) -> Vec<PodId> {
     let world = forecast.world();
-    let unready = world.pods().filter(|(_, pod)| pod.active() && !pod.finished() && !pod.ready);
+    let unready = world.pods().filter(|(_, pod)| pod.is_active() && !pod.is_finished() && !pod.ready);
     let unexplained = unready.filter(|(id, pod)| {
-        let node_is_up = pod.on().and_then(|node| world.node(node)).is_none_or(|node| node.ready());
+        let node_is_up = pod.node_id().and_then(|node| world.node(node)).is_none_or(|node| node.ready());
         node_is_up
             && (pod.phase == PodPhase::Running
-                || !world.why(*id).last().is_some_and(|link| link.ends.never()))
+                || !world.pod_blockers(*id).last().is_some_and(|blocker| blocker.resolution.is_never()))
     });
     unexplained.map(|(id, _)| id).collect()
 }
@@ -159,7 +159,7 @@ fn disruption(
 ) -> Disruption {
     let world = forecast.world();
     let nodes = target.nodes.iter().filter_map(|node| world.node_named(&convert::name(&node.meta.name)?));
-    let pods = target.pods.iter().filter_map(|pod| convert::named(forecast, pod));
+    let pods = target.pods.iter().filter_map(|pod| convert::pod_id(forecast, pod));
     let commands = match action {
         Action::Drain(_, options) => {
             let budgets = covering_budgets(index, target)
@@ -186,7 +186,7 @@ fn disruption(
 fn covers(budget: &observed::DisruptionBudget, pod: &Pod) -> bool {
     let labels = &pod.constraints.scheduling.labels;
     budget.meta.namespace == pod.meta.namespace
-        && budget.selector.as_ref().is_some_and(|all| all.iter().all(|one| one.holds(labels)))
+        && budget.selector.as_ref().is_some_and(|requirements| requirements.iter().all(|requirement| requirement.matches(labels)))
 }
 
 /// Returns the PodDisruptionBudgets that cover any of the target's pods.
@@ -194,7 +194,7 @@ pub(super) fn covering_budgets<'s>(
     index: &Index<'s>,
     target: &Target<'_>,
 ) -> impl Iterator<Item = &'s observed::DisruptionBudget> {
-    index.seen.budgets.iter().filter(|budget| target.pods.iter().any(|pod| covers(budget, pod)))
+    index.observed.budgets.iter().filter(|budget| target.pods.iter().any(|pod| covers(budget, pod)))
 }
 
 fn convert_budget(
@@ -204,7 +204,7 @@ fn convert_budget(
 ) -> Option<DisruptionBudget> {
     let simulated = slice.membership();
     let healthy =
-        index.seen.pods.iter().filter(|pod| covers(budget, pod) && pod.is_ready() && !simulated(pod));
+        index.observed.pods.iter().filter(|pod| covers(budget, pod) && pod.is_ready() && !simulated(pod));
     Some(DisruptionBudget {
         name: convert::name(&budget.meta.name)?,
         pods: PodSelector {

@@ -2,14 +2,14 @@
 
 use crate::support::{Verdict, all_cases, cases, is_full_run, judge};
 use std::collections::BTreeMap;
-use tsunagu_diagnose::{Ends, answer, pictures};
+use tsunagu_diagnose::{Resolution, diagnose_all, pictures};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 /// A deterministic pseudorandom number generator (SplitMix64).
-struct Dice(u64);
+struct Rng(u64);
 
-impl Dice {
+impl Rng {
     fn below(&mut self, end: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = self.0;
@@ -19,11 +19,11 @@ impl Dice {
     }
 }
 
-fn char_at(text: &str, mut at: usize) -> usize {
-    while !text.is_char_boundary(at) {
-        at -= 1;
+fn char_at(text: &str, mut index: usize) -> usize {
+    while !text.is_char_boundary(index) {
+        index -= 1;
     }
-    at
+    index
 }
 
 /// Here the object itself is well, and only another one shows what is wrong: a part without that
@@ -39,28 +39,28 @@ fn rounds() -> usize {
 }
 
 #[test]
-fn no_cut_makes_an_answer_wrong() {
-    let mut dice = Dice(7);
-    let mut bad = BTreeMap::new();
+fn truncation_never_makes_a_diagnostic_wrong() {
+    let mut rng = Rng(7);
+    let mut wrong = BTreeMap::new();
     for case in cases() {
-        let may_look_well = SHOWN_ELSEWHERE.contains(&case.name.as_str());
-        for (form, text, whole) in case.forms() {
+        let may_look_healthy = SHOWN_ELSEWHERE.contains(&case.name.as_str());
+        for (form, text, complete) in case.forms() {
             for round in 0..rounds() {
                 // Users truncate at the end of a line, and buffers truncate anywhere.
                 let mut cut = || {
-                    let at = char_at(&text, dice.below(text.len()));
-                    if round % 2 == 0 { at } else { text[..at].rfind('\n').map_or(0, |end| end + 1) }
+                    let index = char_at(&text, rng.below(text.len()));
+                    if round % 2 == 0 { index } else { text[..index].rfind('\n').map_or(0, |end| end + 1) }
                 };
                 let (a, b) = (cut(), cut());
                 for range in [0..a, b..text.len(), a.min(b)..a.max(b)] {
-                    let answers = answer(&read(&text[range.clone()]), Lang::En);
+                    let diagnostics = diagnose_all(&read(&text[range.clone()]), Lang::En);
                     // Nothing is expected of an excerpt that does not show the blocked object.
-                    let Some(about) = case.about(&answers) else { continue };
-                    let excused = may_look_well && about.ends == Ends::Healthy && !answers.ask.is_empty();
-                    if judge(&case.want, &answers, whole) == Verdict::Wrong && !excused {
-                        let lines = [range.start, range.end].map(|at| text[..at].lines().count());
-                        bad.insert(
-                            format!("{}/{form}: {}", case.name, about.sentence),
+                    let Some(subject) = case.subject_diagnostic(&diagnostics) else { continue };
+                    let excused = may_look_healthy && subject.ends == Resolution::Healthy && !diagnostics.ask.is_empty();
+                    if judge(&case.want, &diagnostics, complete) == Verdict::Wrong && !excused {
+                        let lines = [range.start, range.end].map(|index| text[..index].lines().count());
+                        wrong.insert(
+                            format!("{}/{form}: {}", case.name, subject.sentence),
                             format!("bytes {range:?} of {}, lines {lines:?}", text.len()),
                         );
                     }
@@ -68,44 +68,44 @@ fn no_cut_makes_an_answer_wrong() {
             }
         }
     }
-    assert!(bad.is_empty(), "{bad:#?}");
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]
-fn anything_can_be_read() {
-    let mut dice = Dice(11);
+fn corrupted_input_does_not_panic() {
+    let mut rng = Rng(11);
     let all: Vec<String> =
         cases().iter().flat_map(|case| case.forms().into_iter().map(|(_, text, _)| text)).collect();
     for round in 0..400 {
-        let one = &all[dice.below(all.len())];
-        let other = &all[dice.below(all.len())];
+        let first = &all[rng.below(all.len())];
+        let other = &all[rng.below(all.len())];
         let mut text = match round % 4 {
             0 => format!(
                 "{}{}",
-                &one[..char_at(one, dice.below(one.len()))],
-                &other[char_at(other, dice.below(other.len()))..]
+                &first[..char_at(first, rng.below(first.len()))],
+                &other[char_at(other, rng.below(other.len()))..]
             ),
             1 => {
-                let mut lines: Vec<&str> = one.lines().collect();
-                for at in 0..lines.len() {
-                    let with = dice.below(lines.len());
-                    lines.swap(at, with);
+                let mut lines: Vec<&str> = first.lines().collect();
+                for index in 0..lines.len() {
+                    let with = rng.below(lines.len());
+                    lines.swap(index, with);
                 }
                 lines.join("\n")
             }
-            2 => one.split_whitespace().collect::<Vec<_>>().join(" "),
-            _ => one.lines().map(str::trim).collect::<Vec<_>>().join("\r\n"),
+            2 => first.split_whitespace().collect::<Vec<_>>().join(" "),
+            _ => first.lines().map(str::trim).collect::<Vec<_>>().join("\r\n"),
         }
         .into_bytes();
-        for _ in 0..dice.below(20) {
-            let at = dice.below(text.len());
-            if let Some(byte) = text.get_mut(at) {
-                *byte = dice.below(256) as u8;
+        for _ in 0..rng.below(20) {
+            let index = rng.below(text.len());
+            if let Some(byte) = text.get_mut(index) {
+                *byte = rng.below(256) as u8;
             }
         }
-        let seen = read(&String::from_utf8_lossy(&text));
+        let observed = read(&String::from_utf8_lossy(&text));
         for lang in Lang::ALL {
-            let _ = answer(&seen, lang);
+            let _ = diagnose_all(&observed, lang);
         }
     }
 }
@@ -113,8 +113,8 @@ fn anything_can_be_read() {
 /// Corrupted text mostly fails to parse. These inputs stay parseable, so they feed inconsistent
 /// clusters to the model, the fixes and the pictures.
 #[test]
-fn any_state_can_be_answered() {
-    const ALIKE: [&[&str]; 8] = [
+fn inconsistent_states_can_be_diagnosed() {
+    const INTERCHANGEABLE: [&[&str]; 8] = [
         &["Running", "Terminating", "Pending", "ContainerCreating", "Completed", "Succeeded"],
         &["Bound", "Pending", "Lost", "Released", "Available", "Terminating"],
         &[" Ready ", " NotReady ", " Ready,SchedulingDisabled "],
@@ -124,23 +124,23 @@ fn any_state_can_be_answered() {
         &["node-a", "node-b", "node-d", "n1", "n2"],
         &["ReplicaSet", "StatefulSet", "DaemonSet", "Job"],
     ];
-    let mut dice = Dice(13);
+    let mut rng = Rng(13);
     let cases = all_cases().into_iter();
     let all: Vec<String> = cases.flat_map(|case| case.forms()).map(|(_, text, _)| text).collect();
     for round in 0..100 * rounds() {
-        let mut text = all[dice.below(all.len())].clone();
+        let mut text = all[rng.below(all.len())].clone();
         if round % 2 == 0 {
-            text += &all[dice.below(all.len())];
+            text += &all[rng.below(all.len())];
         }
         for _ in 0..12 {
-            let words = ALIKE[dice.below(ALIKE.len())];
-            let (old, new) = (words[dice.below(words.len())], words[dice.below(words.len())]);
-            let (head, tail) = text.split_at(char_at(&text, dice.below(text.len())));
-            text = head.to_owned() + &tail.replacen(old, new, 1 + dice.below(2));
+            let words = INTERCHANGEABLE[rng.below(INTERCHANGEABLE.len())];
+            let (old, new) = (words[rng.below(words.len())], words[rng.below(words.len())]);
+            let (head, tail) = text.split_at(char_at(&text, rng.below(text.len())));
+            text = head.to_owned() + &tail.replacen(old, new, 1 + rng.below(2));
         }
-        let seen = read(&text);
-        for answer in answer(&seen, Lang::En).answers {
-            let all = format!("{answer:?} {:?}", pictures(&seen, &answer));
+        let observed = read(&text);
+        for diagnostic in diagnose_all(&observed, Lang::En).answers {
+            let all = format!("{diagnostic:?} {:?}", pictures(&observed, &diagnostic));
             assert!(!all.contains("\\u{"), "a placeholder name leaked: {all}");
         }
     }

@@ -1,7 +1,7 @@
 //! Tests that "healthy", "not a storage problem", "resolves on its own" and "will not recover" each
 //! need evidence.
 
-use tsunagu_diagnose::{Cause, Ends, LocalizedAnswer, answer, answer_about};
+use tsunagu_diagnose::{Cause, Resolution, LocalizedDiagnostic, diagnose_all, diagnose_objects};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
@@ -10,38 +10,38 @@ const RUNNING: &str = "NAME  READY  STATUS  RESTARTS  AGE\nweb-0  1/1  Running  
 
 /// Returns the only diagnostic for an input.
 #[track_caller]
-fn diagnose(input: &str) -> LocalizedAnswer {
-    let mut answers = answer(&read(input), Lang::En).answers;
-    assert_eq!(answers.len(), 1, "{answers:#?}");
-    answers.remove(0)
+fn diagnose(input: &str) -> LocalizedDiagnostic {
+    let mut diagnostics = diagnose_all(&read(input), Lang::En).answers;
+    assert_eq!(diagnostics.len(), 1, "{diagnostics:#?}");
+    diagnostics.remove(0)
 }
 
 #[test]
 fn a_terminated_pod_that_outlives_its_deletion_is_stuck_unmounting() {
     let dump = include_str!("../fixtures/dumps/unmount-stuck.yaml");
     let early = diagnose(dump);
-    assert_eq!((early.object.as_str(), early.ends), ("pod/db-0", Ends::Unknown));
-    assert_eq!(answer_about(&read(dump), &["pod/db-0"], Lang::En).expect("the pod should be in the input").answers, [early]);
+    assert_eq!((early.object.as_str(), early.ends), ("pod/db-0", Resolution::Unknown));
+    assert_eq!(diagnose_objects(&read(dump), &["pod/db-0"], Lang::En).expect("the pod should be in the input").answers, [early]);
     let later = diagnose(
         &dump.replace("lastHeartbeatTime: '2026-12-25T11:40", "lastHeartbeatTime: '2026-12-25T11:44"),
     );
-    assert_eq!((later.ends, later.cause), (Ends::Never, Cause::DetachFailed));
+    assert_eq!((later.ends, later.cause), (Resolution::Never, Cause::DetachFailed));
 }
 
 #[test]
 fn a_failed_creation_counts_only_while_it_is_current() {
-    assert_eq!(diagnose(include_str!("../fixtures/dumps/stale-event.yaml")).ends, Ends::Healthy);
+    assert_eq!(diagnose(include_str!("../fixtures/dumps/stale-event.yaml")).ends, Resolution::Healthy);
     let event = |age| {
         format!(
             "{age}  Warning  FailedCreate  replicaset/web-5c547db8d7  Error creating: exceeded quota: cpu\n\n"
         )
     };
-    assert_eq!(["2m", "50m"].map(|age| diagnose(&event(age)).ends), [Ends::Never, Ends::Unknown]);
+    assert_eq!(["2m", "50m"].map(|age| diagnose(&event(age)).ends), [Resolution::Never, Resolution::Unknown]);
     let recovered = format!(
         "{}NAME  READY  UP-TO-DATE  AVAILABLE  AGE\nweb  1/1  1  1  2h\n\n{PODS}web-5c547db8d7-ff89r  1/1  Running  0  40m\n",
         event("50m")
     );
-    assert_eq!(diagnose(&recovered).ends, Ends::Healthy);
+    assert_eq!(diagnose(&recovered).ends, Resolution::Healthy);
 }
 
 #[test]
@@ -61,14 +61,14 @@ lastTimestamp: '2026-01-01T00:00:00Z'
 "
         )
     };
-    assert_eq!(diagnose(&event("cnfk2")).ends, Ends::Unknown);
-    assert_eq!(diagnose(&(event("cnfk2") + &event("f95lf"))).ends, Ends::Never);
+    assert_eq!(diagnose(&event("cnfk2")).ends, Resolution::Unknown);
+    assert_eq!(diagnose(&(event("cnfk2") + &event("f95lf"))).ends, Resolution::Never);
 }
 
 #[test]
 fn a_pv_of_another_class_is_neither_the_cause_nor_the_fix() {
     let found = diagnose(include_str!("../fixtures/dumps/unrelated-volume.yaml"));
-    assert_eq!((found.ends, found.cause), (Ends::Never, Cause::ClassUnknown));
+    assert_eq!((found.ends, found.cause), (Resolution::Never, Cause::ClassUnknown));
     assert!(!format!("{} {:?}", found.sentence, found.ways).contains("other-team"), "{found:#?}");
 }
 
@@ -79,7 +79,7 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
             "{RUNNING}NAME  READY  AGE\nweb  1/1  2h\n\n{PODS}backup-x7k2p  0/1  Completed  0  1h\n"
         ))
         .ends,
-        Ends::Healthy
+        Resolution::Healthy
     );
     for (more, object) in [
         ("NAME  READY  AGE\nweb  1/3  2h", "statefulset/web"),
@@ -102,7 +102,7 @@ fn one_running_pod_does_not_make_the_rest_healthy() {
         ),
     ] {
         let found = diagnose(&format!("{RUNNING}{more}\n"));
-        assert_eq!((found.object.as_str(), found.ends), (object, Ends::Unknown), "{more}");
+        assert_eq!((found.object.as_str(), found.ends), (object, Resolution::Unknown), "{more}");
     }
 }
 
@@ -132,7 +132,7 @@ fn storage_is_ruled_out_only_by_another_cause() {
 
 #[test]
 fn an_error_is_permanent_only_after_it_has_repeated() {
-    let ends = |ages: &[&str], error: &str| {
+    let resolution = |ages: &[&str], error: &str| {
         let event = |age| {
             format!(
                 "Warning  FailedMount  {age}  kubelet  MountVolume.SetUp failed for volume \"v\" : {error}\n"
@@ -145,17 +145,17 @@ fn an_error_is_permanent_only_after_it_has_repeated() {
         "context deadline exceeded",
         "driver name d not found in the list of registered CSI drivers",
     ] {
-        assert_eq!(ends(&["3s"], error), Ends::Unknown, "{error}");
-        assert_eq!(ends(&["3s (x20 over 30m)"], error), Ends::Never, "{error}");
-        assert_eq!(ends(&["12m", "6m", "3s"], error), Ends::Never, "{error}");
-        assert_eq!(ends(&["50m", "3s"], error), Ends::Unknown, "{error}");
-        assert_eq!(ends(&["40m (x20 over 59m)"], error), Ends::Unknown, "{error}");
+        assert_eq!(resolution(&["3s"], error), Resolution::Unknown, "{error}");
+        assert_eq!(resolution(&["3s (x20 over 30m)"], error), Resolution::Never, "{error}");
+        assert_eq!(resolution(&["12m", "6m", "3s"], error), Resolution::Never, "{error}");
+        assert_eq!(resolution(&["50m", "3s"], error), Resolution::Unknown, "{error}");
+        assert_eq!(resolution(&["40m (x20 over 59m)"], error), Resolution::Unknown, "{error}");
     }
 }
 
 #[test]
 fn a_slow_detach_is_not_yet_a_failed_one() {
-    let ends = |age| {
+    let resolution = |age| {
         diagnose(&format!(
             "NAME  READY  STATUS  AGE  NODE\ndb-0  0/1  ContainerCreating  {age}  b\n\n\
              NAME  STATUS  ROLES\na  Ready  <none>\nb  Ready  <none>\n\n\
@@ -166,8 +166,8 @@ fn a_slow_detach_is_not_yet_a_failed_one() {
         .ends
     };
     assert_eq!(
-        ["5s", "40s", "4m", "20m"].map(ends),
-        [Ends::Itself, Ends::Unknown, Ends::Unknown, Ends::Never]
+        ["5s", "40s", "4m", "20m"].map(resolution),
+        [Resolution::Itself, Resolution::Unknown, Resolution::Unknown, Resolution::Never]
     );
 }
 
@@ -196,25 +196,25 @@ fn a_missing_secret_does_not_hide_a_storage_error() {
     assert_eq!(["5s", "57m"].map(|age| diagnose(&secret(age)).cause), [Cause::NotStorage, Cause::Unknown]);
     for age in ["5s", "57m"] {
         let found = diagnose(&(secret(age) + &event("1m", "data", "mount failed: exit status 32")));
-        assert_eq!((found.ends, found.cause), (Ends::Never, Cause::MountFailed));
+        assert_eq!((found.ends, found.cause), (Resolution::Never, Cause::MountFailed));
     }
 }
 
 #[test]
 fn a_scheduler_event_alone_proves_a_wait_only_while_it_is_current() {
-    let ends = |age| {
+    let resolution = |age| {
         diagnose(&format!("Warning  FailedScheduling  {age}  default-scheduler  0/3 nodes are available: 3 Insufficient cpu.\n")).ends
     };
-    assert_eq!(["1s", "1s (x9 over 40m)", "55m"].map(ends), [Ends::Unknown, Ends::Never, Ends::Unknown]);
+    assert_eq!(["1s", "1s (x9 over 40m)", "55m"].map(resolution), [Resolution::Unknown, Resolution::Never, Resolution::Unknown]);
 }
 
 #[test]
 fn a_new_pod_with_an_unrecognized_warning_is_not_just_starting() {
-    let ends = |more| {
+    let resolution = |more| {
         diagnose(&format!("LAST SEEN  TYPE  REASON  OBJECT  MESSAGE\n20s  Normal  Scheduled  pod/web  Successfully assigned a/web to n\n{more}\n$\n")).ends
     };
     assert_eq!(
-        ["", "3s  Warning  FailedMount  pod/web  new wording\n"].map(ends),
-        [Ends::Itself, Ends::Unknown]
+        ["", "3s  Warning  FailedMount  pod/web  new wording\n"].map(resolution),
+        [Resolution::Itself, Resolution::Unknown]
     );
 }

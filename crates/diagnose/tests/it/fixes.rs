@@ -2,34 +2,34 @@
 //! real control planes on which earlier advice failed or deleted volumes.
 
 use crate::support::{all_cases, fixture_files, recorded_dump};
-use tsunagu_diagnose::{LocalizedAnswer, LocalizedRemedy, ManualStep, answer, answer_about};
+use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedFix, ManualStep, diagnose_all, diagnose_objects};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 const RETAIN: &str = r#""persistentVolumeReclaimPolicy":"Retain""#;
 
-fn diagnose(input: &str) -> LocalizedAnswer {
-    answer(&read(input), Lang::En).answers.remove(0)
+fn diagnose(input: &str) -> LocalizedDiagnostic {
+    diagnose_all(&read(input), Lang::En).answers.remove(0)
 }
 
-fn lines(fix: &LocalizedRemedy) -> Vec<&str> {
+fn lines(fix: &LocalizedFix) -> Vec<&str> {
     fix.commands.iter().flat_map(|command| command.split(" &&\n")).collect()
 }
 
-fn warns(fix: &LocalizedRemedy, words: &str) -> bool {
-    fix.risk.as_ref().is_some_and(|risk| risk.contains(words))
+fn warns(fix: &LocalizedFix, fragment: &str) -> bool {
+    fix.risk.as_ref().is_some_and(|risk| risk.contains(fragment))
 }
 
 #[track_caller]
-fn fix_with<'a>(answer: &'a LocalizedAnswer, command: &str) -> &'a LocalizedRemedy {
-    let found = answer.ways.iter().find(|fix| fix.commands.concat().contains(command));
-    assert!(found.is_some(), "no {command} in {answer:#?}");
+fn fix_with<'a>(diagnostic: &'a LocalizedDiagnostic, command: &str) -> &'a LocalizedFix {
+    let found = diagnostic.ways.iter().find(|fix| fix.commands.concat().contains(command));
+    assert!(found.is_some(), "no {command} in {diagnostic:#?}");
     found.unwrap()
 }
 
 /// Asserts that the fix has exactly one command for each of these fragments, in order.
 #[track_caller]
-fn assert_commands(fix: &LocalizedRemedy, fragments: &[&str]) {
+fn assert_commands(fix: &LocalizedFix, fragments: &[&str]) {
     let lines = lines(fix);
     let matches = lines.iter().zip(fragments).all(|(line, fragment)| line.contains(fragment));
     assert!(matches && lines.len() == fragments.len(), "{lines:#?}");
@@ -67,23 +67,23 @@ fn fencing_a_node_is_not_promised_to_work_against_topology_spread() {
 
 #[test]
 fn without_the_statefulset_its_pvc_is_not_deleted() {
-    let answer = diagnose(
+    let diagnostic = diagnose(
         &recorded_dump("statefulset-storage-class-typo").replace("\n  kind: StatefulSet", "\n  kind: Hidden"),
     );
-    assert!(answer.ways.iter().all(|fix| fix.manual && fix.commands.is_empty()), "{answer:#?}");
-    assert!(answer.ways.iter().any(|fix| fix.sentence.contains("volumeClaimTemplates")), "{answer:#?}");
+    assert!(diagnostic.ways.iter().all(|fix| fix.manual && fix.commands.is_empty()), "{diagnostic:#?}");
+    assert!(diagnostic.ways.iter().any(|fix| fix.sentence.contains("volumeClaimTemplates")), "{diagnostic:#?}");
 }
 
 #[test]
 fn a_terminating_pvc_on_a_dead_node_is_retained_and_rebound() {
-    let answer = diagnose(&recorded_dump("dead-node-and-deleted-pvc"));
-    assert!(answer.sentence.starts_with("Data will be lost"), "{}", answer.sentence);
-    assert_eq!(answer.deletes, ["pv/pvc-89785c64-7e61-4beb-9836-3d3a26a96eb1"]);
-    assert!(answer.ways.iter().all(|fix| lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty()));
-    assert_eq!(answer.ways[0].manual_steps, [ManualStep::StartNode]);
-    let taint = fix_with(&answer, "taint");
+    let diagnostic = diagnose(&recorded_dump("dead-node-and-deleted-pvc"));
+    assert!(diagnostic.sentence.starts_with("Data will be lost"), "{}", diagnostic.sentence);
+    assert_eq!(diagnostic.deletes, ["pv/pvc-89785c64-7e61-4beb-9836-3d3a26a96eb1"]);
+    assert!(diagnostic.ways.iter().all(|fix| lines(fix)[0].contains(RETAIN) && fix.deletes.is_empty()));
+    assert_eq!(diagnostic.ways[0].manual_steps, [ManualStep::StartNode]);
+    let taint = fix_with(&diagnostic, "taint");
     assert_commands(taint, &[RETAIN, "deletionTimestamp", r#""uid":null"#, "taint nodes node-a"]);
-    assert!(warns(taint, "two pods write") && !warns(&answer.ways[0], "two pods write"));
+    assert!(warns(taint, "two pods write") && !warns(&diagnostic.ways[0], "two pods write"));
 }
 
 #[test]
@@ -104,11 +104,11 @@ fn the_reclaim_policy_decides_the_headline() {
 #[test]
 fn a_running_pod_with_a_terminating_pvc_is_not_healthy() {
     let input = read(&recorded_dump("what-if-pvc-terminating"));
-    let answer = answer_about(&input, &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
-    assert_eq!(answer.deletes, ["pv/pvc-9d7053cd-48f1-466c-9281-6de9bbae27fe"]);
-    assert_commands(&answer.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
-    let last = answer.ways.last().unwrap();
-    assert_eq!(last.deletes, answer.deletes);
+    let diagnostic = diagnose_objects(&input, &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
+    assert_eq!(diagnostic.deletes, ["pv/pvc-9d7053cd-48f1-466c-9281-6de9bbae27fe"]);
+    assert_commands(&diagnostic.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
+    let last = diagnostic.ways.last().unwrap();
+    assert_eq!(last.deletes, diagnostic.deletes);
     assert!(warns(last, "new, empty volume"));
 }
 
@@ -153,17 +153,17 @@ fn scaling_to_zero_protects_the_volumes_of_every_replica() {
 
 #[test]
 fn a_bad_node_selector_is_reverted_and_the_pvc_left_alone() {
-    let answer = diagnose(&recorded_dump("deployment-wrong-zone"));
-    assert_commands(&answer.ways[0], &["rollout undo deployment/web -n wrong-zone-deploy --to-revision="]);
-    assert!(answer.ways.iter().flat_map(lines).all(|line| !line.contains("delete")), "{answer:#?}");
+    let diagnostic = diagnose(&recorded_dump("deployment-wrong-zone"));
+    assert_commands(&diagnostic.ways[0], &["rollout undo deployment/web -n wrong-zone-deploy --to-revision="]);
+    assert!(diagnostic.ways.iter().flat_map(lines).all(|line| !line.contains("delete")), "{diagnostic:#?}");
 }
 
 #[test]
 fn a_paused_deployment_gets_no_rollout_commands() {
-    let answer =
+    let diagnostic =
         diagnose(&recorded_dump("deployment-wrong-zone").replace("revisionHistoryLimit: 10", "paused: true"));
-    assert!(answer.ways.iter().all(|fix| fix.commands.is_empty()), "{answer:#?}");
-    assert!(warns(&answer.ways[0], "paused"), "{answer:#?}");
+    assert!(diagnostic.ways.iter().all(|fix| fix.commands.is_empty()), "{diagnostic:#?}");
+    assert!(warns(&diagnostic.ways[0], "paused"), "{diagnostic:#?}");
 }
 
 #[test]
@@ -182,7 +182,7 @@ status:
     pods: '1'
 ";
     let input = read(&(recorded_dump("what-if-pvc-terminating") + quota));
-    let fix = &answer_about(&input, &["pvc/data-db-0"], Lang::En).unwrap().answers[0].ways[0];
+    let fix = &diagnose_objects(&input, &["pvc/data-db-0"], Lang::En).unwrap().answers[0].ways[0];
     assert_commands(fix, &[RETAIN]);
     assert!(fix.manual && fix.sentence.contains("ResourceQuota (team)"), "{fix:#?}");
 }
@@ -198,9 +198,9 @@ NAME                          STATUS        VOLUME     CAPACITY   ACCESS MODES  
 persistentvolumeclaim/spool   Terminating   pv-spool   1Gi        RWO            disk           9d
 ";
     let input = read(&(recorded_dump("dead-node-and-deleted-pvc") + other));
-    let answer = &answer_about(&input, &["pod/db-0"], Lang::En).unwrap().answers[0];
+    let diagnostic = &diagnose_objects(&input, &["pod/db-0"], Lang::En).unwrap().answers[0];
     assert_commands(
-        fix_with(answer, "taint"),
+        fix_with(diagnostic, "taint"),
         &[RETAIN, "patch pv pv-spool", "deletionTimestamp", "uid", "taint"],
     );
 }
@@ -225,16 +225,16 @@ fn a_terminating_pvc_of_a_deployment_is_saved_and_recreated() {
 
 #[test]
 fn a_missing_pvc_is_rebound_to_its_retained_pv() {
-    let answer = diagnose(&recorded_dump("pvc-deleted-pv-retained"));
-    assert_commands(&answer.ways[0], &["=Released", "| kubectl create -f - -n released", r#""uid":null"#]);
+    let diagnostic = diagnose(&recorded_dump("pvc-deleted-pv-retained"));
+    assert_commands(&diagnostic.ways[0], &["=Released", "| kubectl create -f - -n released", r#""uid":null"#]);
 }
 
 #[test]
-fn a_statefulset_is_rolled_back_before_its_volume_is_given_up() {
-    let answer = diagnose(&recorded_dump("statefulset-wrong-zone"));
-    assert_commands(&answer.ways[0], &["rollout undo statefulset/w", "delete pod w-1"]);
-    assert_commands(&answer.ways[1], &[r#""kubernetes.io/hostname":null"#, "delete pod w-1"]);
-    let last = answer.ways.last().unwrap();
+fn a_statefulset_is_rolled_back_before_its_volume_is_abandoned() {
+    let diagnostic = diagnose(&recorded_dump("statefulset-wrong-zone"));
+    assert_commands(&diagnostic.ways[0], &["rollout undo statefulset/w", "delete pod w-1"]);
+    assert_commands(&diagnostic.ways[1], &[r#""kubernetes.io/hostname":null"#, "delete pod w-1"]);
+    let last = diagnostic.ways.last().unwrap();
     assert!(!last.sentence.contains("nodeSelector"), "that alone would keep the data");
     assert!(
         lines(last)[0].contains(RETAIN) && warns(last, "empty volume") && warns(last, "rebind"),
@@ -253,8 +253,8 @@ fn an_unsupported_access_mode_needs_another_class() {
 
 #[test]
 fn the_default_namespace_is_spelled_out() {
-    let answer = diagnose(&recorded_dump("deployment-wrong-zone").replace("wrong-zone-deploy", "default"));
-    assert_commands(&answer.ways[0], &["deployment/web -n default "]);
+    let diagnostic = diagnose(&recorded_dump("deployment-wrong-zone").replace("wrong-zone-deploy", "default"));
+    assert_commands(&diagnostic.ways[0], &["deployment/web -n default "]);
 }
 
 #[test]
@@ -263,16 +263,16 @@ fn hostile_names_suppress_the_whole_sequence() {
         [("dead-node-and-deleted-pvc", "pvc-89785c64"), ("statefulset-storage-class-typo", "class-typo-sts")];
     for (case, name) in cases {
         for hostile in ["x$(evil)", "x;evil", "--evil", "x'evil", "x\"evil", "x evil", "x>evil"] {
-            let answer = diagnose(&recorded_dump(case).replace(name, hostile));
-            assert!(answer.ways.iter().all(|fix| fix.commands.is_empty()), "{answer:#?}");
+            let diagnostic = diagnose(&recorded_dump(case).replace(name, hostile));
+            assert!(diagnostic.ways.iter().all(|fix| fix.commands.is_empty()), "{diagnostic:#?}");
         }
     }
 }
 
 /// Returns the first rule that a fix violates.
-fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
+fn violation(fix: &LocalizedFix) -> Option<&'static str> {
     let lines = lines(fix);
-    let has = |words: &str| lines.iter().any(|line| line.contains(words));
+    let has = |fragment: &str| lines.iter().any(|line| line.contains(fragment));
     let blocks = |line: &&&str| line.contains("kubectl delete") || line.contains("kubectl wait");
     let namespaced = |line: &&&str| {
         [" pod ", " pvc ", " deployment", " statefulset ", " -f "].iter().any(|kind| line.contains(kind))
@@ -329,19 +329,19 @@ fn violation(fix: &LocalizedRemedy) -> Option<&'static str> {
 #[test]
 fn every_fix_of_every_case_is_safe_to_paste() {
     let cases = all_cases().into_iter();
-    let pastes = cases
+    let inputs = cases
         .filter(|case| case.want["object"] != "etcd")
         .flat_map(|case| case.forms())
         .map(|(_, text, _)| text);
     let dumps = fixture_files("dumps").into_iter().map(|file| std::fs::read_to_string(file).unwrap());
     let mut scripts = Vec::new();
-    for text in pastes.chain(dumps) {
+    for text in inputs.chain(dumps) {
         let mut input = read(&text);
         input.context = Some("prod".into());
-        for answer in answer(&input, Lang::En).answers {
-            assert!(answer.ways.is_sorted_by_key(|fix| !fix.deletes.is_empty()), "{answer:#?}");
-            assert!(answer.deletes.is_empty() || answer.ways[0].deletes.is_empty(), "{answer:#?}");
-            for fix in answer.ways {
+        for diagnostic in diagnose_all(&input, Lang::En).answers {
+            assert!(diagnostic.ways.is_sorted_by_key(|fix| !fix.deletes.is_empty()), "{diagnostic:#?}");
+            assert!(diagnostic.deletes.is_empty() || diagnostic.ways[0].deletes.is_empty(), "{diagnostic:#?}");
+            for fix in diagnostic.ways {
                 assert_eq!(violation(&fix), None, "{fix:#?}");
                 scripts.extend(fix.commands);
             }
@@ -360,7 +360,7 @@ fn every_fix_of_every_case_is_safe_to_paste() {
 #[test]
 fn the_stuck_unmount_of_another_pod_has_to_be_repaired() {
     for case in ["rwop-holder-cannot-unmount", "terminating-pvc-cannot-unmount"] {
-        for found in answer(&read(&recorded_dump(case)), Lang::En).answers {
+        for found in diagnose_all(&read(&recorded_dump(case)), Lang::En).answers {
             let fix = &found.ways[0];
             assert!(fix.manual_steps.contains(&ManualStep::RepairDriver), "{found:#?}");
             assert!(fix.after.is_none() && fix.deletes.is_empty(), "{found:#?}");
@@ -378,8 +378,8 @@ fn a_new_node_can_satisfy_a_negated_node_affinity() {
 fn a_terminating_pvc_is_reported_even_if_its_pv_is_retained() {
     let input = recorded_dump("what-if-pvc-terminating")
         .replace("persistentVolumeReclaimPolicy: Delete", "persistentVolumeReclaimPolicy: Retain");
-    let answer = answer_about(&read(&input), &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
-    assert_commands(&answer.ways[0], &["deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
+    let diagnostic = diagnose_objects(&read(&input), &["pod/db-0"], Lang::En).unwrap().answers.remove(0);
+    assert_commands(&diagnostic.ways[0], &["deletionTimestamp", r#""uid":null"#, "delete pod db-0"]);
 }
 
 #[test]
@@ -399,11 +399,11 @@ fn a_pvc_that_is_only_named_like_a_template_is_recreated() {
 fn a_workload_that_an_operator_owns_is_not_edited() {
     let owner =
         "\n  kind: Deployment\n  metadata:\n    ownerReferences:\n    - kind: Grafana\n      name: main";
-    let answer =
+    let diagnostic =
         diagnose(&recorded_dump("deployment-wrong-zone").replace("\n  kind: Deployment\n  metadata:", owner));
     assert!(
-        warns(&answer.ways[0], "managed by main") && answer.ways.iter().all(|fix| fix.commands.is_empty()),
-        "{answer:#?}"
+        warns(&diagnostic.ways[0], "managed by main") && diagnostic.ways.iter().all(|fix| fix.commands.is_empty()),
+        "{diagnostic:#?}"
     );
 }
 
@@ -419,8 +419,8 @@ db-1     1/1     Running             0          9d    <none>   node-c
 
 #[test]
 fn stopping_a_pod_warns_of_pvcs_that_the_input_does_not_show() {
-    let answer = diagnose(HELD_BY_STATEFULSET);
-    assert!(warns(fix_with(&answer, "delete pod db-0"), "kubectl get pvc,pv -n shop"), "{answer:#?}");
+    let diagnostic = diagnose(HELD_BY_STATEFULSET);
+    assert!(warns(fix_with(&diagnostic, "delete pod db-0"), "kubectl get pvc,pv -n shop"), "{diagnostic:#?}");
 }
 
 #[test]
@@ -431,15 +431,15 @@ data-db-0   Bound         pv-0     1Gi        RWO            disk           9d
 data-db-1   Terminating   pv-1     1Gi        RWO            disk           9d
 ";
     let input = read(&[HELD_BY_STATEFULSET, claims].concat());
-    let answer = answer_about(&input, &["pod/backup"], Lang::En).unwrap().answers.remove(0);
-    let scale = fix_with(&answer, "--replicas=0");
+    let diagnostic = diagnose_objects(&input, &["pod/backup"], Lang::En).unwrap().answers.remove(0);
+    let scale = fix_with(&diagnostic, "--replicas=0");
     assert!(lines(scale)[0].contains("patch pv pv-1"), "{scale:#?}");
 }
 
 #[test]
 fn a_job_without_retries_fails_and_takes_the_pvcs_that_it_owns() {
     let first_fix = |input: &str| diagnose(input).ways.remove(0);
-    let retained = |fix: &LocalizedRemedy| lines(fix).iter().filter(|line| line.contains(RETAIN)).count();
+    let retained = |fix: &LocalizedFix| lines(fix).iter().filter(|line| line.contains(RETAIN)).count();
     let input = recorded_dump("job-owns-pvc");
     let fix = first_fix(&input);
     assert!(retained(&fix) == 2 && warns(&fix, "job/migrate then fails"), "{fix:#?}");
@@ -463,8 +463,8 @@ Volumes:
     Type:       EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)
 QoS Class:    BestEffort
 ";
-    let answer = diagnose(&[HELD_BY_STATEFULSET, holder].concat());
-    let fix = fix_with(&answer, "delete pod db-0");
+    let diagnostic = diagnose(&[HELD_BY_STATEFULSET, holder].concat());
+    let fix = fix_with(&diagnostic, "delete pod db-0");
     assert!(lines(fix)[0].contains(RETAIN) && warns(fix, "Deletes the PV of PVC db-0-scratch"), "{fix:#?}");
 }
 
@@ -480,8 +480,8 @@ fn no_pod_is_deleted_to_wait_for_a_pvc_with_a_foreign_finalizer() {
 
 #[test]
 fn an_interrupted_rebinding_is_resumed() {
-    let answer = diagnose(&recorded_dump("interrupted-rebinding"));
-    assert_commands(&answer.ways[0], &["=Available", "| kubectl create -f - -n limitrange", r#""uid":null"#]);
+    let diagnostic = diagnose(&recorded_dump("interrupted-rebinding"));
+    assert_commands(&diagnostic.ways[0], &["=Available", "| kubectl create -f - -n limitrange", r#""uid":null"#]);
 }
 
 #[test]
@@ -492,20 +492,20 @@ fn a_released_pv_that_is_not_deleted_yet_can_still_be_retained() {
 }
 
 #[test]
-fn a_released_pv_goes_to_the_pvc_that_was_asked_about() {
+fn a_released_pv_is_assigned_to_the_diagnosed_pvc() {
     let input = read(&recorded_dump("two-pvcs-one-released-pv"));
     for claim in ["data", "aaa"] {
-        let answer = answer_about(&input, &[&format!("pvc/{claim}")], Lang::En).unwrap().answers.remove(0);
-        fix_with(&answer, &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#));
+        let diagnostic = diagnose_objects(&input, &[&format!("pvc/{claim}")], Lang::En).unwrap().answers.remove(0);
+        fix_with(&diagnostic, &format!(r#""namespace":"static-released","name":"{claim}","uid":null"#));
     }
 }
 
 #[test]
 fn rebinding_is_not_promised_if_the_template_no_longer_matches_the_pv() {
-    let answer = diagnose(&recorded_dump("template-larger-than-pv"));
-    assert_commands(&answer.ways[0], &[RETAIN]);
-    assert_commands(&answer.ways[1], &[RETAIN, "delete pod db-0"]);
-    assert!(warns(&answer.ways[1], "empty volume"), "{answer:#?}");
+    let diagnostic = diagnose(&recorded_dump("template-larger-than-pv"));
+    assert_commands(&diagnostic.ways[0], &[RETAIN]);
+    assert_commands(&diagnostic.ways[1], &[RETAIN, "delete pod db-0"]);
+    assert!(warns(&diagnostic.ways[1], "empty volume"), "{diagnostic:#?}");
 }
 
 #[test]
@@ -513,14 +513,14 @@ fn a_terminating_pv_is_reported_next_to_the_pod_that_waits_for_it() {
     let name = "    name: pvc-1c075674-ce9c-4678-a75f-6a1c02289cf6\n";
     let input = recorded_dump("two-stuck-rollouts")
         .replace(name, &format!("{name}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"));
-    let answers = answer(&read(&input), Lang::En).answers;
-    assert!(answers.iter().any(|one| one.object.starts_with("pv/pvc-1c075674")), "{answers:#?}");
+    let diagnostics = diagnose_all(&read(&input), Lang::En).answers;
+    assert!(diagnostics.iter().any(|diagnostic| diagnostic.object.starts_with("pv/pvc-1c075674")), "{diagnostics:#?}");
 }
 
 #[test]
 fn a_pvc_is_rebound_for_the_replacement_of_a_pod_that_has_already_exited() {
-    let answer = diagnose(&recorded_dump("exited-pod-terminating-pvc"));
-    assert_commands(&answer.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#]);
+    let diagnostic = diagnose(&recorded_dump("exited-pod-terminating-pvc"));
+    assert_commands(&diagnostic.ways[0], &[RETAIN, "deletionTimestamp", r#""uid":null"#]);
 }
 
 #[test]
@@ -534,16 +534,16 @@ fn any_pod_of_a_job_can_make_it_fail() {
   spec: {nodeName: node-b}
   status: {phase: Running}
 ";
-    let answer =
+    let diagnostic =
         diagnose(&recorded_dump("job-owns-pvc").replacen("items:\n", &format!("items:\n{sibling}"), 1));
-    assert_eq!(lines(&answer.ways[0]).iter().filter(|line| line.contains(RETAIN)).count(), 2, "{answer:#?}");
+    assert_eq!(lines(&diagnostic.ways[0]).iter().filter(|line| line.contains(RETAIN)).count(), 2, "{diagnostic:#?}");
 }
 
 #[cfg(unix)]
 #[test]
 fn the_admission_check_fails_only_if_the_copy_is_rejected() {
-    let answer = diagnose(&recorded_dump("deployment-pvc-terminating"));
-    let check = lines(&answer.ways[0]).into_iter().find(|line| line.contains("--dry-run=server")).unwrap();
+    let diagnostic = diagnose(&recorded_dump("deployment-pvc-terminating"));
+    let check = lines(&diagnostic.ways[0]).into_iter().find(|line| line.contains("--dry-run=server")).unwrap();
     for options in ["", "set -o pipefail;"] {
         for (error, passes) in [("AlreadyExists", true), ("Forbidden", false)] {
             let script = format!(
@@ -565,8 +565,8 @@ fn a_pv_is_reserved_before_a_restart_even_if_later_steps_are_manual() {
 #[test]
 fn an_unschedulable_replica_that_could_not_share_the_volume_is_scaled_away() {
     let input = read(&recorded_dump("second-replica-unschedulable"));
-    let answer = answer_about(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En).unwrap().answers.remove(0);
-    assert_commands(&answer.ways[0], &["--replicas=1"]);
+    let diagnostic = diagnose_objects(&input, &["pod/db-6fff44cb5f-hwj25"], Lang::En).unwrap().answers.remove(0);
+    assert_commands(&diagnostic.ways[0], &["--replicas=1"]);
 }
 
 #[test]
@@ -579,10 +579,10 @@ spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {request
 status: {phase: Pending}
 ";
     let input = read(&(recorded_dump("pvc-deleted-pv-retained") + claim));
-    let answer = answer_about(&input, &["pvc/data"], Lang::En).unwrap().answers.remove(0);
+    let diagnostic = diagnose_objects(&input, &["pvc/data"], Lang::En).unwrap().answers.remove(0);
     assert!(
-        answer.because.iter().any(|link| link.sentence.contains("data of an earlier PVC data")),
-        "{answer:#?}"
+        diagnostic.because.iter().any(|reason| reason.sentence.contains("data of an earlier PVC data")),
+        "{diagnostic:#?}"
     );
 }
 
@@ -591,7 +591,7 @@ fn a_fix_that_leaves_a_pvc_terminating_says_so() {
     let metadata = "  kind: PersistentVolumeClaim\n  metadata:\n";
     let input = recorded_dump("deployment-wrong-zone")
         .replace(metadata, &format!("{metadata}    deletionTimestamp: '2026-12-25T11:38:30Z'\n"));
-    let answer =
-        answer_about(&read(&input), &["pod/web-56d598486-pwdfn"], Lang::En).unwrap().answers.remove(0);
-    assert!(warns(fix_with(&answer, "rollout undo"), "stays Terminating"), "{answer:#?}");
+    let diagnostic =
+        diagnose_objects(&read(&input), &["pod/web-56d598486-pwdfn"], Lang::En).unwrap().answers.remove(0);
+    assert!(warns(fix_with(&diagnostic, "rollout undo"), "stays Terminating"), "{diagnostic:#?}");
 }

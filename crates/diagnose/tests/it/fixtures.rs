@@ -3,25 +3,25 @@
 use crate::support::{Verdict, case, cases, cases_in};
 
 #[test]
-fn no_answer_is_wrong_and_nearly_every_whole_paste_is_answered() {
-    let mut open = Vec::new();
-    let mut bad = Vec::new();
+fn no_diagnostic_is_wrong_and_nearly_all_complete_inputs_are_diagnosed() {
+    let mut inconclusive = Vec::new();
+    let mut wrong = Vec::new();
     for case in cases() {
-        for (form, text, whole) in case.forms() {
-            let verdict = case.judge(&text, whole);
-            if whole && verdict != Verdict::Right {
-                open.push(format!("{}/{form}", case.name));
+        for (form, text, complete) in case.forms() {
+            let verdict = case.judge(&text, complete);
+            if complete && verdict != Verdict::Correct {
+                inconclusive.push(format!("{}/{form}", case.name));
             }
-            if verdict == Verdict::Wrong || !whole && verdict == Verdict::Vague {
-                bad.push(format!("{}/{form}", case.name));
+            if verdict == Verdict::Wrong || !complete && verdict == Verdict::Vague {
+                wrong.push(format!("{}/{form}", case.name));
             }
         }
     }
-    assert!(bad.is_empty(), "wrong: {bad:?}");
+    assert!(wrong.is_empty(), "wrong: {wrong:?}");
     // A failing unmount or a missing driver was recorded within a minute, when it still looks like a slow
     // operation. The other outputs lack a name, a taint or the nodes.
     assert_eq!(
-        open,
+        inconclusive,
         [
             "driver-missing-on-node-attach/all",
             "driver-missing-on-node-attach/yaml",
@@ -39,10 +39,10 @@ fn no_answer_is_wrong_and_nearly_every_whole_paste_is_answered() {
 }
 
 #[test]
-fn pastes_written_without_a_look_at_the_program_are_answered() {
+fn independently_written_inputs_are_diagnosed() {
     let cases = cases_in("synthetic");
     let verdicts = cases.iter().map(|case| (case.name.as_str(), case.judge(&case.forms()[0].1, true)));
-    let others: Vec<_> = verdicts.filter(|(_, verdict)| *verdict != Verdict::Right).collect();
+    let others: Vec<_> = verdicts.filter(|(_, verdict)| *verdict != Verdict::Correct).collect();
     // An expert might say more about these, but each could be part of a different problem or go
     // either way.
     assert_eq!(
@@ -66,18 +66,18 @@ fn pastes_written_without_a_look_at_the_program_are_answered() {
 }
 
 #[test]
-fn a_message_below_a_description_is_not_taken_for_a_part_of_it() {
+fn message_after_describe_output_is_parsed_separately() {
     let claim = case("reported/bound-pvc-description");
     let message = case("reported/multi-attach-message-in-table-cell");
     assert_eq!(
         message.judge(&format!("{}{}", claim.forms()[0].1, message.forms()[0].1), true),
-        Verdict::Right
+        Verdict::Correct
     );
 }
 
 #[test]
-fn what_was_once_answered_wrongly_stays_right() {
+fn regression_cases_are_diagnosed_correctly() {
     let mut cases = cases_in("regressions");
-    cases.retain(|case| case.judge(&case.forms()[0].1, true) != Verdict::Right);
+    cases.retain(|case| case.judge(&case.forms()[0].1, true) != Verdict::Correct);
     assert_eq!(Vec::from_iter(cases.iter().map(|case| case.name.as_str())), [""; 0]);
 }

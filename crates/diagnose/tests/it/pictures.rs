@@ -2,18 +2,18 @@
 
 use crate::support::{case, cases};
 use tsunagu_diagnose::{
-    Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, answer, pictures, reduced,
+    Cause, Names, NodePicture, NodeState, Picture, Pictures, PodState, diagnose_all, pictures, minimize,
 };
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
-fn drawn(text: &str) -> Vec<Pictures> {
-    let seen = read(text);
-    answer(&seen, Lang::En).answers.iter().filter_map(|answer| pictures(&seen, answer)).collect()
+fn pictures_of(text: &str) -> Vec<Pictures> {
+    let observed = read(text);
+    diagnose_all(&observed, Lang::En).answers.iter().filter_map(|diagnostic| pictures(&observed, diagnostic)).collect()
 }
 
 /// Renders one line per node: its name, its volume in brackets, and its pods.
-fn told(picture: &Picture) -> Vec<String> {
+fn render(picture: &Picture) -> Vec<String> {
     let node = |node: &NodePicture| {
         let pods = node.pods.iter().map(|pod| match pod.state {
             PodState::Uses => format!(" {}", pod.name),
@@ -42,13 +42,13 @@ Events:
 ";
 
 #[test]
-fn a_dead_node_keeps_the_disk_until_somebody_acts() {
-    let all = drawn(DEAD);
+fn volume_stays_on_an_unreachable_node_until_a_fix_is_applied() {
+    let all = pictures_of(DEAD);
     assert_eq!(
-        told(&all[0].now),
+        render(&all[0].now),
         ["node-d [disk-1] web-bcd557559-l9pxq?", "node-a [] web-bcd557559-9fbjc waits"]
     );
-    let after: Vec<_> = all[0].ways.iter().map(|way| told(&way.last().unwrap().picture)).collect();
+    let after: Vec<_> = all[0].ways.iter().map(|frames| render(&frames.last().unwrap().picture)).collect();
     // A restarted node terminates the old pod. Otherwise, whether that pod is still running is
     // unknown.
     assert_eq!(after[0], ["node-d []", "node-a [disk-1] web-bcd557559-9fbjc"]);
@@ -59,49 +59,49 @@ fn a_dead_node_keeps_the_disk_until_somebody_acts() {
 }
 
 #[test]
-fn what_only_an_event_tells_is_drawn_without_a_node_s_name() {
+fn node_known_only_from_an_event_has_no_name() {
     let events = &DEAD[DEAD.find("Events:").unwrap()..];
-    let all = drawn(events);
-    assert_eq!(told(&all[0].now), [" [disk-1] web-bcd557559-l9pxq?", "node-a [] web-bcd557559-9fbjc waits"]);
+    let all = pictures_of(events);
+    assert_eq!(render(&all[0].now), [" [disk-1] web-bcd557559-l9pxq?", "node-a [] web-bcd557559-9fbjc waits"]);
     assert!(all[0].ways.iter().all(Vec::is_empty));
 }
 
 #[test]
-fn nothing_is_drawn_that_the_paste_does_not_name() {
-    let (mut seen, mut moved) = (0, 0);
+fn pictures_use_only_names_from_the_input() {
+    let (mut drawn_count, mut moved) = (0, 0);
     for case in cases() {
         for (form, text, _) in case.forms() {
-            for pictures in drawn(&text) {
-                let at = format!("{}/{form}: {pictures:?}", case.name);
+            for pictures in pictures_of(&text) {
+                let context = format!("{}/{form}: {pictures:?}", case.name);
                 let now = &pictures.now.nodes;
-                assert!(now.iter().filter(|node| node.disk.is_some()).count() <= 1, "{at}");
-                let ends = || pictures.ways.iter().filter_map(|way| Some(&way.last()?.picture));
-                for node in ends().chain([&pictures.now]).flat_map(|one| &one.nodes) {
+                assert!(now.iter().filter(|node| node.disk.is_some()).count() <= 1, "{context}");
+                let ends = || pictures.ways.iter().filter_map(|frames| Some(&frames.last()?.picture));
+                for node in ends().chain([&pictures.now]).flat_map(|item| &item.nodes) {
                     let pods = node.pods.iter().map(|pod| pod.name.trim_end_matches('…'));
                     let names = pods.chain(node.disk.as_deref()).chain([node.name.as_str()]);
-                    names.for_each(|name| assert!(text.contains(name), "{name} in {at}"));
+                    names.for_each(|name| assert!(text.contains(name), "{name} in {context}"));
                 }
                 // After every suggested fix, some pod uses the volume.
                 for after in ends() {
                     let uses = |node: &NodePicture| {
                         node.disk.is_some() && node.pods.iter().any(|pod| pod.state == PodState::Uses)
                     };
-                    assert!(after.nodes.iter().any(uses), "{at}");
+                    assert!(after.nodes.iter().any(uses), "{context}");
                     moved += 1;
                 }
-                seen += 1;
+                drawn_count += 1;
             }
         }
     }
     // A sketch needs a duration, which manual and unverified fixes do not have.
-    assert!(seen > 150 && moved > 40, "only {seen} diagnostics and {moved} fixes were drawn");
+    assert!(drawn_count > 150 && moved > 40, "only {drawn_count} diagnostics and {moved} fixes were drawn");
 }
 
 #[test]
-fn each_cause_has_the_disk_where_it_is() {
-    let of = |name: &str| drawn(&case(&format!("recorded/{name}")).forms()[0].1).swap_remove(0);
+fn each_cause_shows_the_volume_in_the_right_place() {
+    let first_pictures = |name: &str| pictures_of(&case(&format!("recorded/{name}")).forms()[0].1).swap_remove(0);
     let now =
-        |name| of(name).now.nodes.iter().map(|node| (node.state, node.disk.is_some())).collect::<Vec<_>>();
+        |name| first_pictures(name).now.nodes.iter().map(|node| (node.state, node.disk.is_some())).collect::<Vec<_>>();
     assert_eq!(now("storage-class-missing"), [(NodeState::Storage, false), (NodeState::Unscheduled, false)]);
     assert_eq!(now("zone-conflict"), [(NodeState::Storage, true), (NodeState::Unscheduled, false)]);
     assert_eq!(now("attach-fails"), [(NodeState::Storage, true), (NodeState::Well, false)]);
@@ -110,23 +110,23 @@ fn each_cause_has_the_disk_where_it_is() {
         now("node-dead-statefulset-terminating"),
         [(NodeState::Silent, true), (NodeState::Well, false)]
     );
-    assert!(of("node-dead-statefulset-terminating").ways.iter().all(|way| !way.is_empty()));
+    assert!(first_pictures("node-dead-statefulset-terminating").ways.iter().all(|frames| !frames.is_empty()));
 }
 
 #[test]
-fn a_link_holds_what_the_answer_rests_on_and_no_text_of_the_paste() {
-    let refused = "Warning  FailedMount  9m  kubelet  MountVolume.SetUp failed for volume \"v\" : token hunter2 was refused\n";
-    for paste in [format!("{DEAD}\npassword: hunter2\n"), refused.to_owned()] {
-        let seen = read(&paste);
-        let all = answer(&seen, Lang::En);
-        let text = reduced(&seen, &all.answers[0], Names::Kept).unwrap();
+fn share_link_has_the_evidence_but_no_input_text() {
+    let mount_error = "Warning  FailedMount  9m  kubelet  MountVolume.SetUp failed for volume \"v\" : token hunter2 was refused\n";
+    for input in [format!("{DEAD}\npassword: hunter2\n"), mount_error.to_owned()] {
+        let observed = read(&input);
+        let all = diagnose_all(&observed, Lang::En);
+        let text = minimize(&observed, &all.answers[0], Names::Kept).unwrap();
         assert!(!text.contains("hunter2"), "{text}");
-        assert_eq!(answer(&read(&text), Lang::En).answers[0].ways, all.answers[0].ways, "{text}");
+        assert_eq!(diagnose_all(&read(&text), Lang::En).answers[0].ways, all.answers[0].ways, "{text}");
     }
 }
 
 #[test]
-fn nearly_every_answer_fits_into_a_link_that_has_none_of_its_names() {
+fn nearly_every_diagnostic_fits_in_an_anonymized_link() {
     let (mut missed, mut all) = (Vec::new(), 0);
     for case in cases() {
         for (form, text, _) in case.forms() {
@@ -134,11 +134,11 @@ fn nearly_every_answer_fits_into_a_link_that_has_none_of_its_names() {
             // cluster.
             let own = ["web", "db", "node-a", "node-b", "node-d", "dsik", "zone-1", "data-"];
             let text = own.iter().fold(text, |text, name| text.replace(name, &format!("qy{}", &name[2..])));
-            let seen = read(&text);
-            let answers = answer(&seen, Lang::Ja).answers;
-            let Some(first) = answers.first().filter(|one| one.cause != Cause::Unknown) else { continue };
+            let observed = read(&text);
+            let diagnostics = diagnose_all(&observed, Lang::Ja).answers;
+            let Some(first) = diagnostics.first().filter(|item| item.cause != Cause::Unknown) else { continue };
             all += 1;
-            match reduced(&seen, first, Names::Replaced) {
+            match minimize(&observed, first, Names::Replaced) {
                 Some(link) => assert!(!link.contains("qy") && link.len() < 4000, "{}: {link}", case.name),
                 None => missed.push(format!("{}/{form} {:?}", case.name, first.cause)),
             }
@@ -151,9 +151,9 @@ fn nearly_every_answer_fits_into_a_link_that_has_none_of_its_names() {
 #[test]
 fn a_shared_link_keeps_the_event_reason_of_a_bare_driver_error() {
     let error = "rpc error: code = ResourceExhausted desc = the pool has no room for 10Gi";
-    let seen = read(&format!("9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"));
-    let first = &answer(&seen, Lang::En).answers[0];
+    let observed = read(&format!("9m  Warning  ProvisioningFailed  persistentvolumeclaim/data  {error}\n"));
+    let first = &diagnose_all(&observed, Lang::En).answers[0];
     assert_eq!(first.cause, Cause::ProvisioningFailed);
-    let link = reduced(&seen, first, Names::Kept).expect("the input should be reducible");
-    assert_eq!(answer(&read(&link), Lang::En).answers[0].cause, first.cause);
+    let link = minimize(&observed, first, Names::Kept).expect("the input should be reducible");
+    assert_eq!(diagnose_all(&read(&link), Lang::En).answers[0].cause, first.cause);
 }

@@ -3,7 +3,7 @@
 use crate::support::{Case, all_cases, cases, fixture_files, is_full_run};
 use serde_json::json;
 use tsunagu_diagnose::{
-    Action, Cause, DrainOptions, Ends, LocalizedAnswer, Verdict, answer, answer_about, what_if,
+    Action, Cause, DrainOptions, Resolution, LocalizedDiagnostic, Verdict, diagnose_all, diagnose_objects, what_if,
 };
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
@@ -30,32 +30,32 @@ fn session(outputs: &[&str]) -> String {
     outputs.iter().flat_map(|output| [output, "\n\n$\n\n"]).collect()
 }
 
-fn diagnoses(outputs: &[&str]) -> Vec<LocalizedAnswer> {
-    let mut answers = answer(&read(&session(outputs)), Lang::En).answers;
+fn diagnoses(outputs: &[&str]) -> Vec<LocalizedDiagnostic> {
+    let mut diagnostics = diagnose_all(&read(&session(outputs)), Lang::En).answers;
     // The note that a PVC is missing from the input is not a diagnosis.
-    answers.retain(|one| !one.sentence.ends_with("is not in the input."));
-    answers
+    diagnostics.retain(|diagnostic| !diagnostic.sentence.ends_with("is not in the input."));
+    diagnostics
 }
 
 /// Describes how `before` differs from the diagnosis of the same object in a longer input.
-fn change(before: &LocalizedAnswer, outputs: &[&str]) -> Option<String> {
-    let seen = read(&session(outputs));
-    let listed = answer(&seen, Lang::En).answers.into_iter().find(|one| {
-        one.object == before.object && (before.namespace.is_empty() || one.namespace == before.namespace)
+fn change(before: &LocalizedDiagnostic, outputs: &[&str]) -> Option<String> {
+    let observed = read(&session(outputs));
+    let listed = diagnose_all(&observed, Lang::En).answers.into_iter().find(|diagnostic| {
+        diagnostic.object == before.object && (before.namespace.is_empty() || diagnostic.namespace == before.namespace)
     });
     // Objects without a known problem are listed only if nothing else is.
     let unlisted = || {
-        answer_about(&seen, &[&before.object], Lang::En)
+        diagnose_objects(&observed, &[&before.object], Lang::En)
             .ok()?
             .answers
             .pop()
-            .filter(|_| matches!(before.ends, Ends::Healthy | Ends::Unknown))
+            .filter(|_| matches!(before.ends, Resolution::Healthy | Resolution::Unknown))
     };
     // Any StorageClass is relevant to a fix that provisions a new volume.
     let same_fixes = !outputs.last()?.starts_with("$ kubectl get sc ");
-    let summary = |one: &LocalizedAnswer| {
-        let commands: Vec<String> = one.ways.iter().flat_map(|way| way.commands.clone()).collect();
-        (one.ends, one.cause, one.within, one.sentence.clone(), same_fixes.then_some(commands))
+    let summary = |diagnostic: &LocalizedDiagnostic| {
+        let commands: Vec<String> = diagnostic.ways.iter().flat_map(|fix| fix.commands.clone()).collect();
+        (diagnostic.ends, diagnostic.cause, diagnostic.within, diagnostic.sentence.clone(), same_fixes.then_some(commands))
     };
     let after = listed.or_else(unlisted).as_ref().map(summary);
     (after != Some(summary(before))).then(|| format!("{:?} became {after:?}", summary(before)))
@@ -181,7 +181,7 @@ fn subsets(case: &Case) -> Vec<Vec<&'static str>> {
     })
 }
 
-fn recorded(case: &Case, sections: &[&str]) -> tsunagu_kubectl::Situation {
+fn recorded(case: &Case, sections: &[&str]) -> tsunagu_kubectl::ObservedState {
     let outputs: Vec<&str> = sections.iter().filter_map(|name| case.section(name)).collect();
     read(&session(&outputs))
 }
@@ -191,16 +191,16 @@ fn more_output_from_the_same_moment_never_makes_a_diagnosis_vaguer() {
     let mut violations = Vec::new();
     for case in sample(cases()) {
         let verdict = |sections: &[&str]| {
-            let one = answer_about(&recorded(&case, sections), &[case.want["object"].as_str()?], Lang::En)
+            let diagnostic = diagnose_objects(&recorded(&case, sections), &[case.want["object"].as_str()?], Lang::En)
                 .ok()?
                 .answers
                 .pop()?;
             // An unused PVC is healthy, and also never binds.
-            let idle = (one.ends, one.cause) == (Ends::Healthy, Cause::WaitsForFirstConsumer);
-            Some((if idle { Ends::Never } else { one.ends }, one.cause))
+            let idle = (diagnostic.ends, diagnostic.cause) == (Resolution::Healthy, Cause::WaitsForFirstConsumer);
+            Some((if idle { Resolution::Never } else { diagnostic.ends }, diagnostic.cause))
         };
         for subset in subsets(&case) {
-            let Some(before @ (Ends::Never | Ends::Itself, cause)) = verdict(&subset) else { continue };
+            let Some(before @ (Resolution::Never | Resolution::Itself, cause)) = verdict(&subset) else { continue };
             for more in
                 SECTIONS.into_iter().filter(|name| case.section(name).is_some() && !subset.contains(name))
             {
@@ -225,7 +225,7 @@ fn output_that_is_in_the_input_is_not_requested() {
             let has = |section: &str, words: &str| {
                 subset.contains(&section) && case.section(section).is_some_and(|text| text.contains(words))
             };
-            for ask in answer(&recorded(&case, &subset), Lang::En).ask {
+            for ask in diagnose_all(&recorded(&case, &subset), Lang::En).ask {
                 let redundant = match ask.command.split(' ').collect::<Vec<_>>()[1..] {
                     [.., "-w" | "-A"] => false,
                     ["get", .., "yaml"] => subset.contains(&"yaml"),
@@ -258,7 +258,7 @@ fn a_command_that_showed_nothing_new_is_not_requested_again() {
     for (label, text) in sample(inputs()) {
         let (mut text, mut run) = (session(&[&text]), Vec::new());
         for _ in 0..4 {
-            for ask in answer(&read(&text), Lang::En).ask {
+            for ask in diagnose_all(&read(&text), Lang::En).ask {
                 violations.extend(run.contains(&ask.command).then(|| format!("{label}: {}", ask.command)));
                 text += &format!("$ {}\n\n", ask.command);
                 run.push(ask.command);

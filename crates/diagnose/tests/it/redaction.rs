@@ -1,11 +1,11 @@
 //! Tests that credentials in the input reach neither a diagnostic nor a share link.
 
-use tsunagu_diagnose::{Names, answer, reduced};
+use tsunagu_diagnose::{Names, diagnose_all, minimize};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
 #[test]
-fn answers_and_share_links_contain_no_credentials() {
+fn diagnostics_and_share_links_contain_no_credentials() {
     for input in [
         "Warning  FailedMount  5s (x9 over 20m)  kubelet  MountVolume.SetUp failed for volume \"v\" : mount failed\n\
              Mounting arguments: -t cifs -o username=bob,password=hunter2 //files/share\n",
@@ -14,11 +14,11 @@ fn answers_and_share_links_contain_no_credentials() {
         "failed to provision volume with StorageClass \"s\": Post https://san/api?token=hunter2 was denied\n",
         "https://root:hunter2@etcd-1:2379 is unhealthy: failed to commit proposal: context deadline exceeded\n",
     ] {
-        let seen = read(input);
+        let observed = read(input);
         for lang in Lang::ALL {
-            let answers = answer(&seen, lang);
-            let link = reduced(&seen, &answers.answers[0], Names::Kept).expect(input);
-            let output = format!("{answers:?} {link}");
+            let diagnostics = diagnose_all(&observed, lang);
+            let link = minimize(&observed, &diagnostics.answers[0], Names::Kept).expect(input);
+            let output = format!("{diagnostics:?} {link}");
             assert!(!output.contains("hunter2") && output.contains("REDACTED"), "{output}");
         }
     }

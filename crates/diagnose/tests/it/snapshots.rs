@@ -6,7 +6,7 @@
 use crate::support::Case;
 use std::fmt::{self, Display};
 use std::path::Path;
-use tsunagu_diagnose::{Answers, LocalizedAnswer, LocalizedRemedy, answer};
+use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, LocalizedFix, diagnose_all};
 use tsunagu_kubectl::{Lines, read};
 use tsunagu_words::Lang;
 
@@ -55,15 +55,15 @@ fn render_case(file: &Path) -> String {
 }
 
 fn render(input: &str) -> String {
-    Report(answer(&read(input), Lang::En)).to_string()
+    Report(diagnose_all(&read(input), Lang::En)).to_string()
 }
 
 /// Plain text for [`Answers`]. Unlike the CLI, it also shows the outcome and cause codes.
-struct Report(Answers);
+struct Report(Diagnostics);
 
 impl Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Answers { answers, ask, unread } = &self.0;
+        let Diagnostics { answers, ask, unread } = &self.0;
         for answer in answers {
             write_answer(f, answer)?;
         }
@@ -77,8 +77,8 @@ impl Display for Report {
     }
 }
 
-fn write_answer(f: &mut fmt::Formatter<'_>, answer: &LocalizedAnswer) -> fmt::Result {
-    let LocalizedAnswer { object, ends, cause, sentence, outlook, .. } = answer;
+fn write_answer(f: &mut fmt::Formatter<'_>, answer: &LocalizedDiagnostic) -> fmt::Result {
+    let LocalizedDiagnostic { object, ends, cause, sentence, outlook, .. } = answer;
     writeln!(f, "{object}: {ends:?}, {cause:?}{}", duration(answer.within))?;
     for line in [sentence, outlook].into_iter().filter(|line| !line.is_empty()) {
         writeln!(f, "  {line}")?;
@@ -92,7 +92,7 @@ fn write_answer(f: &mut fmt::Formatter<'_>, answer: &LocalizedAnswer) -> fmt::Re
     answer.ways.iter().try_for_each(|fix| write_fix(f, fix))
 }
 
-fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedRemedy) -> fmt::Result {
+fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedFix) -> fmt::Result {
     writeln!(f, "  fix: {}{}", fix.sentence, duration(fix.after))?;
     if let Some(risk) = &fix.risk {
         writeln!(f, "    risk: {risk}")?;

@@ -4,7 +4,7 @@
 use serde_json::Value;
 use std::fs;
 use std::path::{Path, PathBuf};
-use tsunagu_diagnose::{Answers, LocalizedAnswer, answer};
+use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, diagnose_all};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
@@ -19,7 +19,7 @@ pub(crate) struct Case {
 /// The grade of a diagnostic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Verdict {
-    Right,
+    Correct,
     /// It is inconclusive, but suggests a command that would decide it.
     Unknown,
     /// It is inconclusive and suggests no command, or only its resolution is correct.
@@ -104,21 +104,21 @@ impl Case {
         };
         forms
             .iter()
-            .map(|(form, names, whole)| (*form, join(names), *whole))
+            .map(|(form, names, complete)| (*form, join(names), *complete))
             .filter(|(_, text, _)| !text.is_empty())
             .collect()
     }
 
-    pub(crate) fn judge(&self, text: &str, whole: bool) -> Verdict {
-        judge(&self.want, &answer(&read(text), Lang::En), whole)
+    pub(crate) fn judge(&self, text: &str, complete: bool) -> Verdict {
+        judge(&self.want, &diagnose_all(&read(text), Lang::En), complete)
     }
 
     /// Returns the diagnostic for the blocked object of the case.
-    pub(crate) fn about<'a>(&self, answers: &'a Answers) -> Option<&'a LocalizedAnswer> {
-        answers
+    pub(crate) fn subject_diagnostic<'a>(&self, diagnostics: &'a Diagnostics) -> Option<&'a LocalizedDiagnostic> {
+        diagnostics
             .answers
             .iter()
-            .find(|answer| last(&answer.object) == last(self.want["object"].as_str().unwrap()))
+            .find(|diagnostic| last(&diagnostic.object) == last(self.want["object"].as_str().unwrap()))
     }
 }
 
@@ -126,41 +126,41 @@ fn last(object: &str) -> &str {
     object.rsplit('/').next().unwrap()
 }
 
-pub(crate) fn judge(want: &Value, got: &Answers, whole: bool) -> Verdict {
+pub(crate) fn judge(want: &Value, got: &Diagnostics, complete: bool) -> Verdict {
     let got = serde_json::to_value(got).unwrap();
     let (object, ends, cause) = (want["object"].as_str().unwrap(), &want["ends"], &want["cause"]);
     let all = got["answers"].as_array().unwrap();
     let asks = !got["ask"].as_array().unwrap().is_empty();
-    let open = if asks { Verdict::Unknown } else { Verdict::Vague };
+    let inconclusive = if asks { Verdict::Unknown } else { Verdict::Vague };
     let same =
-        |answer: &&Value| object.ends_with('?') || last(object) == last(answer["object"].as_str().unwrap());
+        |diagnostic: &&Value| object.ends_with('?') || last(object) == last(diagnostic["object"].as_str().unwrap());
     let healthy = ends == "healthy";
-    let about = all.iter().find(same).or_else(|| all.first().filter(|_| !healthy));
-    let Some(said) = about else {
-        return if healthy || (ends == "unknown" && asks) { Verdict::Right } else { open };
+    let found = all.iter().find(same).or_else(|| all.first().filter(|_| !healthy));
+    let Some(actual) = found else {
+        return if healthy || (ends == "unknown" && asks) { Verdict::Correct } else { inconclusive };
     };
     if cause == "waits-for-first-consumer"
-        && cause == &said["cause"]
-        && (said["ends"] == "healthy" || said["ends"] == "never")
+        && cause == &actual["cause"]
+        && (actual["ends"] == "healthy" || actual["ends"] == "never")
     {
-        return Verdict::Right;
+        return Verdict::Correct;
     }
-    match said["ends"].as_str().unwrap() {
-        "unknown" if ends == "unknown" && asks => Verdict::Right,
-        "unknown" => open,
-        said_ends if ends != said_ends => Verdict::Wrong,
-        "healthy" => Verdict::Right,
-        _ if cause != &said["cause"] => Verdict::Vague,
+    match actual["ends"].as_str().unwrap() {
+        "unknown" if ends == "unknown" && asks => Verdict::Correct,
+        "unknown" => inconclusive,
+        actual_resolution if ends != actual_resolution => Verdict::Wrong,
+        "healthy" => Verdict::Correct,
+        _ if cause != &actual["cause"] => Verdict::Vague,
         _ => {
-            let text = said.to_string();
+            let text = actual.to_string();
             let named = want["names"]
                 .as_array()
                 .into_iter()
                 .flatten()
                 .all(|name| text.contains(last(name.as_str().unwrap())));
             let span = |value: &Value| Some((value[0].as_u64()?, value[1].as_u64()?));
-            let apart = matches!((span(&want["within"]), span(&said["within"])), (Some(a), Some(b)) if b.1 < a.0 || a.1 < b.0);
-            if whole && (!named || apart) { Verdict::Vague } else { Verdict::Right }
+            let disjoint = matches!((span(&want["within"]), span(&actual["within"])), (Some(a), Some(b)) if b.1 < a.0 || a.1 < b.0);
+            if complete && (!named || disjoint) { Verdict::Vague } else { Verdict::Correct }
         }
     }
 }

@@ -3,9 +3,9 @@
 
 use crate::support::recorded_dump;
 use serde_json::{Value, json};
-use tsunagu_diagnose::{Action, DrainOptions, Ends, Runs, Verdict, WhatIf, waits, what_if};
+use tsunagu_diagnose::{Action, DrainOptions, Resolution, Runs, Verdict, WhatIf, storage_diagnostics, what_if};
 use tsunagu_kubectl::observed::Kind;
-use tsunagu_kubectl::{Situation, read};
+use tsunagu_kubectl::{ObservedState, read};
 use tsunagu_words::Lang;
 
 fn node(name: &str) -> Value {
@@ -81,7 +81,7 @@ fn dump(items: &[Value]) -> String {
     format!("{:#}\n", json!({"items": items, "kind": "List"}))
 }
 
-fn cluster(change: impl FnOnce(&mut Vec<Value>)) -> Situation {
+fn cluster(change: impl FnOnce(&mut Vec<Value>)) -> ObservedState {
     read(&dump(&objects(change)))
 }
 
@@ -150,44 +150,44 @@ fn racks(terms: &[&str]) -> Value {
 #[test]
 fn taints_and_affinities_decide() {
     let taint =
-        |all: &mut Vec<Value>| all[B]["spec"]["taints"] = json!([{"key": "gpu", "effect": "NoSchedule"}]);
+        |items: &mut Vec<Value>| items[B]["spec"]["taints"] = json!([{"key": "gpu", "effect": "NoSchedule"}]);
     assert_eq!(drained(|_| ()), [Runs::Yes]);
     assert_eq!(drained(taint), [Runs::Never]);
-    let tolerated = drained(|all| {
-        taint(all);
-        all[POD]["spec"]["tolerations"] = json!([{"key": "gpu", "operator": "Exists"}]);
+    let tolerated = drained(|items| {
+        taint(items);
+        items[POD]["spec"]["tolerations"] = json!([{"key": "gpu", "operator": "Exists"}]);
     });
     assert_eq!(tolerated, [Runs::Yes]);
     for (terms, runs) in [(&["a"][..], Runs::Never), (&["a", "b"], Runs::Yes)] {
-        assert_eq!(drained(|all| all[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(terms)), [runs]);
+        assert_eq!(drained(|items| items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(terms)), [runs]);
         let affinity =
             json!({"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": racks(terms)}});
-        assert_eq!(drained(|all| all[POD]["spec"]["affinity"] = affinity), [runs]);
+        assert_eq!(drained(|items| items[POD]["spec"]["affinity"] = affinity), [runs]);
     }
 }
 
 #[test]
-fn pods_that_are_not_played_take_room_and_places_for_disks() {
+fn unsimulated_pods_use_resources_and_attachment_slots() {
     for (resource, amount, runs) in
         [("cpu", "1.5", Runs::Yes), ("cpu", "1501m", Runs::Never), ("memory", "3100Mi", Runs::Never)]
     {
-        let found = drained(|all| {
-            all[OTHER_POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into()
+        let found = drained(|items| {
+            items[OTHER_POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into()
         });
         assert_eq!(found, [runs], "{resource} {amount}");
     }
     for (count, runs) in [(1, Runs::Never), (2, Runs::Yes)] {
         let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
         assert_eq!(
-            drained(|all| all.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}))),
+            drained(|items| items.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}))),
             [runs]
         );
     }
 }
 
 #[test]
-fn the_owner_decides_whether_a_pod_is_made_again() {
-    let owned = |owners: Value| drained(|all| all[POD]["metadata"]["ownerReferences"] = owners);
+fn the_owner_decides_whether_a_pod_is_recreated() {
+    let owned = |owners: Value| drained(|items| items[POD]["metadata"]["ownerReferences"] = owners);
     assert_eq!(owned(json!([])), [Runs::Never]);
     assert_eq!(owned(json!([{"kind": "Cluster", "name": "db"}])), [Runs::Unknown]);
     assert_eq!(
@@ -199,11 +199,11 @@ fn the_owner_decides_whether_a_pod_is_made_again() {
 }
 
 #[test]
-fn a_pod_that_is_scaled_away_is_not_missed() {
+fn a_pod_removed_by_a_scale_down_is_not_reported() {
     let set = json!({"kind": "StatefulSet", "metadata": {"namespace": "shop", "name": "db"}, "spec": {"template": {"spec": {}}}});
     let action =
         Action::Scale { namespace: "shop".into(), kind: Kind::StatefulSet, name: "db".into(), replicas: 0 };
-    assert_eq!(what_if(&cluster(|all| all.push(set)), &action, Lang::En).unwrap().pods, []);
+    assert_eq!(what_if(&cluster(|items| items.push(set)), &action, Lang::En).unwrap().pods, []);
 }
 
 #[test]
@@ -214,54 +214,54 @@ fn an_ambiguous_target_is_an_error() {
 }
 
 #[test]
-fn pods_of_one_name_are_told_apart_by_their_namespace() {
-    let seen = cluster(|all| all[A]["status"]["conditions"][0]["status"] = "Unknown".into());
-    let [wait] = &waits(&seen, Lang::En)[..] else { panic!("expected exactly one diagnostic") };
-    assert_eq!((wait.namespace.as_str(), wait.ends), ("shop", Ends::Never));
-    assert_eq!(tsunagu_diagnose::pictures(&seen, wait).unwrap().now.nodes[0].name, "a");
+fn pods_with_the_same_name_are_distinguished_by_namespace() {
+    let observed = cluster(|items| items[A]["status"]["conditions"][0]["status"] = "Unknown".into());
+    let [diagnostic] = &storage_diagnostics(&observed, Lang::En)[..] else { panic!("expected exactly one diagnostic") };
+    assert_eq!((diagnostic.namespace.as_str(), diagnostic.ends), ("shop", Resolution::Never));
+    assert_eq!(tsunagu_diagnose::pictures(&observed, diagnostic).unwrap().now.nodes[0].name, "a");
 }
 
 #[test]
 fn pods_compete_for_memory_as_for_cpu() {
     for (resource, amount) in [("cpu", "1200m"), ("memory", "2500Mi")] {
-        let found = drained(|all| {
-            all.extend(db("third", "a"));
-            all[POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into();
+        let found = drained(|items| {
+            items.extend(db("third", "a"));
+            items[POD]["spec"]["containers"][0]["resources"]["requests"][resource] = amount.into();
         });
         assert_eq!(found, [Runs::Perhaps, Runs::Unknown], "{resource}");
     }
 }
 
 #[test]
-fn the_pods_of_an_operator_keep_apart_and_a_pod_pinned_by_name_stays() {
-    let apart = drained(|all| {
-        all[OTHER_POD]["metadata"] = json!({"namespace": "shop", "name": "db-1", "labels": {"app": "db"}});
-        all[OTHER_POD]["spec"]["volumes"] = json!([]);
-        all[POD]["metadata"]["labels"] = json!({"app": "db"});
-        all[POD]["metadata"]["ownerReferences"][0]["kind"] = "Cluster".into();
+fn anti_affinity_of_operator_pods_and_node_name_affinity_are_honored() {
+    let anti_affinity = drained(|items| {
+        items[OTHER_POD]["metadata"] = json!({"namespace": "shop", "name": "db-1", "labels": {"app": "db"}});
+        items[OTHER_POD]["spec"]["volumes"] = json!([]);
+        items[POD]["metadata"]["labels"] = json!({"app": "db"});
+        items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Cluster".into();
         let term =
             json!({"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": "db"}}});
-        all[POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term]);
+        items[POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term]);
     });
     let terms = json!([{"matchFields": [{"key": "metadata.name", "operator": "In", "values": ["a"]}]}]);
     let pinned =
-        drained(|all| all[POD]["spec"]["affinity"]["nodeAffinity"][REQUIRED]["nodeSelectorTerms"] = terms);
-    assert_eq!([apart, pinned], [[Runs::Never]; 2]);
+        drained(|items| items[POD]["spec"]["affinity"]["nodeAffinity"][REQUIRED]["nodeSelectorTerms"] = terms);
+    assert_eq!([anti_affinity, pinned], [[Runs::Never]; 2]);
 }
 
 #[test]
 fn an_ephemeral_volume_does_not_pin_its_pod_and_a_crashing_pod_may_crash_again() {
-    let ephemeral = drained(|all| {
+    let ephemeral = drained(|items| {
         let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
-        all[POD]["spec"]["volumes"] =
+        items[POD]["spec"]["volumes"] =
             json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
-        all.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
-        all[POD + 1]["metadata"]["name"] = "db-0-tmp".into();
-        all[VOLUME]["spec"]["claimRef"]["name"] = "db-0-tmp".into();
-        all[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a"]);
+        items.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
+        items[POD + 1]["metadata"]["name"] = "db-0-tmp".into();
+        items[VOLUME]["spec"]["claimRef"]["name"] = "db-0-tmp".into();
+        items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a"]);
     });
-    let crashed = drained(|all| {
-        all[POD]["status"]["containerStatuses"] = json!([{"state": {"terminated": {"reason": "Error"}}}])
+    let crashed = drained(|items| {
+        items[POD]["status"]["containerStatuses"] = json!([{"state": {"terminated": {"reason": "Error"}}}])
     });
     assert_eq!([ephemeral, crashed], [[Runs::Yes], [Runs::Unknown]]);
 }
@@ -269,17 +269,17 @@ fn an_ephemeral_volume_does_not_pin_its_pod_and_a_crashing_pod_may_crash_again()
 #[test]
 fn nothing_that_keeps_a_pod_from_the_only_other_node_is_overlooked() {
     let changes: [fn(&mut Vec<Value>); 5] = [
-        |all| all[A]["status"]["conditions"][0]["status"] = "Unknown".into(),
-        |all| all[B]["status"]["allocatable"]["pods"] = "1".into(),
-        |all| all.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": {"drivers": []}})),
-        |all| {
+        |items| items[A]["status"]["conditions"][0]["status"] = "Unknown".into(),
+        |items| items[B]["status"]["allocatable"]["pods"] = "1".into(),
+        |items| items.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": {"drivers": []}})),
+        |items| {
             for pod in [POD, OTHER_POD] {
-                all[pod]["spec"]["containers"][0]["ports"] = json!([{"hostPort": 80}]);
+                items[pod]["spec"]["containers"][0]["ports"] = json!([{"hostPort": 80}]);
             }
         },
-        |all| {
+        |items| {
             for (object, zone) in [(A, "one"), (VOLUME, "one"), (B, "two")] {
-                all[object]["metadata"]["labels"]["topology.kubernetes.io/zone"] = zone.into();
+                items[object]["metadata"]["labels"]["topology.kubernetes.io/zone"] = zone.into();
             }
         },
     ];
@@ -333,7 +333,7 @@ fn a_missing_kind_is_named() {
         let mut items = objects(|_| ());
         items.retain(|item| item["kind"] != kind);
         let found = what_if(&read(&dump(&items)), &drain_of("a"), Lang::En).unwrap();
-        assert_verdict(found, Verdict::Unknown, &format!("kind {}.", Kind::named(kind).short()));
+        assert_verdict(found, Verdict::Unknown, &format!("kind {}.", Kind::from_name(kind).short()));
     }
     let requested = format!("$ kubectl get po,no,quota,limits -A -o json\n{}", dump(&objects(|_| ())));
     assert_verdict(
@@ -341,7 +341,7 @@ fn a_missing_kind_is_named() {
         Verdict::Unknown,
         "kind pdb",
     );
-    let one_namespace = drain(|all| all.retain(|item| item["metadata"]["namespace"] != "other"));
+    let one_namespace = drain(|items| items.retain(|item| item["metadata"]["namespace"] != "other"));
     assert_verdict(one_namespace, Verdict::Unknown, "only namespace shop");
 }
 
@@ -360,55 +360,55 @@ fn a_field_outside_the_allowlist_is_named() {
         ("affinity", json!({"podAntiAffinity": {REQUIRED: by_namespace_label}})),
     ] {
         assert_verdict(
-            drain(|all| all[POD]["spec"][field] = value.clone()),
+            drain(|items| items[POD]["spec"][field] = value.clone()),
             Verdict::Unknown,
             &format!("spec.{field}"),
         );
-        assert_verdict(drain(|all| all[OTHER_POD]["spec"][field] = value), Verdict::Safe, "db-0");
+        assert_verdict(drain(|items| items[OTHER_POD]["spec"][field] = value), Verdict::Safe, "db-0");
     }
-    let finalizer = drain(|all| all[POD]["metadata"]["finalizers"] = json!(["example.com/hold"]));
+    let finalizer = drain(|items| items[POD]["metadata"]["finalizers"] = json!(["example.com/hold"]));
     assert_verdict(finalizer, Verdict::Unknown, "metadata.finalizers");
 }
 
 #[test]
-fn a_budget_lets_pods_go_one_at_a_time_while_their_replacements_start() {
+fn a_pdb_allows_one_eviction_at_a_time_while_replacements_start() {
     for (desired, allowed) in [(1, true), (2, false)] {
         for node in ["a", "b"] {
             assert_allowed(
-                drain(|all| all.extend([stateless("web", node), budget(desired)])),
+                drain(|items| items.extend([stateless("web", node), budget(desired)])),
                 allowed,
                 "team blocks",
             );
         }
     }
-    let stuck = drain(|all| {
-        all.extend([stateless("web", "a"), budget(1)]);
-        all[B]["spec"]["unschedulable"] = true.into();
+    let stuck = drain(|items| {
+        items.extend([stateless("web", "a"), budget(1)]);
+        items[B]["spec"]["unschedulable"] = true.into();
     });
     assert_verdict(stuck, Verdict::Unsafe, "team blocks the eviction of shop/web");
-    let twice = drain(|all| {
-        all.push(budget(0));
-        all.push_mut(budget(0))["metadata"]["name"] = "second".into();
+    let twice = drain(|items| {
+        items.push(budget(0));
+        items.push_mut(budget(0))["metadata"]["name"] = "second".into();
     });
     assert_verdict(twice, Verdict::Unsafe, "more than one");
-    let crashing = drain(|all| {
-        all.push(budget(1));
-        all.push_mut(stateless("web", "b"))["status"]["containerStatuses"][0]["ready"] = false.into();
+    let crashing = drain(|items| {
+        items.push(budget(1));
+        items.push_mut(stateless("web", "b"))["status"]["containerStatuses"][0]["ready"] = false.into();
     });
     assert_verdict(crashing, Verdict::Unsafe, "team blocks");
-    assert_verdict(drain(|all| all.push_mut(budget(0))["status"] = json!({})), Verdict::Unknown, "pdb/team");
+    assert_verdict(drain(|items| items.push_mut(budget(0))["status"] = json!({})), Verdict::Unknown, "pdb/team");
 }
 
 #[test]
-fn drain_flags_lift_the_matching_refusals() {
+fn drain_flags_disable_the_matching_checks() {
     let all_flags = DrainOptions { force: true, delete_emptydir_data: true, disable_eviction: true };
-    let found = predict(&Action::Drain("a".into(), all_flags), |all| {
-        all[POD]["spec"]["volumes"] = json!([{"name": "tmp", "emptyDir": {}}]);
-        all.push(budget(1));
+    let found = predict(&Action::Drain("a".into(), all_flags), |items| {
+        items[POD]["spec"]["volumes"] = json!([{"name": "tmp", "emptyDir": {}}]);
+        items.push(budget(1));
     });
     assert_verdict(found, Verdict::Safe, "db-0");
-    let bare = predict(&Action::Drain("a".into(), all_flags), |all| {
-        all[POD]["metadata"]["ownerReferences"] = json!([])
+    let bare = predict(&Action::Drain("a".into(), all_flags), |items| {
+        items[POD]["metadata"]["ownerReferences"] = json!([])
     });
     assert_eq!((bare.verdict, bare.blockers.len()), (Verdict::Unsafe, 0));
 }
@@ -424,23 +424,23 @@ fn a_quota_applies_to_the_replacement_after_limit_range_defaults() {
         ("pods", "1", "2", false),
         ("limits.cpu", "8", "0", false),
     ] {
-        assert_allowed(drain(|all| all.push(quota(resource, hard, used))), allowed, "ResourceQuota team");
+        assert_allowed(drain(|items| items.push(quota(resource, hard, used))), allowed, "ResourceQuota team");
     }
     for (scope, allowed) in [("BestEffort", true), ("NotBestEffort", false)] {
-        let found = drain(|all| all.push_mut(quota("pods", "0", "1"))["spec"]["scopes"] = json!([scope]));
+        let found = drain(|items| items.push_mut(quota("pods", "0", "1"))["spec"]["scopes"] = json!([scope]));
         assert_allowed(found, allowed, "ResourceQuota team");
     }
     let range = |field: &str| {
         policy("LimitRange", json!({"limits": [{"type": "Container", field: {"cpu": "1"}}]}), json!({}))
     };
     assert_verdict(
-        drain(|all| all.extend([quota("limits.cpu", "8", "0"), range("default")])),
+        drain(|items| items.extend([quota("limits.cpu", "8", "0"), range("default")])),
         Verdict::Safe,
         "db-0",
     );
-    assert_verdict(drain(|all| all.push(range("min"))), Verdict::Unknown, "limitrange/team");
+    assert_verdict(drain(|items| items.push(range("min"))), Verdict::Unknown, "limitrange/team");
     assert_verdict(
-        predict(&scale("shop", 2), |all| all.push(quota("pods", "1", "1"))),
+        predict(&scale("shop", 2), |items| items.push(quota("pods", "1", "1"))),
         Verdict::Unsafe,
         "ResourceQuota team",
     );
@@ -456,15 +456,15 @@ fn affinity_works_on_any_topology_key_and_across_namespaces() {
     ] {
         let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaces": [namespace]});
         assert_allowed(
-            drain(|all| all[POD]["spec"]["affinity"][kind][REQUIRED] = json!([term])),
+            drain(|items| items[POD]["spec"]["affinity"][kind][REQUIRED] = json!([term])),
             allowed,
             "affinity",
         );
     }
     let term = json!({"topologyKey": "rack", "labelSelector": {}, "namespaceSelector": {}});
-    let repelled =
-        drain(|all| all[OTHER_POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term]));
-    assert_verdict(repelled, Verdict::Unsafe, "anti-affinity");
+    let rejected =
+        drain(|items| items[OTHER_POD]["spec"]["affinity"]["podAntiAffinity"][REQUIRED] = json!([term]));
+    assert_verdict(rejected, Verdict::Unsafe, "anti-affinity");
 }
 
 #[test]
@@ -472,9 +472,9 @@ fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
     for (max_skew, taints, min_domains, allowed) in
         [(1, "Ignore", 1, false), (2, "Ignore", 1, true), (1, "Honor", 1, true), (1, "Honor", 2, false)]
     {
-        let found = drain(|all| {
-            all.push(stateless("web", "b"));
-            all[POD]["spec"]["topologySpreadConstraints"] = json!([{
+        let found = drain(|items| {
+            items.push(stateless("web", "b"));
+            items[POD]["spec"]["topologySpreadConstraints"] = json!([{
                 "topologyKey": "rack", "labelSelector": {"matchLabels": {"app": "db"}},
                 "maxSkew": max_skew, "nodeTaintsPolicy": taints, "minDomains": min_domains,
             }]);
@@ -487,10 +487,10 @@ fn a_cordoned_node_counts_for_topology_spread_unless_taints_are_honored() {
 fn requests_include_extended_resources_and_sidecars() {
     let gpu = json!({"resources": {"limits": {"example.com/gpu": "1"}}});
     for (restart_policy, allowed) in [("Never", true), ("Always", false)] {
-        let found = drain(|all| {
-            all[B]["status"]["allocatable"]["example.com/gpu"] = "1".into();
-            all[POD]["spec"]["initContainers"] = json!([gpu, gpu]);
-            all[POD]["spec"]["initContainers"][0]["restartPolicy"] = restart_policy.into();
+        let found = drain(|items| {
+            items[B]["status"]["allocatable"]["example.com/gpu"] = "1".into();
+            items[POD]["spec"]["initContainers"] = json!([gpu, gpu]);
+            items[POD]["spec"]["initContainers"][0]["restartPolicy"] = restart_policy.into();
         });
         assert_allowed(found, allowed, "insufficient resources");
     }
@@ -501,13 +501,13 @@ fn the_replacement_comes_from_the_current_template() {
     for (strategy, allowed) in
         [(json!({"type": "OnDelete"}), false), (json!({"rollingUpdate": {"partition": 1}}), true)]
     {
-        let found = drain(|all| {
-            let mut set = controller(&all[POD]);
+        let found = drain(|items| {
+            let mut set = controller(&items[POD]);
             set["spec"]["template"]["spec"]["nodeSelector"] = json!({"rack": "gone"});
             set["spec"]["updateStrategy"] = strategy;
             set["status"] = json!({"currentRevision": "old", "updateRevision": "new"});
-            all[POD]["metadata"]["labels"]["controller-revision-hash"] = "old".into();
-            all.push(set);
+            items[POD]["metadata"]["labels"]["controller-revision-hash"] = "old".into();
+            items.push(set);
         });
         assert_allowed(found, allowed, "nodeSelector");
     }
@@ -516,14 +516,14 @@ fn the_replacement_comes_from_the_current_template() {
 #[test]
 fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
     for (policy, allowed) in [("OrderedReady", false), ("Parallel", true)] {
-        let found = drain(|all| {
-            let (mut set, mut first) = (controller(&all[POD]), stateless("db-0", "b"));
+        let found = drain(|items| {
+            let (mut set, mut first) = (controller(&items[POD]), stateless("db-0", "b"));
             (set["spec"]["replicas"], set["spec"]["podManagementPolicy"]) = (2.into(), policy.into());
-            first["metadata"] = all[POD]["metadata"].clone();
+            first["metadata"] = items[POD]["metadata"].clone();
             first["status"]["containerStatuses"] =
                 json!([{"state": {"waiting": {"reason": "CrashLoopBackOff"}}}]);
-            all[POD]["metadata"]["name"] = "db-1".into();
-            all.extend([set, first]);
+            items[POD]["metadata"]["name"] = "db-1".into();
+            items.extend([set, first]);
         });
         assert_allowed(found, allowed, "until db-0 is Ready");
     }
@@ -532,9 +532,9 @@ fn an_ordered_stateful_set_waits_for_an_unready_lower_ordinal() {
 #[test]
 fn an_eviction_uses_up_a_retry_of_a_job() {
     for (failed, allowed) in [(5, true), (6, false)] {
-        let found = drain(|all| {
-            all[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
-            all.push_mut(controller(&all[POD]))["status"]["failed"] = failed.into();
+        let found = drain(|items| {
+            items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
+            items.push_mut(controller(&items[POD]))["status"]["failed"] = failed.into();
         });
         assert_allowed(found, allowed, "backoffLimit");
     }
@@ -543,45 +543,45 @@ fn an_eviction_uses_up_a_retry_of_a_job() {
 #[test]
 fn a_result_that_depends_on_scoring_is_not_safe() {
     // `web` prefers `c`, but if it took the last slot on `b`, `db-0` would have no node.
-    let found = drain(|all| {
-        all.extend([node("c"), stateless("web", "a")]);
-        all[B]["status"]["allocatable"]["pods"] = "2".into();
-        all[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a", "b"]);
+    let found = drain(|items| {
+        items.extend([node("c"), stateless("web", "a")]);
+        items[B]["status"]["allocatable"]["pods"] = "2".into();
+        items[VOLUME]["spec"]["nodeAffinity"]["required"] = racks(&["a", "b"]);
     });
     assert_verdict(found, Verdict::Unknown, "scheduler picks other nodes");
 }
 
 #[test]
 fn why_does_not_promise_recovery_through_an_unmodelled_field() {
-    for (scheduler, ends) in [("default-scheduler", Ends::Itself), ("volcano", Ends::Unknown)] {
-        let seen = cluster(|all| {
-            all[A]["status"]["conditions"][0]["status"] = "Unknown".into();
-            all[A]["spec"]["taints"] =
+    for (scheduler, resolution) in [("default-scheduler", Resolution::Itself), ("volcano", Resolution::Unknown)] {
+        let observed = cluster(|items| {
+            items[A]["status"]["conditions"][0]["status"] = "Unknown".into();
+            items[A]["spec"]["taints"] =
                 json!([{"key": "node.kubernetes.io/out-of-service", "effect": "NoExecute"}]);
-            all[POD]["spec"]["schedulerName"] = scheduler.into();
+            items[POD]["spec"]["schedulerName"] = scheduler.into();
         });
-        assert_eq!(waits(&seen, Lang::En)[0].ends, ends, "{scheduler}");
+        assert_eq!(storage_diagnostics(&observed, Lang::En)[0].ends, resolution, "{scheduler}");
     }
 }
 
 /// Adds `shop/db-N` on `b`, without volumes, and the StatefulSet that has all these replicas.
-fn add_replicas(all: &mut Vec<Value>, ready: &[bool]) {
-    let mut set = controller(&all[POD]);
+fn add_replicas(items: &mut Vec<Value>, ready: &[bool]) {
+    let mut set = controller(&items[POD]);
     set["spec"]["replicas"] = (ready.len() + 1).into();
     for (ordinal, ready) in (1..).zip(ready) {
         let mut pod = stateless(&format!("db-{ordinal}"), "b");
-        pod["metadata"]["ownerReferences"] = all[POD]["metadata"]["ownerReferences"].clone();
+        pod["metadata"]["ownerReferences"] = items[POD]["metadata"]["ownerReferences"].clone();
         pod["status"]["containerStatuses"][0]["ready"] = (*ready).into();
-        all.push(pod);
+        items.push(pod);
     }
-    all.push(set);
+    items.push(set);
 }
 
 #[test]
 fn an_ordered_scale_down_removes_only_the_first_unhealthy_pod() {
     for (ready, allowed) in [([true, false], true), ([false, true], true), ([false, false], false)] {
         assert_allowed(
-            predict(&scale("shop", 1), |all| add_replicas(all, &ready)),
+            predict(&scale("shop", 1), |items| add_replicas(items, &ready)),
             allowed,
             "does not reach",
         );
@@ -590,13 +590,13 @@ fn an_ordered_scale_down_removes_only_the_first_unhealthy_pod() {
 
 #[test]
 fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
-    let finalizer = predict(&scale("shop", 1), |all| {
-        add_replicas(all, &[true]);
-        all.iter_mut().nth_back(1).unwrap()["metadata"]["finalizers"] = json!(["example.com/hold"]);
+    let finalizer = predict(&scale("shop", 1), |items| {
+        add_replicas(items, &[true]);
+        items.iter_mut().nth_back(1).unwrap()["metadata"]["finalizers"] = json!(["example.com/hold"]);
     });
     assert_verdict(finalizer, Verdict::Unknown, "metadata.finalizers");
-    let operator = predict(&scale("shop", 0), |all| {
-        all.push_mut(controller(&all[POD]))["metadata"]["ownerReferences"] =
+    let operator = predict(&scale("shop", 0), |items| {
+        items.push_mut(controller(&items[POD]))["metadata"]["ownerReferences"] =
             json!([{"apiVersion": "example.com/v1", "kind": "Database", "name": "main"}]);
     });
     assert_verdict(operator, Verdict::Unknown, "managed by main");
@@ -605,16 +605,16 @@ fn a_scale_down_may_hang_on_a_finalizer_or_be_reverted_by_an_operator() {
 #[test]
 fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
     for (hard, allowed) in [("1", false), ("2", true)] {
-        let found = predict(&scale("shop", 2), |all| {
+        let found = predict(&scale("shop", 2), |items| {
             let (mut set, count) =
-                (controller(&all[POD]), "disk.storageclass.storage.k8s.io/persistentvolumeclaims");
+                (controller(&items[POD]), "disk.storageclass.storage.k8s.io/persistentvolumeclaims");
             set["spec"]["template"]["spec"]["volumes"] = json!([]);
             set["spec"]["volumeClaimTemplates"] =
                 json!([{"metadata": {"name": "data"}, "spec": {"accessModes": ["ReadWriteOnce"]}}]);
             let metadata = json!({"name": "disk", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}});
             let class = json!({"kind": "StorageClass", "metadata": metadata, "provisioner": "disk", "volumeBindingMode": "WaitForFirstConsumer"});
-            all[POD + 1]["spec"]["storageClassName"] = "disk".into();
-            all.extend([
+            items[POD + 1]["spec"]["storageClassName"] = "disk".into();
+            items.extend([
                 set,
                 class,
                 policy("ResourceQuota", json!({"hard": {count: hard}}), json!({"used": {count: "1"}})),
@@ -627,9 +627,9 @@ fn a_quota_for_the_default_class_applies_to_a_template_without_a_class() {
 #[test]
 fn deleting_a_pod_on_an_unreachable_node_hangs() {
     for (ready, allowed) in [("True", true), ("Unknown", false)] {
-        let found = predict(&Action::Delete { namespace: "shop".into(), pod: "web".into() }, |all| {
-            all.push(stateless("web", "a"));
-            all[A]["status"]["conditions"][0]["status"] = ready.into();
+        let found = predict(&Action::Delete { namespace: "shop".into(), pod: "web".into() }, |items| {
+            items.push(stateless("web", "a"));
+            items[A]["status"]["conditions"][0]["status"] = ready.into();
         });
         assert_allowed(found, allowed, "shop/web stays Terminating");
     }
@@ -638,14 +638,14 @@ fn deleting_a_pod_on_an_unreachable_node_hangs() {
 #[test]
 fn a_generic_ephemeral_volume_needs_an_attachment_slot() {
     for (count, verdict) in [(1, Verdict::Unknown), (3, Verdict::Safe)] {
-        let found = predict(&Action::Delete { namespace: "shop".into(), pod: "web".into() }, |all| {
+        let found = predict(&Action::Delete { namespace: "shop".into(), pod: "web".into() }, |items| {
             let spec = json!({"storageClassName": "disk", "accessModes": ["ReadWriteOnce"]});
-            all.push_mut(stateless("web", "a"))["spec"]["volumes"] =
+            items.push_mut(stateless("web", "a"))["spec"]["volumes"] =
                 json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": {"spec": spec}}}]);
-            all.push(json!({"kind": "PersistentVolumeClaim", "metadata": {"namespace": "shop", "name": "web-tmp"}}));
-            all.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
+            items.push(json!({"kind": "PersistentVolumeClaim", "metadata": {"namespace": "shop", "name": "web-tmp"}}));
+            items.push(json!({"kind": "StorageClass", "metadata": {"name": "disk"}, "provisioner": "disk"}));
             let spec = json!({"drivers": [{"name": "disk", "allocatable": {"count": count}}]});
-            all.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}));
+            items.push(json!({"kind": "CSINode", "metadata": {"name": "b"}, "spec": spec}));
         });
         assert_verdict(found, verdict, if count == 1 { "spec.volumes.ephemeral" } else { "web" });
     }
@@ -672,16 +672,16 @@ fn a_scale_down_names_the_retained_pvs_that_lose_their_pvc() {
 
 #[test]
 fn a_new_replica_may_lack_its_host_path() {
-    let found = predict(&scale("shop", 2), |all| {
-        all[POD]["spec"]["volumes"] = json!([{"name": "data", "hostPath": {"type": "Directory"}}]);
+    let found = predict(&scale("shop", 2), |items| {
+        items[POD]["spec"]["volumes"] = json!([{"name": "data", "hostPath": {"type": "Directory"}}]);
     });
     assert_verdict(found, Verdict::Unknown, "spec.volumes.hostPath");
 }
 
 #[test]
 fn a_nominated_pod_competes_for_the_remaining_node() {
-    let found = drain(|all| {
-        all.push_mut(stateless("batch", ""))["status"] =
+    let found = drain(|items| {
+        items.push_mut(stateless("batch", ""))["status"] =
             json!({"phase": "Pending", "nominatedNodeName": "b"});
     });
     assert_verdict(found, Verdict::Unknown, "pod/batch is about to be scheduled");
@@ -690,10 +690,10 @@ fn a_nominated_pod_competes_for_the_remaining_node() {
 #[test]
 fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
     let without = |kind: &str| {
-        drain(|all| {
-            all[POD]["spec"]["volumes"] = json!([]);
-            all[POD + 1]["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
-            all.retain(|item| item["kind"] != kind);
+        drain(|items| {
+            items[POD]["spec"]["volumes"] = json!([]);
+            items[POD + 1]["metadata"]["ownerReferences"] = json!([{"kind": "Pod", "name": "db-0"}]);
+            items.retain(|item| item["kind"] != kind);
         })
     };
     assert_eq!(without("").deletes, ["pv/shop"]);
@@ -704,16 +704,16 @@ fn a_missing_kind_does_not_hide_a_pvc_that_is_deleted_with_its_owner() {
 #[test]
 fn a_pvc_survives_while_another_owner_exists() {
     let owners = json!([{"kind": "Pod", "name": "db-0"}, {"kind": "ConfigMap", "name": "keeper"}]);
-    assert_verdict(drain(|all| all[POD + 1]["metadata"]["ownerReferences"] = owners), Verdict::Safe, "db-0");
+    assert_verdict(drain(|items| items[POD + 1]["metadata"]["ownerReferences"] = owners), Verdict::Safe, "db-0");
 }
 
 #[test]
 fn a_failed_job_that_is_cleaned_up_takes_its_pvc() {
     let deletes = |ttl: Option<u32>| {
-        let found = drain(|all| {
-            all[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
-            all[POD + 1]["metadata"]["ownerReferences"] = all[POD]["metadata"]["ownerReferences"].clone();
-            let spec = &mut all.push_mut(controller(&all[POD]))["spec"];
+        let found = drain(|items| {
+            items[POD]["metadata"]["ownerReferences"][0]["kind"] = "Job".into();
+            items[POD + 1]["metadata"]["ownerReferences"] = items[POD]["metadata"]["ownerReferences"].clone();
+            let spec = &mut items.push_mut(controller(&items[POD]))["spec"];
             spec["backoffLimit"] = 0.into();
             ttl.into_iter().for_each(|ttl| spec["ttlSecondsAfterFinished"] = ttl.into());
         });
@@ -745,14 +745,14 @@ fn a_forbidden_or_truncated_list_is_not_taken_for_an_empty_one() {
 fn a_replacement_inherits_resources_from_a_webhook_but_not_from_an_old_limit_range_or_a_resize() {
     // The running pod requests 2 CPUs, and only 1500m is free on `b`.
     let predict = |template: Value, metadata: Value| {
-        drain(|all| {
-            all[POD]["spec"]["containers"][0]["resources"]["requests"] = template;
-            let mut set = controller(&all[POD]);
+        drain(|items| {
+            items[POD]["spec"]["containers"][0]["resources"]["requests"] = template;
+            let mut set = controller(&items[POD]);
             set["status"] = json!({"currentRevision": "1", "updateRevision": "1"});
-            all[POD]["metadata"]["labels"]["controller-revision-hash"] = "1".into();
-            all[POD]["metadata"].as_object_mut().unwrap().extend(metadata.as_object().cloned().unwrap());
-            all[POD]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2".into();
-            all.extend([set, policy("LimitRange", json!({}), json!({}))]);
+            items[POD]["metadata"]["labels"]["controller-revision-hash"] = "1".into();
+            items[POD]["metadata"].as_object_mut().unwrap().extend(metadata.as_object().cloned().unwrap());
+            items[POD]["spec"]["containers"][0]["resources"]["requests"]["cpu"] = "2".into();
+            items.extend([set, policy("LimitRange", json!({}), json!({}))]);
         })
     };
     let (small, defaulted) =
@@ -768,9 +768,9 @@ fn a_workload_that_waits_for_quota_may_take_it_first() {
     for (pods, verdict, reason) in
         [("1", Verdict::Unknown, "replicaset/web is waiting"), ("2", Verdict::Safe, "db-0")]
     {
-        let found = drain(|all| {
-            all.push_mut(controller(&stateless("web", "")))["status"] = json!({"replicas": 0});
-            all.push(policy(
+        let found = drain(|items| {
+            items.push_mut(controller(&stateless("web", "")))["status"] = json!({"replicas": 0});
+            items.push(policy(
                 "ResourceQuota",
                 json!({"hard": {"pods": pods}}),
                 json!({"used": {"pods": "1"}}),
@@ -783,9 +783,9 @@ fn a_workload_that_waits_for_quota_may_take_it_first() {
 #[test]
 fn a_pod_level_limit_is_a_request_only_if_no_container_has_one() {
     for (requests, allowed) in [(json!({"cpu": "500m"}), true), (json!({}), false)] {
-        let found = drain(|all| {
-            all[POD]["spec"]["resources"] = json!({"limits": {"cpu": "2"}});
-            all[POD]["spec"]["containers"][0]["resources"]["requests"] = requests;
+        let found = drain(|items| {
+            items[POD]["spec"]["resources"] = json!({"limits": {"cpu": "2"}});
+            items[POD]["spec"]["containers"][0]["resources"]["requests"] = requests;
         });
         assert_allowed(found, allowed, "insufficient resources");
     }
@@ -794,12 +794,12 @@ fn a_pod_level_limit_is_a_request_only_if_no_container_has_one() {
 #[test]
 fn a_statefulset_pod_comes_back_with_its_name_label() {
     let selector = json!({"matchLabels": {"statefulset.kubernetes.io/pod-name": "db-0"}});
-    let found = drain(|all| {
-        let set = controller(&all[POD]);
-        all[POD]["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] = "db-0".into();
-        all.push_mut(stateless("guard", "b"))["spec"]["affinity"]["podAntiAffinity"][REQUIRED] =
+    let found = drain(|items| {
+        let set = controller(&items[POD]);
+        items[POD]["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] = "db-0".into();
+        items.push_mut(stateless("guard", "b"))["spec"]["affinity"]["podAntiAffinity"][REQUIRED] =
             json!([{"topologyKey": "rack", "labelSelector": selector}]);
-        all.push(set);
+        items.push(set);
     });
     assert_verdict(found, Verdict::Unsafe, "anti-affinity");
 }

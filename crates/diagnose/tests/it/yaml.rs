@@ -2,7 +2,7 @@
 
 use crate::support::fixture_files;
 use std::fs;
-use tsunagu_diagnose::{Cause, Ends, answer};
+use tsunagu_diagnose::{Cause, Resolution, diagnose_all};
 use tsunagu_kubectl::read;
 use tsunagu_words::Lang;
 
@@ -17,9 +17,9 @@ fn every_spelling_gives_the_same_diagnosis() {
         for input in [&text, &surrounded] {
             let observed = read(input);
             assert!(observed.volumes.get("", "ghost").is_none(), "a string was read as an object:\n{input}");
-            let diagnoses = answer(&observed, Lang::En).answers;
+            let diagnoses = diagnose_all(&observed, Lang::En).answers;
             let found =
-                diagnoses.iter().any(|one| (one.ends, one.cause) == (Ends::Never, Cause::NoMatchingVolume));
+                diagnoses.iter().any(|one| (one.ends, one.cause) == (Resolution::Never, Cause::NoMatchingVolume));
             assert!(found, "{input}");
         }
     }

@@ -121,7 +121,7 @@ pub(super) fn parse_lines(lines: &[Line<'_>]) -> Result<Output, ParseError> {
     let mut unreachable = Vec::new();
     let mut error = None;
     for line in lines {
-        let text = line.bare();
+        let text = line.trimmed();
         let is_command = stdout.is_empty() && (text.contains("etcdctl ") || text.contains("kubectl "));
         if let Some(endpoint) = unreachable_endpoint(text) {
             unreachable.push(HealthRow { endpoint: endpoint.into(), healthy: false, line: line.number });

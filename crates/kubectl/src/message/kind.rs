@@ -2,7 +2,7 @@
 
 /// The meaning of a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum What {
+pub enum MessageKind {
     /// An unrecognized message.
     #[default]
     Other,
@@ -13,7 +13,7 @@ pub enum What {
     /// The volume is attached to another node, where no pod uses it any more.
     AttachedElsewhere,
     /// The volume is attached to another node, and the rest of the message is truncated.
-    HeldSomehow,
+    MultiAttachTruncated,
     /// The attach failed.
     AttachFailed,
     /// The attach succeeded.
@@ -33,15 +33,15 @@ pub enum What {
     /// The pod was scheduled.
     Scheduled,
     /// The PVC is waiting for its first consumer.
-    WaitsForConsumer,
+    WaitForFirstConsumer,
     /// The PVC is waiting for the named pod to be scheduled.
-    WaitsForPod,
+    WaitForPodScheduled,
     /// No PV matches, and the PVC has no StorageClass.
     NoClass,
     /// The StorageClass does not exist.
     ClassMissing,
     /// The PVC is waiting for an external provisioner.
-    ProvisionerAsked,
+    ExternalProvisioning,
     /// The provisioner has started.
     Provisioning,
     /// Provisioning failed.
@@ -51,7 +51,7 @@ pub enum What {
     /// The PV that the PVC names is bound to another PVC.
     VolumeTaken,
     /// The PV that the PVC names does not match it.
-    VolumeUnfit,
+    VolumeMismatch,
     /// The PVC has lost its PV.
     ClaimLost,
     /// The PVC does not exist.
@@ -65,13 +65,13 @@ pub enum What {
     /// Volume expansion failed.
     ResizeFailed,
     /// The resize request was rejected.
-    ResizeRefused,
+    ResizeRejected,
     /// The volume was expanded.
     Resized,
     /// The volume could not be deleted.
     DeleteFailed,
     /// The kubelet is recursively changing the ownership of the files on the volume.
-    ChangingOwner,
+    ChangingOwnership,
     /// The node is NotReady.
     NodeNotReady,
     /// The pod is being evicted because its node is unreachable.
@@ -104,10 +104,10 @@ pub enum What {
     Forbidden,
 }
 
-impl What {
+impl MessageKind {
     /// Returns whether this is one of the four variants of the Multi-Attach error.
     pub fn is_multi_attach(self) -> bool {
-        matches!(self, What::UsedByPods | What::UsedByOthers | What::AttachedElsewhere | What::HeldSomehow)
+        matches!(self, MessageKind::UsedByPods | MessageKind::UsedByOthers | MessageKind::AttachedElsewhere | MessageKind::MultiAttachTruncated)
     }
 }
 
@@ -142,7 +142,7 @@ pub enum Fault {
     /// The node has reached its volume limit.
     TooMany,
     /// The driver did not respond in time.
-    Silent,
+    Timeout,
     /// The VolumeAttachment is being deleted.
     AttachmentDeleted,
     /// The storage backend has the volume attached to another machine.
@@ -156,18 +156,18 @@ pub enum Fault {
     /// The account's quota or the storage capacity is exhausted.
     Full,
     /// The volume is not accessible from the node.
-    WrongPlace,
+    WrongTopology,
     /// A retry may succeed.
-    Passing,
+    Transient,
     /// The backing volume no longer exists.
     VolumeGone,
 }
 
 /// A reason why the scheduler filters out a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reason {
+pub enum FilterReason {
     /// The pod's PV is not accessible from the node.
-    VolumePlace,
+    VolumeAffinity,
     /// No PV can be bound or provisioned for the PVC on the node.
     NoVolume,
     /// The node has reached its volume limit.
@@ -187,7 +187,7 @@ pub enum Reason {
     /// The PVC with the name of a generic ephemeral volume is not owned by this pod.
     NotOwner,
     /// The node is NotReady or unreachable.
-    Dead,
+    Unreachable,
     /// The node is cordoned.
     Cordoned,
     /// The node has an untolerated taint.
@@ -196,20 +196,20 @@ pub enum Reason {
     Other,
 }
 
-impl Reason {
+impl FilterReason {
     /// Returns whether this is a storage filter that the model does not implement.
     pub fn unmodelled(self) -> bool {
-        matches!(self, Reason::DriverMissing | Reason::DiskConflict | Reason::NotOwner)
+        matches!(self, FilterReason::DriverMissing | FilterReason::DiskConflict | FilterReason::NotOwner)
     }
 
     /// Returns whether this reason, with this `wording`, can clear when another pod leaves the
     /// node.
-    pub fn caused_by_other_pods(self, words: &str) -> bool {
-        self == Reason::TooMany || self == Reason::Other && !words.contains("selector")
+    pub fn caused_by_other_pods(self, wording: &str) -> bool {
+        self == FilterReason::TooMany || self == FilterReason::Other && !wording.contains("selector")
     }
 
     /// Returns whether this reason points to storage, regardless of the other reasons.
-    pub fn decides(self) -> bool {
-        !matches!(self, Reason::Other | Reason::Taint | Reason::Dead | Reason::Cordoned)
+    pub fn is_storage_related(self) -> bool {
+        !matches!(self, FilterReason::Other | FilterReason::Taint | FilterReason::Unreachable | FilterReason::Cordoned)
     }
 }

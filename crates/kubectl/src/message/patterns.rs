@@ -3,13 +3,13 @@
 //! The first matching row wins. `docs/messages.md` is generated from these tables, and explains the
 //! last two columns and how to add a row.
 
-use super::kind::{Fault, Reason, What};
+use super::kind::{Fault, FilterReason, MessageKind};
 
 /// A row of a table in `patterns.rs`.
-pub(super) struct Form<T> {
-    pub(super) what: T,
+pub(super) struct Pattern<T> {
+    pub(super) kind: T,
     /// The pattern, in lowercase.
-    pub(super) form: &'static str,
+    pub(super) pattern: &'static str,
     /// The component that emits it, the versions, and the source.
     #[cfg(test)]
     pub(super) origin: [&'static str; 3],
@@ -18,10 +18,10 @@ pub(super) struct Form<T> {
 /// Builds a pattern table. The last three columns are compiled only into tests, to keep them out of
 /// the web bundle.
 macro_rules! table {
-    ($type:ident: $($what:ident, $form:literal, $component:literal, $versions:literal, $source:literal;)*) => {
-        &[$(Form {
-            what: $type::$what,
-            form: $form,
+    ($type:ident: $($kind:ident, $pattern:literal, $component:literal, $versions:literal, $source:literal;)*) => {
+        &[$(Pattern {
+            kind: $type::$kind,
+            pattern: $pattern,
             #[cfg(test)]
             origin: [$component, $versions, $source],
         }),*]
@@ -29,11 +29,11 @@ macro_rules! table {
 }
 
 /// Patterns for whole messages.
-pub(super) const MESSAGES: &[Form<What>] = table! { What:
+pub(super) const MESSAGES: &[Pattern<MessageKind>] = table! { MessageKind:
     // Responses to kubectl.
-    ResizeRefused, r#"persistentvolumeclaims "{claim}" is forbidden: only dynamically provisioned pvc can be resized{_}"#, "API server", "1.8–1.36", "plugin/pkg/admission/storage/persistentvolume/resize/admission.go";
-    ResizeRefused, r#"persistentvolumeclaims "{claim}" is forbidden: only bound persistent volume claims can be expanded"#, "API server", "1.8–1.36", "plugin/pkg/admission/storage/persistentvolume/resize/admission.go";
-    ResizeRefused, r#"persistentvolumeclaim "{claim}" is invalid: {_}field can not be less than {_}"#, "API server", "1.8–1.36", "pkg/apis/core/validation/validation.go";
+    ResizeRejected, r#"persistentvolumeclaims "{claim}" is forbidden: only dynamically provisioned pvc can be resized{_}"#, "API server", "1.8–1.36", "plugin/pkg/admission/storage/persistentvolume/resize/admission.go";
+    ResizeRejected, r#"persistentvolumeclaims "{claim}" is forbidden: only bound persistent volume claims can be expanded"#, "API server", "1.8–1.36", "plugin/pkg/admission/storage/persistentvolume/resize/admission.go";
+    ResizeRejected, r#"persistentvolumeclaim "{claim}" is invalid: {_}field can not be less than {_}"#, "API server", "1.8–1.36", "pkg/apis/core/validation/validation.go";
     NotFound, r#"error from server (notfound): {kind} "{name}" not found"#, "kubectl", "1.16–1.36", "k8s.io/kubectl/pkg/cmd/util/helpers.go";
     ForceDeleted, r#"pod "{name}" force deleted"#, "kubectl", "1.13–1.36", "k8s.io/kubectl/pkg/cmd/delete/delete.go";
     Forbidden, "error from server (forbidden): {kind} is forbidden{_}", "kubectl", "1.16–1.36", "k8s.io/kubectl/pkg/cmd/util/helpers.go";
@@ -47,8 +47,8 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
     AttachedElsewhere, r#"waiting for detach for volume "{volume}"{_}already exclusively attached to one node"#, "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
     AttachedElsewhere, "already exclusively attached to one node and can't be attached to another", "attach/detach controller", "1.7–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
     AttachedElsewhere, "already exclusively attached to one node, waiting on detach", "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
-    HeldSomehow, r#"multi-attach error for volume "{volume}"{error}"#, "attach/detach controller", "1.7–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
-    HeldSomehow, r#"waiting for detach for volume "{volume}"{error}"#, "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
+    MultiAttachTruncated, r#"multi-attach error for volume "{volume}"{error}"#, "attach/detach controller", "1.7–1.36", "pkg/controller/volume/attachdetach/reconciler/reconciler.go";
+    MultiAttachTruncated, r#"waiting for detach for volume "{volume}"{error}"#, "attach/detach controller", "after 1.36", "kubernetes/kubernetes#138837";
     // Attach and detach. "attach failed" also matches the end of the kubelet's "WaitForAttach
     // failed".
     Attached, r#"attachvolume.attach succeeded for volume "{volume}""#, "attach/detach controller", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
@@ -72,9 +72,9 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
     MountFailed, r#"mountvolume.{step} failed for volume "{volume}"{error}"#, "kubelet", "1.6–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
     MountFailed, r#"mapvolume.{step} failed for volume "{volume}"{error}"#, "kubelet", "1.9–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
     MountFailed, "mountvolume.newmounter initialization failed{error}", "kubelet", "1.7–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
-    ChangingOwner, "setting volume ownership {_}could be slow", "kubelet", "1.17–1.36", "pkg/volume/volume_linux.go";
-    ChangingOwner, "setting volume ownership for {_} is taking longer than expected", "kubelet", "1.33–1.36", "pkg/volume/volume_linux.go";
-    ChangingOwner, "setting volume ownership for {_}, processed {count} files", "kubelet", "1.33–1.36", "pkg/volume/volume_linux.go";
+    ChangingOwnership, "setting volume ownership {_}could be slow", "kubelet", "1.17–1.36", "pkg/volume/volume_linux.go";
+    ChangingOwnership, "setting volume ownership for {_} is taking longer than expected", "kubelet", "1.33–1.36", "pkg/volume/volume_linux.go";
+    ChangingOwnership, "setting volume ownership for {_}, processed {count} files", "kubelet", "1.33–1.36", "pkg/volume/volume_linux.go";
     MountFailed, "error processing pvc {_}/{claim}: {error}", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     MountFailed, "has volumemode {_}, but is specified in volume{_}", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     MountTimeout, "unable to attach or mount volumes: unmounted volumes=[{mounts}]{error}", "kubelet", "1.16–1.36", "pkg/kubelet/kubelet.go";
@@ -131,22 +131,22 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
     Evicting, "marking for deletion pod {pod}", "taint eviction controller", "1.6–1.36", "pkg/controller/tainteviction/taint_eviction.go";
     EvictionCancelled, "cancelling deletion of pod {pod}", "taint eviction controller", "1.6–1.36", "pkg/controller/tainteviction/taint_eviction.go";
     // Binding and provisioning.
-    WaitsForConsumer, "waiting for first consumer to be created before binding", "PV controller", "1.9–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
-    WaitsForPod, "waiting for pod {pod} to be scheduled", "PV controller", "1.19–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
-    WaitsForPod, "waiting for pods {pod},{_} to be scheduled", "PV controller", "1.19–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    WaitForFirstConsumer, "waiting for first consumer to be created before binding", "PV controller", "1.9–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    WaitForPodScheduled, "waiting for pod {pod} to be scheduled", "PV controller", "1.19–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    WaitForPodScheduled, "waiting for pods {pod},{_} to be scheduled", "PV controller", "1.19–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     NoClass, "no persistent volumes available for this claim and no storage class is set", "PV controller", "1.6–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     ClassMissing, r#"storageclass.storage.k8s.io "{class}" not found"#, "PV controller", "1.6–1.36", "k8s.io/apimachinery/pkg/api/errors/errors.go";
     ClassMissing, r#"storageclass "{class}" not found"#, "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
-    ProvisionerAsked, "by the external provisioner '{provisioner}' or manually", "PV controller", "1.28–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
-    ProvisionerAsked, r#"by external provisioner "{provisioner}" or manually"#, "PV controller", "1.7–1.27", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    ExternalProvisioning, "by the external provisioner '{provisioner}' or manually", "PV controller", "1.28–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    ExternalProvisioning, r#"by external provisioner "{provisioner}" or manually"#, "PV controller", "1.7–1.27", "pkg/controller/volume/persistentvolume/pv_controller.go";
     Provisioning, r#"external provisioner is provisioning volume for claim "{claim}""#, "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
     Provisioned, "successfully provisioned volume {volume}", "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/volume_store.go";
     ProvisioningFailed, "failed to get target node: {error}", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     ProvisioningFailed, "failed to create a volume{error}", "unknown", "not found", "";
     ProvisioningFailed, "no volume plugin matched{error}", "PV controller", "1.6–1.36", "pkg/volume/plugins.go";
     VolumeTaken, r#"volume "{volume}" already bound to a different claim"#, "PV controller", "1.19–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
-    VolumeUnfit, r#"cannot bind to requested volume "{volume}": {error}"#, "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
-    VolumeUnfit, r#"cannot bind persistentvolume "{volume}" to requested persistentvolumeclaim due to {error}"#, "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    VolumeMismatch, r#"cannot bind to requested volume "{volume}": {error}"#, "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
+    VolumeMismatch, r#"cannot bind persistentvolume "{volume}" to requested persistentvolumeclaim due to {error}"#, "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     ClaimLost, "bound claim has lost {_}persistentvolume", "PV controller", "1.6–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     ClaimLost, "two claims are bound to the same volume", "PV controller", "1.6–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     // Expansion and deletion.
@@ -176,14 +176,14 @@ pub(super) const MESSAGES: &[Form<What>] = table! { What:
 };
 
 /// The reasons of events whose message may be just a driver error.
-pub(super) const EVENT_REASONS: &[Form<What>] = table! { What:
+pub(super) const EVENT_REASONS: &[Pattern<MessageKind>] = table! { MessageKind:
     DeleteFailed, "volumefaileddelete", "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
     ResizeFailed, "volumeresizefailed", "external-resizer", "1.0–2.2", "pkg/util/events.go";
     ProvisioningFailed, "provisioningfailed", "external-provisioner", "1.1–6.3", "sig-storage-lib-external-provisioner/controller/controller.go";
 };
 
 /// Patterns for the errors inside messages, most specific first.
-pub(super) const FAULTS: &[Form<Fault>] = table! { Fault:
+pub(super) const FAULTS: &[Pattern<Fault>] = table! { Fault:
     TooSmall, "requested pv is too small", "PV controller", "1.10–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     OtherClass, "storageclassname does not match", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
     VolumeMode, "incompatible volumemode", "PV controller", "1.13–1.36", "pkg/controller/volume/persistentvolume/pv_controller.go";
@@ -192,7 +192,7 @@ pub(super) const FAULTS: &[Form<Fault>] = table! { Fault:
     ClaimUnbound, "pvc is not bound", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     ClaimDeleted, "pvc is being deleted", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     ClaimMissing, "failed to fetch pvc from api server{_}not found", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
-    Passing, "failed to fetch pvc from api server", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
+    Transient, "failed to fetch pvc from api server", "kubelet", "1.16–1.36", "pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go";
     Secret, r#"secret "{name}" not found"#, "kubelet", "1.6–1.36", "k8s.io/apimachinery/pkg/api/errors/errors.go";
     Secret, r#"secrets "{name}" not found"#, "API server", "1.6–1.36", "k8s.io/apimachinery/pkg/api/errors/errors.go";
     Secret, "references non-existent secret key: {name}", "kubelet", "1.14–1.36", "pkg/volume/secret/secret.go";
@@ -220,8 +220,8 @@ pub(super) const FAULTS: &[Form<Fault>] = table! { Fault:
     TooMany, "maximum number of attached", "unknown", "not found", "";
     TooMany, "too many volumes", "unknown", "not found", "";
     AttachmentDeleted, "volume attachment is being deleted", "attach/detach controller", "1.9–1.36", "pkg/volume/csi/csi_attacher.go";
-    WrongPlace, "zonemismatch", "EBS", "report", "kubernetes-sigs/aws-ebs-csi-driver#52";
-    WrongPlace, "not in the same availability zone", "EBS", "report", "kubernetes-sigs/aws-ebs-csi-driver#52";
+    WrongTopology, "zonemismatch", "EBS", "report", "kubernetes-sigs/aws-ebs-csi-driver#52";
+    WrongTopology, "not in the same availability zone", "EBS", "report", "kubernetes-sigs/aws-ebs-csi-driver#52";
     HeldElsewhere, "already attached to the node {node}", "Longhorn", "report", "longhorn/longhorn#2445";
     HeldElsewhere, "currently attached to different node {node}", "Longhorn", "report", "longhorn/longhorn#7313";
     HeldElsewhere, "already attached to node({node})", "Azure", "report", "Azure/aks-engine#3838";
@@ -240,39 +240,39 @@ pub(super) const FAULTS: &[Form<Fault>] = table! { Fault:
     PathMissing, r#"path "{path}" does not exist"#, "kubelet", "1.9–1.36", "pkg/volume/util/hostutil/hostutil.go";
     Busy, "an operation with the given volume{_} already exists", "ceph/ceph-csi", "52fcb7b00", "internal/util/idlocker.go";
     Busy, "an operation with the given volume{_} is already in progress", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/driver/node.go";
-    WrongPlace, "nodeaffinity check failed", "kubelet", "1.10–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
-    WrongPlace, "node affinity check failed", "kubelet", "1.7–1.9", "pkg/volume/util/operationexecutor/operation_generator.go";
-    WrongPlace, "no topology key found", "external-provisioner", "1.1–6.3", "pkg/controller/topology.go";
-    WrongPlace, "is not in requisite", "external-provisioner", "1.0–6.3", "pkg/controller/topology.go";
+    WrongTopology, "nodeaffinity check failed", "kubelet", "1.10–1.36", "pkg/volume/util/operationexecutor/operation_generator.go";
+    WrongTopology, "node affinity check failed", "kubelet", "1.7–1.9", "pkg/volume/util/operationexecutor/operation_generator.go";
+    WrongTopology, "no topology key found", "external-provisioner", "1.1–6.3", "pkg/controller/topology.go";
+    WrongTopology, "is not in requisite", "external-provisioner", "1.0–6.3", "pkg/controller/topology.go";
     Full, "quota", "any", "common words", "";
     Full, "resourceexhausted", "any driver", "gRPC status", "";
     Full, "not enough", "any", "common words", "";
     Full, "no space left", "any", "common words", "";
     VolumeGone, "invalidvolume.notfound", "kubernetes-sigs/aws-ebs-csi-driver", "429e202e", "pkg/cloud/cloud.go";
     // This ends in "timed out", but no driver was called.
-    Passing, "failed to sync {_} cache", "kubelet", "1.16–1.36", "pkg/kubelet/util/manager/watch_based_manager.go";
-    Silent, "csi driver to attach volume {volume}", "attach/detach controller", "1.25–1.36", "pkg/volume/csi/csi_attacher.go";
-    Silent, "timeout for volume", "attach/detach controller", "1.9–1.31", "pkg/volume/csi/csi_attacher.go";
-    Silent, "code = deadlineexceeded", "any driver", "gRPC status", "";
-    Silent, "context deadline exceeded", "any", "common words", "";
-    Silent, "timed out", "any", "common words", "";
+    Transient, "failed to sync {_} cache", "kubelet", "1.16–1.36", "pkg/kubelet/util/manager/watch_based_manager.go";
+    Timeout, "csi driver to attach volume {volume}", "attach/detach controller", "1.25–1.36", "pkg/volume/csi/csi_attacher.go";
+    Timeout, "timeout for volume", "attach/detach controller", "1.9–1.31", "pkg/volume/csi/csi_attacher.go";
+    Timeout, "code = deadlineexceeded", "any driver", "gRPC status", "";
+    Timeout, "context deadline exceeded", "any", "common words", "";
+    Timeout, "timed out", "any", "common words", "";
     // The kubelet has not read the object yet, or the pod is terminating.
-    Passing, "not registered", "kubelet", "1.6–1.36", "pkg/kubelet/util/manager/watch_based_manager.go";
-    Passing, "has get error for volume attachment", "kubelet", "1.13–1.36", "pkg/volume/csi/csi_attacher.go";
-    Passing, "snapshot {_} is not ready", "external-provisioner", "1.0–6.3", "pkg/controller/controller.go";
-    Passing, "code = unavailable", "any driver", "gRPC status", "";
-    Passing, "code = aborted", "any driver", "gRPC status", "";
-    Passing, "connection refused", "any", "common words", "";
+    Transient, "not registered", "kubelet", "1.6–1.36", "pkg/kubelet/util/manager/watch_based_manager.go";
+    Transient, "has get error for volume attachment", "kubelet", "1.13–1.36", "pkg/volume/csi/csi_attacher.go";
+    Transient, "snapshot {_} is not ready", "external-provisioner", "1.0–6.3", "pkg/controller/controller.go";
+    Transient, "code = unavailable", "any driver", "gRPC status", "";
+    Transient, "code = aborted", "any driver", "gRPC status", "";
+    Transient, "connection refused", "any", "common words", "";
 };
 
 /// The reasons why the scheduler filters out nodes. These patterns have no placeholders.
-pub(super) const REASONS: &[Form<Reason>] = table! { Reason:
-    VolumePlace, "match persistentvolume's node affinity", "scheduler", "1.33–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
-    VolumePlace, "had volume node affinity conflict", "scheduler", "1.10–1.32", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
-    VolumePlace, "had no available volume zone", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/volumezone/volume_zone.go";
-    VolumePlace, "novolumezoneconflict", "scheduler", "1.6–1.17", "pkg/scheduler/algorithm/predicates/error.go";
-    VolumePlace, "novolumenodeconflict", "scheduler", "1.7–1.8", "plugin/pkg/scheduler/algorithm/predicates/error.go";
-    VolumePlace, "volumenodeaffinityconflict", "scheduler", "1.9–1.17", "pkg/scheduler/algorithm/predicates/error.go";
+pub(super) const REASONS: &[Pattern<FilterReason>] = table! { FilterReason:
+    VolumeAffinity, "match persistentvolume's node affinity", "scheduler", "1.33–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
+    VolumeAffinity, "had volume node affinity conflict", "scheduler", "1.10–1.32", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
+    VolumeAffinity, "had no available volume zone", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/volumezone/volume_zone.go";
+    VolumeAffinity, "novolumezoneconflict", "scheduler", "1.6–1.17", "pkg/scheduler/algorithm/predicates/error.go";
+    VolumeAffinity, "novolumenodeconflict", "scheduler", "1.7–1.8", "plugin/pkg/scheduler/algorithm/predicates/error.go";
+    VolumeAffinity, "volumenodeaffinityconflict", "scheduler", "1.9–1.17", "pkg/scheduler/algorithm/predicates/error.go";
     NoVolume, "find available persistent volumes to bind", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/volumebinding/binder.go";
     NoVolume, "volumebindingnomatch", "scheduler", "1.9–1.17", "pkg/scheduler/algorithm/predicates/error.go";
     DriverMissing, "csi driver is not installed on the node", "scheduler", "1.35–1.36", "pkg/scheduler/framework/plugins/nodevolumelimits/csi.go";
@@ -288,9 +288,9 @@ pub(super) const REASONS: &[Form<Reason>] = table! { Reason:
     Unbound, "persistentvolumeclaim is not bound", "scheduler", "1.6–1.14", "pkg/scheduler/algorithm/predicates/predicates.go";
     Unbound, "waiting for ephemeral volume controller", "scheduler", "1.23–1.36", "pkg/scheduler/framework/plugins/volumebinding/volume_binding.go";
     // Later versions say only "had untolerated taint(s)", which may also mean an unreachable node.
-    Dead, "node.kubernetes.io/unreachable", "scheduler", "1.18–1.33", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";
-    Dead, "node.kubernetes.io/not-ready", "scheduler", "1.18–1.33", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";
-    Dead, "were not ready", "scheduler", "1.10–1.17", "pkg/scheduler/algorithm/predicates/error.go";
+    Unreachable, "node.kubernetes.io/unreachable", "scheduler", "1.18–1.33", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";
+    Unreachable, "node.kubernetes.io/not-ready", "scheduler", "1.18–1.33", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";
+    Unreachable, "were not ready", "scheduler", "1.10–1.17", "pkg/scheduler/algorithm/predicates/error.go";
     Cordoned, "were unschedulable", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/nodeunschedulable/node_unschedulable.go";
     Cordoned, "node.kubernetes.io/unschedulable", "scheduler", "1.18–1.33", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";
     Taint, "taint", "scheduler", "1.10–1.36", "pkg/scheduler/framework/plugins/tainttoleration/taint_toleration.go";

@@ -1,7 +1,7 @@
 //! Parses the scheduler's FailedScheduling message:
 //! `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) …`.
 
-use super::kind::Reason;
+use super::kind::FilterReason;
 use super::patterns::REASONS;
 
 /// Whether every reason in a scheduler message is known to be unrelated to storage. Extended resources,
@@ -19,22 +19,22 @@ pub fn rules_out_storage(message: &str) -> bool {
         "ports",
         "no nodes",
     ];
-    reasons(message).into_iter().all(|(reason, _, words)| {
-        let has = |any: &[&str]| any.iter().any(|word| words.to_ascii_lowercase().contains(word));
-        !reason.decides()
+    reasons(message).into_iter().all(|(reason, _, wording)| {
+        let has = |any: &[&str]| any.iter().any(|word| wording.to_ascii_lowercase().contains(word));
+        !reason.is_storage_related()
             && !has(&["csi", "disk", "storage", "volume"])
-            && (reason != Reason::Other || has(&UNRELATED))
+            && (reason != FilterReason::Other || has(&UNRELATED))
     })
 }
 
 /// Parses a message into its reasons, each with its node count and wording.
-pub fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
+pub fn reasons(message: &str) -> Vec<(FilterReason, u32, String)> {
     // Ignore the preemption result and the trailing plugin messages.
     let end =
-        ["preemption:", "no new claims to deallocate"].iter().filter_map(|words| message.find(words)).min();
+        ["preemption:", "no new claims to deallocate"].iter().filter_map(|wording| message.find(wording)).min();
     let message = &message[..end.unwrap_or(message.len())];
     let list = message.split_once("available:").map_or(message, |(_, list)| list);
-    let mut reasons: Vec<(Reason, u32, String)> = Vec::new();
+    let mut reasons: Vec<(FilterReason, u32, String)> = Vec::new();
     for part in split(list) {
         let part = part.trim().trim_end_matches('.');
         if part.is_empty() || part == "not found" {
@@ -42,10 +42,10 @@ pub fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
         }
         let digits = part.bytes().take_while(u8::is_ascii_digit).count();
         let count = part[..digits].parse().unwrap_or(0);
-        let words = part[digits..].trim().trim_start_matches("node(s) ");
-        let small = words.to_ascii_lowercase();
-        let known = REASONS.iter().find(|known| small.contains(known.form));
-        reasons.push((known.map_or(Reason::Other, |known| known.what), count, words.into()));
+        let wording = part[digits..].trim().trim_start_matches("node(s) ");
+        let lowercase = wording.to_ascii_lowercase();
+        let known = REASONS.iter().find(|known| lowercase.contains(known.pattern));
+        reasons.push((known.map_or(FilterReason::Other, |known| known.kind), count, wording.into()));
     }
     // Every node has at least one reason, so a list that covers fewer nodes is truncated.
     let total = message
@@ -53,14 +53,14 @@ pub fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
         .and_then(|(before, _)| before.trim().rsplit('/').next()?.parse::<u32>().ok());
     let counted: u32 = reasons.iter().map(|reason| reason.1).fold(0, u32::saturating_add);
     if total.is_some_and(|total| counted > 0 && counted < total)
-        && !reasons.iter().any(|reason| reason.0.decides())
+        && !reasons.iter().any(|reason| reason.0.is_storage_related())
     {
         reasons.clear();
     }
     // The list ends with a period. Without one, its last reason may be truncated.
     if end.is_none()
         && !message.trim_end().ends_with('.')
-        && reasons.last().is_some_and(|last| last.0 == Reason::Other)
+        && reasons.last().is_some_and(|last| last.0 == FilterReason::Other)
     {
         reasons.pop();
     }
@@ -69,7 +69,7 @@ pub fn reasons(message: &str) -> Vec<(Reason, u32, String)> {
 
 /// The fixed wording of every known scheduler reason, in lowercase.
 pub fn reason_phrases() -> impl Iterator<Item = &'static str> {
-    REASONS.iter().map(|reason| reason.form)
+    REASONS.iter().map(|reason| reason.pattern)
 }
 
 /// Splits the list at each comma or period that precedes a number, so that those inside a reason
@@ -77,11 +77,11 @@ pub fn reason_phrases() -> impl Iterator<Item = &'static str> {
 fn split(list: &str) -> Vec<&str> {
     let mut parts = Vec::new();
     let mut begin = 0;
-    for (at, _) in list.match_indices([',', '.']) {
-        let rest = list[at + 1..].trim_start();
-        if rest.len() < list[at + 1..].len() && rest.starts_with(|letter: char| letter.is_ascii_digit()) {
-            parts.push(&list[begin..at]);
-            begin = at + 1;
+    for (index, _) in list.match_indices([',', '.']) {
+        let rest = list[index + 1..].trim_start();
+        if rest.len() < list[index + 1..].len() && rest.starts_with(|c: char| c.is_ascii_digit()) {
+            parts.push(&list[begin..index]);
+            begin = index + 1;
         }
     }
     parts.push(&list[begin..]);
@@ -90,23 +90,23 @@ fn split(list: &str) -> Vec<&str> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Reason, reasons};
+    use super::{FilterReason, reasons};
 
     #[test]
-    fn old_schedulers_name_the_predicate() {
+    fn parses_predicate_names_of_old_schedulers() {
         let message = "0/3 nodes are available: 1 VolumeBindingNoMatch, 2 VolumeNodeAffinityConflict.";
-        let found: Vec<_> = reasons(message).into_iter().map(|one| one.0).collect();
-        assert_eq!(found, [Reason::NoVolume, Reason::VolumePlace]);
+        let found: Vec<_> = reasons(message).into_iter().map(|entry| entry.0).collect();
+        assert_eq!(found, [FilterReason::NoVolume, FilterReason::VolumeAffinity]);
     }
 
     #[test]
-    fn each_reason_has_its_nodes() {
+    fn parses_node_count_of_each_reason() {
         let message = "0/12 nodes are available: 1 node(s) didn't match pod anti-affinity rules, 1 node(s) had untolerated taint \
              {node.kubernetes.io/unreachable: }, 2 node(s) had volume node affinity conflict, 8 Insufficient cpu. preemption: 0/12 nodes are available: 1 No";
         let found: Vec<_> = reasons(message).into_iter().map(|(reason, count, _)| (reason, count)).collect();
         assert_eq!(
             found,
-            [(Reason::Other, 1), (Reason::Dead, 1), (Reason::VolumePlace, 2), (Reason::Other, 8)]
+            [(FilterReason::Other, 1), (FilterReason::Unreachable, 1), (FilterReason::VolumeAffinity, 2), (FilterReason::Other, 8)]
         );
     }
 }

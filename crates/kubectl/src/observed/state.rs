@@ -1,18 +1,18 @@
 //! The observed state of a whole cluster.
 
 use super::objects::{
-    Attachment, Claim, Class, DisruptionBudget, Driver, Event, JobPolicy, LimitRange, Meta, Node, Pod,
+    Attachment, Claim, StorageClass, DisruptionBudget, Driver, Event, JobPolicy, LimitRange, Meta, Node, Pod,
     ResourceQuota, Table, Volume, Workload,
 };
 use super::values::{ClaimStatus, Fact, Kind, Observation, VolumeStatus, When};
 use crate::etcdctl::Etcd;
 use crate::syntax::lines::Lines;
 use std::collections::{HashMap, HashSet};
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 
 /// Everything that was parsed from the input.
 #[derive(Clone, Debug, Default)]
-pub struct Situation {
+pub struct ObservedState {
     /// Pods.
     pub pods: Table<Pod>,
     /// PersistentVolumeClaims.
@@ -22,7 +22,7 @@ pub struct Situation {
     /// Nodes.
     pub nodes: Table<Node>,
     /// StorageClasses.
-    pub classes: Table<Class>,
+    pub classes: Table<StorageClass>,
     /// VolumeAttachments.
     pub attachments: Table<Attachment>,
     /// CSIDrivers.
@@ -73,11 +73,11 @@ pub struct Situation {
     /// The kind and last name of a table at the very end of the input, which may be truncated.
     pub last_row: Option<(Kind, String)>,
     /// The objects whose events are known to be complete, because other output follows them.
-    pub followed: HashSet<(Kind, String)>,
+    pub complete_events: HashSet<(Kind, String)>,
     /// Whether the input visibly ends in the middle of a line.
-    pub cut: bool,
+    pub truncated: bool,
     /// Whether the events of all objects are known to be complete.
-    pub all_followed: bool,
+    pub all_events_complete: bool,
     /// The objects that `kubectl` reported as not found.
     pub missing: Vec<(Kind, String)>,
     /// The observed state of etcd.
@@ -90,7 +90,7 @@ pub struct Situation {
     pub has_clock: bool,
 }
 
-impl Situation {
+impl ObservedState {
     /// Returns whether nothing was parsed.
     #[must_use]
     pub fn is_empty(&self) -> bool {
@@ -105,8 +105,8 @@ impl Situation {
 
     /// Returns whether the input has all events of an object. If the input may be truncated, the
     /// absence of an event proves nothing.
-    pub fn all_events_of(&self, kind: Kind, name: &str) -> bool {
-        self.all_followed || self.followed.contains(&(kind, name.to_owned()))
+    pub fn has_all_events(&self, kind: Kind, name: &str) -> bool {
+        self.all_events_complete || self.complete_events.contains(&(kind, name.to_owned()))
     }
 
     /// Returns the newest PV whose `claimRef` still names a PVC that is missing or Pending. It is
@@ -125,11 +125,11 @@ impl Situation {
             matches!(volume.status.value(), Some(VolumeStatus::Released | VolumeStatus::Available))
                 && volume.claim_ref() == Some((namespace, claim))
         });
-        retained.min_by_key(|volume| (!volume.reclaim.is(Reclaim::Retain), volume.meta.made.ago))
+        retained.min_by_key(|volume| (!volume.reclaim.is(ReclaimPolicy::Retain), volume.meta.creation_timestamp.ago))
     }
 
     /// The first StorageClass that is annotated as the default.
-    pub fn default_class(&self) -> Option<&Class> {
+    pub fn default_class(&self) -> Option<&StorageClass> {
         self.classes.iter().find(|class| class.default == Some(true))
     }
 
@@ -163,20 +163,20 @@ impl Situation {
 
     /// Returns whether an object would be in the input if it existed. kubectl sorts lists by name.
     pub fn would_list(&self, kind: Kind, name: &str) -> bool {
-        let beyond = self.last_row.as_ref().is_some_and(|(of, last)| *of == kind && name >= last.as_str());
-        self.lists(kind) && !beyond || self.missing.iter().any(|(of, other)| *of == kind && other == name)
+        let beyond = self.last_row.as_ref().is_some_and(|(other_kind, last)| *other_kind == kind && name >= last.as_str());
+        self.lists(kind) && !beyond || self.missing.iter().any(|(other_kind, other)| *other_kind == kind && other == name)
     }
 
     /// Returns whether a PVC is known not to exist. A list covers only one namespace.
     pub fn lacks_claim(&self, namespace: &str, name: &str) -> bool {
-        let looked = || {
+        let namespace_listed = || {
             self.scope.as_deref() == Some(namespace)
-                || self.claims.iter().any(|one| one.meta.namespace == namespace)
+                || self.claims.iter().any(|claim| claim.meta.namespace == namespace)
         };
         self.claims.get(namespace, name).is_none()
             && self.would_list(Kind::Pvc, name)
             && !namespace.is_empty()
-            && looked()
+            && namespace_listed()
     }
 
     /// Removes the objects that a later output shows to be gone.
@@ -192,13 +192,13 @@ impl Situation {
         }
     }
 
-    pub(crate) fn saw_date(&mut self, at: Option<i64>) {
+    pub(crate) fn record_timestamp(&mut self, at: Option<i64>) {
         self.now = self.now.max(at);
     }
 
     /// Records a timestamp that a running cluster keeps renewing.
-    pub(crate) fn saw_clock(&mut self, at: Option<i64>) {
-        self.saw_date(at);
+    pub(crate) fn record_heartbeat(&mut self, at: Option<i64>) {
+        self.record_timestamp(at);
         self.has_clock |= at.is_some();
     }
 

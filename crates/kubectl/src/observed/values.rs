@@ -11,11 +11,11 @@ mod status;
 mod storage;
 mod taint;
 
-pub(crate) use fact::{BLUR, parsed};
-pub use fact::{Fact, Observation, Places, TextFact, When, fact, filled, lines, text};
+pub(crate) use fact::{TIMESTAMP_UNCERTAINTY_SECS, parsed};
+pub use fact::{Fact, Observation, Topology, TextFact, When, fact, non_empty, lines, text};
 pub use kind::Kind;
 pub use owner::Owner;
 pub use parsed::Parsed;
 pub use status::{ClaimStatus, NodeStatus, PodStatus, Readiness, VolumeStatus};
-pub use storage::{AccessModes, Size, VolumeMode};
-pub use taint::{NodeTaint, TaintEffect};
+pub use storage::{AccessModeList, Size, VolumeMode};
+pub use taint::{NodeTaint, ObservedEffect};

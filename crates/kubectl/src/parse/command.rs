@@ -4,7 +4,7 @@ use crate::observed::Kind;
 
 /// The parsed arguments of a kubectl command.
 #[derive(Debug, Default, PartialEq)]
-pub struct Get<'t> {
+pub struct KubectlArgs<'t> {
     /// The verb, such as `get`, `describe` or `logs`.
     pub verb: &'t str,
     /// The first object that it names, or empty.
@@ -25,12 +25,12 @@ pub struct Get<'t> {
     pub filtered: bool,
 }
 
-impl Get<'_> {
+impl KubectlArgs<'_> {
     /// Parses a kubectl command line. Only `get`, `describe` and `logs` set `verb`.
-    pub fn read(command: &str) -> Get<'_> {
-        let mut get = Get::default();
-        let own = command.split('|').next().unwrap_or_default();
-        let (mut words, mut plain) = (own.split_whitespace().skip(1), Vec::new());
+    pub fn read(command: &str) -> KubectlArgs<'_> {
+        let mut get = KubectlArgs::default();
+        let first_command = command.split('|').next().unwrap_or_default();
+        let (mut words, mut positional) = (first_command.split_whitespace().skip(1), Vec::new());
         while let Some(word) = words.next() {
             let short =
                 || word.split_at_checked(2).filter(|_| word.starts_with('-') && !word.starts_with("--"));
@@ -53,10 +53,10 @@ impl Get<'_> {
                     _ = value()
                 }
                 _ if word.starts_with('-') => {}
-                _ => plain.push(word),
+                _ => positional.push(word),
             }
         }
-        let (verb, kinds, names) = match &plain[..] {
+        let (verb, kinds, names) = match &positional[..] {
             ["logs", names @ ..] => ("logs", "pod", names),
             [verb @ ("get" | "describe"), kinds, names @ ..] => (*verb, *kinds, names),
             _ => return get,
@@ -64,24 +64,24 @@ impl Get<'_> {
         let (kinds, name) =
             kinds.split_once('/').unwrap_or((kinds, names.first().copied().unwrap_or_default()));
         (get.verb, get.name) = (verb, name.trim_start_matches("pod/"));
-        get.kinds = kinds.split(',').map(Kind::named).filter(|kind| *kind != Kind::Other).collect();
-        get.filtered |= verb == "get" && (own != command || !name.is_empty());
+        get.kinds = kinds.split(',').map(Kind::from_name).filter(|kind| *kind != Kind::Other).collect();
+        get.filtered |= verb == "get" && (first_command != command || !name.is_empty());
         get
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Get, Kind};
+    use super::{KubectlArgs, Kind};
 
     #[test]
-    fn values_of_options_are_no_names() {
+    fn option_values_are_not_parsed_as_names() {
         for line in
             ["kubectl get -n shop pods -o wide", "k -nshop get po -owide", "kubectl get pod --namespace=shop"]
         {
             assert_eq!(
-                Get { output: "", ..Get::read(line) },
-                Get { verb: "get", namespace: "shop", kinds: vec![Kind::Pod], ..Get::default() },
+                KubectlArgs { output: "", ..KubectlArgs::read(line) },
+                KubectlArgs { verb: "get", namespace: "shop", kinds: vec![Kind::Pod], ..KubectlArgs::default() },
                 "{line}"
             );
         }
@@ -91,7 +91,7 @@ mod tests {
             "kubectl get pods | head",
             "kubectl get pod/web-0",
         ] {
-            assert!(Get::read(line).filtered, "{line}");
+            assert!(KubectlArgs::read(line).filtered, "{line}");
         }
     }
 }

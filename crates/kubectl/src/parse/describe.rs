@@ -2,7 +2,7 @@
 //! write them. Indentation may have been lost, so a key is identified by its name and by what
 //! precedes it.
 
-use crate::observed::{Fact, Kind, NodeStatus, Owner, Places, PodStatus, Situation, When, fact, parsed};
+use crate::observed::{Fact, Kind, NodeStatus, Owner, Topology, PodStatus, ObservedState, When, fact, parsed};
 use crate::syntax::time::{parse_age, parse_rfc2822};
 
 /// A line of `kubectl describe` output.
@@ -64,25 +64,25 @@ const KEYS: &[&str] = &[
 /// Splits a line into a key and a value. Returns `None` if it does not look like `kubectl describe`
 /// output.
 pub(crate) fn entry(text: &str, line: u32) -> Option<Entry<'_>> {
-    let bare = text.trim_start();
-    let (key, value) = bare.split_once(':')?;
+    let trimmed = text.trim_start();
+    let (key, value) = trimmed.split_once(':')?;
     let spaced = value.is_empty() || value.starts_with(' ');
-    let words = key.len() < 60 && key.starts_with(|letter: char| letter.is_ascii_alphabetic());
-    (spaced && words).then(|| Entry { line, indent: text.len() - bare.len(), key, value: value.trim() })
+    let valid_key = key.len() < 60 && key.starts_with(|c: char| c.is_ascii_alphabetic());
+    (spaced && valid_key).then(|| Entry { line, indent: text.len() - trimmed.len(), key, value: value.trim() })
 }
 
 /// Returns whether `kubectl describe` output starts or resumes at this line.
-pub(crate) fn begins(text: &str, line: u32) -> bool {
+pub(crate) fn is_start(text: &str, line: u32) -> bool {
     entry(text, line).is_some_and(|entry| entry.indent == 0 && KEYS.contains(&entry.key))
 }
 
 /// Records the described object and returns its kind, namespace and name. `context` is the
 /// namespace and name from its events, used if the beginning of the output was cut off.
-pub(crate) fn take(
+pub(crate) fn parse(
     entries: &[Entry<'_>],
     namespace: &str,
-    within: Option<&(String, String)>,
-    seen: &mut Situation,
+    context: Option<&(String, String)>,
+    observed: &mut ObservedState,
 ) -> Option<(Kind, String, String)> {
     let top = |key: &str| entries.iter().find(|entry| entry.key == key);
     let has = |key: &str| top(key).is_some();
@@ -111,23 +111,23 @@ pub(crate) fn take(
         return None;
     };
     let value = |key: &str| top(key).map(|entry| entry.value);
-    let name = value("Name").or(within.map(|(_, name)| name.as_str())).unwrap_or_default();
+    let name = value("Name").or(context.map(|(_, name)| name.as_str())).unwrap_or_default();
     let namespace =
-        value("Namespace").or(within.map(|(namespace, _)| namespace.as_str())).unwrap_or(namespace);
+        value("Namespace").or(context.map(|(namespace, _)| namespace.as_str())).unwrap_or(namespace);
     let line = top("Name").or(entries.first()).map_or(0, |entry| entry.line);
-    let none = |text: &str| if text.starts_with('<') { String::new() } else { text.to_owned() };
-    let said = |key: &str| top(key).and_then(|entry| fact(none(entry.value), entry.line));
+    let strip_none = |text: &str| if text.starts_with('<') { String::new() } else { text.to_owned() };
+    let field_fact = |key: &str| top(key).and_then(|entry| fact(strip_none(entry.value), entry.line));
     let word = |key: &str| {
         top(key).and_then(|entry| fact(entry.value.split(" (").next().unwrap_or_default(), entry.line))
     };
-    let lasts = top("Status").filter(|entry| entry.value.starts_with("Terminating"));
-    let deleted = lasts.map(|entry| {
+    let terminating = top("Status").filter(|entry| entry.value.starts_with("Terminating"));
+    let deleted = terminating.map(|entry| {
         let since =
             entry.value.split_once("lasts ").and_then(|(_, time)| parse_age(time.trim_end_matches(')')));
         // kubectl counts from the end of the grace period, and prints `<invalid>` before that.
         Fact { value: When::ago(since.or(entry.value.contains("<invalid>").then_some(0))), line: entry.line }
     });
-    let modes = parsed(said("Access Modes"));
+    let modes = parsed(field_fact("Access Modes"));
     macro_rules! into {
         ($object:expr, $($field:ident: $value:expr),* $(,)?) => {{
             let object = $object;
@@ -141,64 +141,64 @@ pub(crate) fn take(
         }};
     }
     match kind {
-        Kind::Pod => pod(entries, seen, namespace, name, deleted),
+        Kind::Pod => pod(entries, observed, namespace, name, deleted),
         Kind::Pvc => {
-            let note =
+            let find_annotation =
                 |key: &str| entries.iter().find_map(|entry| Some((entry.line, annotation(entry, key)?)));
             let volume =
-                said("Volume").filter(|volume| volume.value.is_empty() || !volume.value.contains(' '));
+                field_fact("Volume").filter(|volume| volume.value.is_empty() || !volume.value.contains(' '));
             into!(
-                seen.claims.entry(namespace, name, line),
+                observed.claims.entry(namespace, name, line),
                 status: parsed(word("Status")),
                 volume: volume,
-                capacity: parsed(said("Capacity")),
+                capacity: parsed(field_fact("Capacity")),
                 modes: modes,
-                class: said("StorageClass"),
-                volume_mode: parsed(said("VolumeMode")),
+                class: field_fact("StorageClass"),
+                volume_mode: parsed(field_fact("VolumeMode")),
                 used_by: used_by(entries),
-                selected_node: note("volume.kubernetes.io/selected-node").and_then(|(line, node)| fact(node, line)),
-                provisioner: note("storage-provisioner").and_then(|(line, name)| fact(name, line)),
+                selected_node: find_annotation("volume.kubernetes.io/selected-node").and_then(|(line, node)| fact(node, line)),
+                provisioner: find_annotation("storage-provisioner").and_then(|(line, name)| fact(name, line)),
             );
             let conditions =
                 entries.iter().filter(|entry| entry.key.is_empty() && entry.value.contains(" True "));
-            let claim = seen.claims.entry(namespace, name, line);
+            let claim = observed.claims.entry(namespace, name, line);
             claim.conditions.extend(conditions.filter_map(|entry| fact(entry.value, entry.line)));
         }
         Kind::Pv => into!(
-            seen.volumes.entry("", name, line),
+            observed.volumes.entry("", name, line),
             status: parsed(word("Status")),
-            claim: said("Claim"),
-            capacity: parsed(said("Capacity")),
+            claim: field_fact("Claim"),
+            capacity: parsed(field_fact("Capacity")),
             modes: modes,
-            reclaim: parsed(said("Reclaim Policy")),
-            class: said("StorageClass"),
-            volume_mode: parsed(said("VolumeMode")),
-            driver: said("Driver"),
-            handle: said("VolumeHandle"),
+            reclaim: parsed(field_fact("Reclaim Policy")),
+            class: field_fact("StorageClass"),
+            volume_mode: parsed(field_fact("VolumeMode")),
+            driver: field_fact("Driver"),
+            handle: field_fact("VolumeHandle"),
             provisioned: entries.iter().find_map(|entry| annotation(entry, "provisioned-by")).map(|_| true),
-            places: places(entries),
+            topology: node_affinity(entries),
         ),
         Kind::Node => {
             let ready =
                 entries.iter().find(|entry| entry.key.is_empty() && entry.value.starts_with("Ready "));
-            let closed = value("Unschedulable") == Some("true");
+            let cordoned = value("Unschedulable") == Some("true");
             let status = ready.map(|entry| {
                 let ready = entry.value.split_ascii_whitespace().nth(1) == Some("True");
-                Fact::new(NodeStatus::new(ready, closed), entry.line)
+                Fact::new(NodeStatus::new(ready, cordoned), entry.line)
             });
-            into!(seen.nodes.entry("", name, line), status: status);
-            for row in below(entries, "Non-terminated Pods").filter(|row| row.value.contains("%)")) {
+            into!(observed.nodes.entry("", name, line), status: status);
+            for row in multiline_value(entries, "Non-terminated Pods").filter(|row| row.value.contains("%)")) {
                 let mut cells = row.value.split_ascii_whitespace();
-                let pod = seen.pods.entry(cells.next()?, cells.next()?, row.line);
+                let pod = observed.pods.entry(cells.next()?, cells.next()?, row.line);
                 (pod.node, pod.listed_by_node) = (fact(name, row.line), true);
             }
-            let node = seen.nodes.entry("", name, line);
+            let node = observed.nodes.entry("", name, line);
             if top("Taints").is_some() {
-                let taints = below(entries, "Taints").filter(|taint| !taint.value.starts_with('<'));
+                let taints = multiline_value(entries, "Taints").filter(|taint| !taint.value.starts_with('<'));
                 node.taints =
                     Some(taints.map(|taint| Fact::new(taint.value.as_str().into(), taint.line)).collect());
             }
-            let labels = below(entries, "Labels");
+            let labels = multiline_value(entries, "Labels");
             node.labels = labels
                 .filter_map(|label| {
                     label.value.split_once('=').map(|(key, value)| (key.into(), value.into()))
@@ -206,31 +206,31 @@ pub(crate) fn take(
                 .collect();
         }
         Kind::StorageClass => into!(
-            seen.classes.entry("", name, line),
-            provisioner: said("Provisioner"),
-            binding: parsed(said("VolumeBindingMode")),
+            observed.classes.entry("", name, line),
+            provisioner: field_fact("Provisioner"),
+            binding: parsed(field_fact("VolumeBindingMode")),
             default: value("IsDefaultClass").map(|value| value == "Yes"),
-            reclaim: parsed(said("ReclaimPolicy")),
-            grows: value("AllowVolumeExpansion").map(|value| value == "True"),
+            reclaim: parsed(field_fact("ReclaimPolicy")),
+            allow_expansion: value("AllowVolumeExpansion").map(|value| value == "True"),
         ),
         Kind::VolumeAttachment => {
-            let within = |outer: &str| {
-                let at = entries.iter().position(|entry| entry.key == outer)?;
-                let message = entries[at + 1..].iter().take(3).find(|entry| entry.key == "Message")?;
+            let context = |outer: &str| {
+                let index = entries.iter().position(|entry| entry.key == outer)?;
+                let message = entries[index + 1..].iter().take(3).find(|entry| entry.key == "Message")?;
                 fact(message.value, message.line)
             };
             into!(
-                seen.attachments.entry("", name, line),
-                driver: said("Attacher"),
-                node: said("Node Name"),
-                volume: said("Persistent Volume Name"),
+                observed.attachments.entry("", name, line),
+                driver: field_fact("Attacher"),
+                node: field_fact("Node Name"),
+                volume: field_fact("Persistent Volume Name"),
                 attached: top("Attached").map(|entry| Fact { value: entry.value == "true", line: entry.line }),
-                attach_error: within("Attach Error"),
-                detach_error: within("Detach Error"),
+                attach_error: context("Attach Error"),
+                detach_error: context("Detach Error"),
             );
             if let Some(since) = top("Deletion Timestamp") {
                 let when = When::at(crate::syntax::time::parse_timestamp(since.value));
-                seen.attachments.entry("", name, line).meta.deleted =
+                observed.attachments.entry("", name, line).meta.deleted =
                     Some(Fact { value: when, line: since.line });
             }
         }
@@ -241,7 +241,7 @@ pub(crate) fn take(
 
 fn pod(
     entries: &[Entry<'_>],
-    seen: &mut Situation,
+    observed: &mut ObservedState,
     namespace: &str,
     name: &str,
     deleted: Option<Fact<When>>,
@@ -249,10 +249,10 @@ fn pod(
     let line = entries.first().map_or(0, |entry| entry.line);
     let started = entries.iter().filter(|entry| matches!(entry.key, "Start Time" | "Started"));
     for entry in started {
-        seen.saw_date(parse_rfc2822(entry.value));
+        observed.record_timestamp(parse_rfc2822(entry.value));
     }
     let top = |key: &str| entries.iter().find(|entry| entry.key == key);
-    let pod = seen.pods.entry(namespace, name, line);
+    let pod = observed.pods.entry(namespace, name, line);
     if let Some(node) = top("Node") {
         let own = node.value.split('/').next().filter(|node| !node.starts_with('<'));
         pod.node = fact(own.unwrap_or_default(), node.line);
@@ -297,7 +297,7 @@ fn pod(
             .iter()
             .find(|entry| entry.key.is_empty() && entry.value.split_ascii_whitespace().next() == Some(name))
     };
-    let whole = top("QoS Class").is_some() && top("Status").is_some();
+    let complete = top("QoS Class").is_some() && top("Status").is_some();
     if let Some(entry) = condition("ContainersReady") {
         pod.ready = Some(Fact { value: entry.value.ends_with("True"), line: entry.line });
     }
@@ -305,36 +305,36 @@ fn pod(
         condition("Ready").filter(|entry| entry.value.ends_with("False")),
         pod.ready.as_ref().is_some_and(|ready| ready.value),
     ) {
-        pod.cut_off = Some(Fact { value: true, line: ready.line });
+        pod.node_unreachable = Some(Fact { value: true, line: ready.line });
     }
-    let selector = below(entries, "Node-Selectors").filter_map(|one| {
-        let (key, value) = one.value.split_once('=')?;
-        Some(Fact { value: (key.into(), value.into()), line: one.line })
+    let selector = multiline_value(entries, "Node-Selectors").filter_map(|label| {
+        let (key, value) = label.value.split_once('=')?;
+        Some(Fact { value: (key.into(), value.into()), line: label.line })
     });
     pod.selector = selector.collect();
-    if whole {
+    if complete {
         pod.considered = Some(condition("PodScheduled").is_some());
     }
     let Some(status) = top("Status") else { return };
     let phase = PodStatus::from(status.value.split(" (").next().unwrap_or_default());
     let terminal = matches!(phase, PodStatus::Succeeded | PodStatus::Failed);
     // The reason why a container is not running is more specific than the phase.
-    let reason = entries.iter().enumerate().find_map(|(at, entry)| {
+    let reason = entries.iter().enumerate().find_map(|(index, entry)| {
         let state = entry.key == "State" && matches!(entry.value, "Waiting" | "Terminated");
-        let reason = entries.get(at + 1).filter(|next| state && next.key == "Reason")?;
+        let reason = entries.get(index + 1).filter(|next| state && next.key == "Reason")?;
         Some(Fact::new(PodStatus::from(reason.value), reason.line))
     });
     let own = reason.filter(|reason| {
         !terminal && phase != PodStatus::Terminating && reason.value != PodStatus::Completed
     });
-    let plain = if phase == PodStatus::Succeeded { PodStatus::Completed } else { phase };
+    let phase = if phase == PodStatus::Succeeded { PodStatus::Completed } else { phase };
     // `kubectl get` shows a more specific status for some pods that are Pending here.
     let gated =
-        |known: &Fact<PodStatus>| plain == PodStatus::Pending && known.value == PodStatus::SchedulingGated;
+        |known: &Fact<PodStatus>| phase == PodStatus::Pending && known.value == PodStatus::SchedulingGated;
     // Only its manifest shows that a terminated pod is being deleted.
     let deleted = |known: &Fact<PodStatus>| terminal && known.value == PodStatus::Terminating;
     let known = pod.status.take().filter(|known| gated(known) || deleted(known));
-    pod.status = own.or(known).or(Some(Fact::new(plain, status.line)));
+    pod.status = own.or(known).or(Some(Fact::new(phase, status.line)));
 }
 
 fn annotation<'t>(entry: &Entry<'t>, key: &str) -> Option<&'t str> {
@@ -344,12 +344,12 @@ fn annotation<'t>(entry: &Entry<'t>, key: &str) -> Option<&'t str> {
 }
 
 /// Returns the value of `key` and its continuation lines.
-fn below<'e>(entries: &'e [Entry<'_>], key: &'e str) -> impl Iterator<Item = Fact<String>> + 'e {
-    let at = entries.iter().position(|entry| entry.key == key).unwrap_or(entries.len());
-    let more =
-        entries.iter().skip(at + 1).take_while(|entry| entry.key.is_empty() || entry.key.contains('/'));
-    let first = entries.get(at);
-    first.into_iter().chain(more).map(|entry| {
+fn multiline_value<'e>(entries: &'e [Entry<'_>], key: &'e str) -> impl Iterator<Item = Fact<String>> + 'e {
+    let index = entries.iter().position(|entry| entry.key == key).unwrap_or(entries.len());
+    let continuation =
+        entries.iter().skip(index + 1).take_while(|entry| entry.key.is_empty() || entry.key.contains('/'));
+    let first = entries.get(index);
+    first.into_iter().chain(continuation).map(|entry| {
         let key = if entry.key.contains('/') {
             format!("{}:{}", entry.key, entry.value)
         } else {
@@ -360,17 +360,17 @@ fn below<'e>(entries: &'e [Entry<'_>], key: &'e str) -> impl Iterator<Item = Fac
 }
 
 fn used_by(entries: &[Entry<'_>]) -> Option<Fact<Vec<String>>> {
-    let at = entries.iter().position(|entry| matches!(entry.key, "Used By" | "Mounted By"))?;
-    let more = entries[at + 1..].iter().take_while(|entry| entry.key.is_empty());
-    let names = [&entries[at]].into_iter().chain(more).map(|entry| entry.value);
+    let index = entries.iter().position(|entry| matches!(entry.key, "Used By" | "Mounted By"))?;
+    let continuation = entries[index + 1..].iter().take_while(|entry| entry.key.is_empty());
+    let names = [&entries[index]].into_iter().chain(continuation).map(|entry| entry.value);
     let names = names
         .take_while(|name| !name.contains(' '))
         .filter(|name| !name.is_empty() && !name.starts_with('<'));
-    Some(Fact { value: names.map(Into::into).collect(), line: entries[at].line })
+    Some(Fact { value: names.map(Into::into).collect(), line: entries[index].line })
 }
 
 /// Parses node affinity terms such as `topology.kubernetes.io/zone in [zone-1]`.
-fn places(entries: &[Entry<'_>]) -> Option<Places> {
+fn node_affinity(entries: &[Entry<'_>]) -> Option<Topology> {
     let terms = entries.iter().filter_map(|entry| {
         let (key, values) = entry.value.split_once(" in [")?;
         let values = values.trim_end_matches(']').split([',', ' ']).filter(|value| !value.is_empty());

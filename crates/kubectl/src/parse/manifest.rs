@@ -7,12 +7,12 @@ mod resources;
 mod scheduling;
 mod selector;
 
-use super::event::about;
+use super::event::new_event;
 use crate::message::Message;
 use crate::observed::{
-    AccessModes, Claim, ClaimStatus, Constraints, Fact, JobPolicy, Kind, Meta, NodeStatus, NodeTaint, Object,
-    Observation, Owner, Parsed, Pod, PodStatus, REVISION_LABEL, Situation, Table, TextFact, VolumeStatus,
-    When, Workload, fact, filled, parsed,
+    AccessModeList, Claim, ClaimStatus, Constraints, Fact, JobPolicy, Kind, Meta, NodeStatus, NodeTaint, Object,
+    Observation, Owner, Parsed, Pod, PodStatus, REVISION_LABEL, ObservedState, Table, TextFact, VolumeStatus,
+    When, Workload, fact, non_empty, parsed,
 };
 use crate::syntax::time::parse_timestamp;
 use crate::syntax::tree::Node;
@@ -20,18 +20,18 @@ use allowlist::unmodelled;
 use resources::resource_list;
 use selector::{labels, selector, terms};
 use tsunagu_model::cluster::{Label, ResourceList, StatefulSetPolicy, WorkloadKind};
-use tsunagu_model::volume::Binding;
+use tsunagu_model::volume::VolumeBindingMode;
 
 /// Adds an object to the observed state. Returns its `kind` field, which is empty if missing.
-pub(crate) fn take<'n>(node: &'n Node<'_>, seen: &mut Situation) -> &'n str {
+pub(crate) fn parse<'n>(node: &'n Node<'_>, observed: &mut ObservedState) -> &'n str {
     let Some(kind) = node.text_at(&["kind"]) else { return "" };
-    object(node, built_in_kind(node), seen);
+    object(node, built_in_kind(node), observed);
     kind
 }
 
-fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
-    seen.saw_clock(node.text_at(&["spec", "renewTime"]).and_then(parse_timestamp));
-    seen.saw_date(node.text_at(&["metadata", "creationTimestamp"]).and_then(parse_timestamp));
+fn object(node: &Node<'_>, kind: Kind, observed: &mut ObservedState) {
+    observed.record_heartbeat(node.text_at(&["spec", "renewTime"]).and_then(parse_timestamp));
+    observed.record_timestamp(node.text_at(&["metadata", "creationTimestamp"]).and_then(parse_timestamp));
     let name = node.text_at(&["metadata", "name"]).unwrap_or_default();
     let namespace = node.text_at(&["metadata", "namespace"]).unwrap_or_default();
     if kind != Kind::Event && (name.is_empty() || kind == Kind::Other) {
@@ -40,59 +40,59 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
     let line = node.line;
     match kind {
         Kind::Pod => {
-            let found = seen.pods.entry(namespace, name, line);
+            let found = observed.pods.entry(namespace, name, line);
             pod_spec(node, found, None);
             pod_status(node, found);
-            for one in containers(node) {
-                seen.saw_date(one.text_at(&["state", "running", "startedAt"]).and_then(parse_timestamp));
+            for item in containers(node) {
+                observed.record_timestamp(item.text_at(&["state", "running", "startedAt"]).and_then(parse_timestamp));
             }
         }
-        Kind::Pvc => claim(node, seen.claims.entry(namespace, name, line)),
+        Kind::Pvc => claim(node, observed.claims.entry(namespace, name, line)),
         _ if Kind::WORKLOADS.contains(&kind) => {
-            workload(node, kind, seen.workloads_mut(kind).entry(namespace, name, line))
+            workload(node, kind, observed.workloads_mut(kind).entry(namespace, name, line))
         }
-        Kind::DisruptionBudget => checked_entry(&mut seen.budgets, node, namespace, name).read(node),
-        Kind::ResourceQuota => checked_entry(&mut seen.quotas, node, namespace, name).read(node),
-        Kind::LimitRange => checked_entry(&mut seen.limit_ranges, node, namespace, name).read(node),
-        Kind::Pv => volume(node, seen, name),
-        Kind::Node => machine(node, seen, name),
+        Kind::DisruptionBudget => checked_entry(&mut observed.budgets, node, namespace, name).read(node),
+        Kind::ResourceQuota => checked_entry(&mut observed.quotas, node, namespace, name).read(node),
+        Kind::LimitRange => checked_entry(&mut observed.limit_ranges, node, namespace, name).read(node),
+        Kind::Pv => volume(node, observed, name),
+        Kind::Node => parse_node(node, observed, name),
         Kind::StorageClass => {
-            let class = seen.classes.entry("", name, line);
+            let class = observed.classes.entry("", name, line);
             meta(node, &mut class.meta);
-            class.provisioner = said(node, &["provisioner"]);
-            class.binding = parsed(said(node, &["volumeBindingMode"]))
-                .or(Some(Fact::new(Parsed::Known(Binding::Immediate), line)));
+            class.provisioner = text_fact(node, &["provisioner"]);
+            class.binding = parsed(text_fact(node, &["volumeBindingMode"]))
+                .or(Some(Fact::new(Parsed::Known(VolumeBindingMode::Immediate), line)));
             let default = |key| node.text_at(&["metadata", "annotations", key]) == Some("true");
             class.default = Some(
                 default("storageclass.kubernetes.io/is-default-class")
                     || default("storageclass.beta.kubernetes.io/is-default-class"),
             );
-            class.reclaim = parsed(said(node, &["reclaimPolicy"]));
-            class.grows = Some(node.bool_at(&["allowVolumeExpansion"]) == Some(true));
+            class.reclaim = parsed(text_fact(node, &["reclaimPolicy"]));
+            class.allow_expansion = Some(node.bool_at(&["allowVolumeExpansion"]) == Some(true));
             let terms = node.list_at(&["allowedTopologies"]).iter();
-            let places: Vec<_> =
-                terms.clone().flat_map(|term| places(term.list_at(&["matchLabelExpressions"]))).collect();
+            let topology: Vec<_> =
+                terms.clone().flat_map(|term| topology(term.list_at(&["matchLabelExpressions"]))).collect();
             // The topology entries are alternatives, so they cannot express a term that needs
             // several labels at once.
             if terms.clone().any(|term| term.list_at(&["matchLabelExpressions"]).len() > 1) {
                 class.meta.unmodelled.push("allowedTopologies".into());
             }
-            class.places = (!places.is_empty()).then_some(Fact { value: places, line });
+            class.topology = (!topology.is_empty()).then_some(Fact { value: topology, line });
         }
         Kind::VolumeAttachment => {
-            let one = seen.attachments.entry("", name, line);
-            meta(node, &mut one.meta);
-            one.driver = said(node, &["spec", "attacher"]);
-            one.node = said(node, &["spec", "nodeName"]);
-            one.volume = said(node, &["spec", "source", "persistentVolumeName"]);
-            one.attached = node
+            let item = observed.attachments.entry("", name, line);
+            meta(node, &mut item.meta);
+            item.driver = text_fact(node, &["spec", "attacher"]);
+            item.node = text_fact(node, &["spec", "nodeName"]);
+            item.volume = text_fact(node, &["spec", "source", "persistentVolumeName"]);
+            item.attached = node
                 .at(&["status", "attached"])
-                .map(|at| Fact { value: at.bool() == Some(true), line: at.line });
-            one.attach_error = said(node, &["status", "attachError", "message"]);
-            one.detach_error = said(node, &["status", "detachError", "message"]);
+                .map(|field| Fact { value: field.bool() == Some(true), line: field.line });
+            item.attach_error = text_fact(node, &["status", "attachError", "message"]);
+            item.detach_error = text_fact(node, &["status", "detachError", "message"]);
             for error in ["attachError", "detachError"] {
                 let when = node.text_at(&["status", error, "time"]).and_then(parse_timestamp);
-                seen.saw_clock(when);
+                observed.record_heartbeat(when);
             }
         }
         Kind::CsiNode => {
@@ -101,13 +101,13 @@ fn object(node: &Node<'_>, kind: Kind, seen: &mut Situation) {
                 Some((driver.text_at(&["name"])?.to_owned(), count))
             });
             let drivers = drivers.collect();
-            seen.nodes.entry("", name, line).drivers = Some(Fact { value: drivers, line });
+            observed.nodes.entry("", name, line).drivers = Some(Fact { value: drivers, line });
         }
         Kind::CsiDriver => {
-            checked_entry(&mut seen.drivers, node, "", name).attaches =
+            checked_entry(&mut observed.drivers, node, "", name).attaches =
                 Some(node.bool_at(&["spec", "attachRequired"]) != Some(false));
         }
-        Kind::Event => event(node, seen),
+        Kind::Event => event(node, observed),
         _ => {}
     }
 }
@@ -124,21 +124,21 @@ fn checked_entry<'s, T: Object>(
     object
 }
 
-fn said(node: &Node<'_>, keys: &[&str]) -> TextFact {
+fn text_fact(node: &Node<'_>, keys: &[&str]) -> TextFact {
     let found = node.at(keys)?;
     fact(found.text()?, found.line)
 }
 
 fn meta(node: &Node<'_>, meta: &mut Meta) {
-    let when = |key| node.at(&["metadata", key]).and_then(|at| Some((parse_timestamp(at.text()?)?, at.line)));
-    if let Some((made, _)) = when("creationTimestamp") {
-        meta.made.update(When::at(Some(made)));
+    let when = |key| node.at(&["metadata", key]).and_then(|value| Some((parse_timestamp(value.text()?)?, value.line)));
+    if let Some((created, _)) = when("creationTimestamp") {
+        meta.creation_timestamp.update(When::at(Some(created)));
         meta.dumped = true;
     }
-    meta.deleted = when("deletionTimestamp").map(|(at, line)| {
+    meta.deleted = when("deletionTimestamp").map(|(value, line)| {
         // `deletionTimestamp` is the end of the grace period, not the time of the delete request.
         let grace = node.parsed_at::<u32>(&["metadata", "deletionGracePeriodSeconds"]).map(i64::from);
-        Fact { value: When::at(Some(at - grace.unwrap_or(0))), line }
+        Fact { value: When::at(Some(value - grace.unwrap_or(0))), line }
     });
     meta.finalizers = texts(node, &["metadata", "finalizers"]);
 }
@@ -164,27 +164,27 @@ fn owner_reference(owner: &Node<'_>) -> Option<Fact<Owner>> {
 fn built_in_kind(node: &Node<'_>) -> Kind {
     let group = node.text_at(&["apiVersion"]).and_then(|version| version.split_once('/')).unzip().0;
     let custom = group.is_some_and(|group| group.contains('.') && !group.ends_with(".k8s.io"));
-    node.text_at(&["kind"]).filter(|_| !custom).map_or(Kind::Other, Kind::named)
+    node.text_at(&["kind"]).filter(|_| !custom).map_or(Kind::Other, Kind::from_name)
 }
 
 fn texts(node: &Node<'_>, keys: &[&str]) -> Option<Fact<Vec<String>>> {
-    let at = node.at(keys)?;
-    Some(Fact { value: at.list().iter().filter_map(Node::text).map(Into::into).collect(), line: at.line })
+    let field = node.at(keys)?;
+    Some(Fact { value: field.list().iter().filter_map(Node::text).map(Into::into).collect(), line: field.line })
 }
 
 /// Parses topology requirements of the form `{key, values}` or `{key, operator: In, values}`.
-fn places(terms: &[Node<'_>]) -> Vec<(String, Vec<String>)> {
-    let one = |term: &Node<'_>| {
+fn topology(terms: &[Node<'_>]) -> Vec<(String, Vec<String>)> {
+    let item = |term: &Node<'_>| {
         let values = term.list_at(&["values"]).iter().filter_map(Node::text).map(Into::into).collect();
         (term.text_at(&["operator"]).unwrap_or("In") == "In")
             .then(|| Some((term.text_at(&["key"])?.to_owned(), values)))?
     };
-    terms.iter().filter_map(one).collect()
+    terms.iter().filter_map(item).collect()
 }
 
-fn modes(node: &Node<'_>) -> Option<Fact<AccessModes>> {
-    let at = node.at(&["spec", "accessModes"])?;
-    Some(Fact::new(AccessModes::parse(at.list().iter().filter_map(Node::text)), at.line))
+fn modes(node: &Node<'_>) -> Option<Fact<AccessModeList>> {
+    let field = node.at(&["spec", "accessModes"])?;
+    Some(Fact::new(AccessModeList::parse(field.list().iter().filter_map(Node::text)), field.line))
 }
 
 fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
@@ -192,26 +192,26 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
     workload.owner = owner(node);
     workload.revision = node.parsed_at(&["metadata", "annotations", "deployment.kubernetes.io/revision"]);
     workload.when_scaled =
-        parsed(said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"]));
+        parsed(text_fact(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"]));
     workload.when_deleted =
-        parsed(said(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"]));
+        parsed(text_fact(node, &["spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted"]));
     // Without a template, the manifest is truncated and unreliable.
     let Some(template) = node.at(&["spec", "template"]) else { return };
     let replicas = node.parsed_at(&["spec", "replicas"]).unwrap_or(1_u32);
     // In hundredths of a pod. `maxSurge` is rounded up and `maxUnavailable` is rounded down.
-    let share = |key| {
+    let hundredths = |key| {
         let text = node.text_at(&["spec", "strategy", "rollingUpdate", key]).unwrap_or("25%");
-        let (number, of) = text.strip_suffix('%').map_or((text, 100), |percent| (percent, replicas));
-        number.parse().unwrap_or(0_u32).saturating_mul(of)
+        let (number, scale) = text.strip_suffix('%').map_or((text, 100), |percent| (percent, replicas));
+        number.parse().unwrap_or(0_u32).saturating_mul(scale)
     };
     workload.strategy = Some(match (kind, node.text_at(&["spec", "strategy", "type"])) {
         (Kind::StatefulSet, _) => WorkloadKind::StatefulSet,
         (_, Some("Recreate")) => WorkloadKind::Recreate,
         _ => {
-            let surge = share("maxSurge").div_ceil(100);
+            let surge = hundredths("maxSurge").div_ceil(100);
             WorkloadKind::RollingUpdate {
-                surge,
-                unavailable: (share("maxUnavailable") / 100).max((surge == 0).into()),
+                max_surge: surge,
+                max_unavailable: (hundredths("maxUnavailable") / 100).max((surge == 0).into()),
             }
         }
     });
@@ -226,11 +226,11 @@ fn workload(node: &Node<'_>, kind: Kind, workload: &mut Workload) {
     replacement_policy(node, kind, workload);
     let revision = workload.update_revision.as_ref().map(|hash| Label::new(REVISION_LABEL, hash));
     pod_spec(template, &mut workload.template, revision);
-    let claim_template = |one: &Node<'_>| {
+    let claim_template = |item: &Node<'_>| {
         let mut found = Claim::default();
         found.meta.namespace.clone_from(&workload.meta.namespace);
-        found.meta.name = one.text_at(&["metadata", "name"])?.into();
-        claim(one, &mut found);
+        found.meta.name = item.text_at(&["metadata", "name"])?.into();
+        claim(item, &mut found);
         Some(found)
     };
     workload.claim_templates =
@@ -246,7 +246,7 @@ fn lacks_pods(node: &Node<'_>, kind: Kind, replicas: u32) -> bool {
             Kind::Job => {
                 let mut conditions = node.list_at(&["status", "conditions"]).iter();
                 count("active") < node.parsed_at(&["spec", "parallelism"]).unwrap_or(1)
-                    && conditions.all(|one| one.text_at(&["status"]) != Some("True"))
+                    && conditions.all(|item| item.text_at(&["status"]) != Some("True"))
             }
             _ => count("replicas") < replicas,
         }
@@ -283,95 +283,95 @@ fn claim(node: &Node<'_>, claim: &mut Claim) {
     claim.meta.unmodelled = unmodelled(Kind::Pvc, node);
     // A PVC stays while any owner does. Only pods and Jobs are deleted as a side effect.
     let owners = node.list_at(&["metadata", "ownerReferences"]);
-    let lasting = owners.iter().find(|owner| !matches!(built_in_kind(owner), Kind::Pod | Kind::Job));
-    claim.owner = lasting.or(owners.first()).and_then(owner_reference);
+    let long_lived = owners.iter().find(|owner| !matches!(built_in_kind(owner), Kind::Pod | Kind::Job));
+    claim.owner = long_lived.or(owners.first()).and_then(owner_reference);
     let spec = node.at(&["spec"]).map_or(node.line, |spec| spec.line);
     claim.status = match &claim.meta.deleted {
         Some(deleted) => Some(Fact::new(ClaimStatus::Terminating, deleted.line)),
-        None => parsed(said(node, &["status", "phase"])),
+        None => parsed(text_fact(node, &["status", "phase"])),
     };
-    claim.volume = said(node, &["spec", "volumeName"]).or_else(|| fact("", spec));
-    claim.capacity = parsed(said(node, &["status", "capacity", "storage"]));
-    claim.request = parsed(said(node, &["spec", "resources", "requests", "storage"]));
+    claim.volume = text_fact(node, &["spec", "volumeName"]).or_else(|| fact("", spec));
+    claim.capacity = parsed(text_fact(node, &["status", "capacity", "storage"]));
+    claim.request = parsed(text_fact(node, &["spec", "resources", "requests", "storage"]));
     claim.modes = modes(node);
-    claim.class = said(node, &["spec", "storageClassName"])
-        .or_else(|| said(node, &["metadata", "annotations", "volume.beta.kubernetes.io/storage-class"]))
+    claim.class = text_fact(node, &["spec", "storageClassName"])
+        .or_else(|| text_fact(node, &["metadata", "annotations", "volume.beta.kubernetes.io/storage-class"]))
         .or_else(|| fact("", spec));
-    claim.classless = node.at(&["spec", "storageClassName"]).is_some() && filled(&claim.class).is_none();
-    claim.volume_mode = parsed(said(node, &["spec", "volumeMode"]));
-    claim.selected_node = said(node, &["metadata", "annotations", "volume.kubernetes.io/selected-node"]);
-    claim.provisioner = said(node, &["metadata", "annotations", "volume.kubernetes.io/storage-provisioner"])
+    claim.classless = node.at(&["spec", "storageClassName"]).is_some() && non_empty(&claim.class).is_none();
+    claim.volume_mode = parsed(text_fact(node, &["spec", "volumeMode"]));
+    claim.selected_node = text_fact(node, &["metadata", "annotations", "volume.kubernetes.io/selected-node"]);
+    claim.provisioner = text_fact(node, &["metadata", "annotations", "volume.kubernetes.io/storage-provisioner"])
         .or_else(|| {
-            said(node, &["metadata", "annotations", "volume.beta.kubernetes.io/storage-provisioner"])
+            text_fact(node, &["metadata", "annotations", "volume.beta.kubernetes.io/storage-provisioner"])
         });
     claim.selector =
         Some(Fact { value: node.at(&["spec", "selector"]).map(selector).unwrap_or_default(), line: spec });
     let conditions = node.list_at(&["status", "conditions"]).iter();
     claim.conditions = conditions
-        .filter(|one| one.text_at(&["status"]) != Some("False"))
-        .filter_map(|one| {
+        .filter(|item| item.text_at(&["status"]) != Some("False"))
+        .filter_map(|item| {
             fact(
-                format!("{}: {}", one.text_at(&["type"])?, one.text_at(&["message"]).unwrap_or_default()),
-                one.line,
+                format!("{}: {}", item.text_at(&["type"])?, item.text_at(&["message"]).unwrap_or_default()),
+                item.line,
             )
         })
         .collect();
 }
 
-fn volume(node: &Node<'_>, seen: &mut Situation, name: &str) {
-    let volume = checked_entry(&mut seen.volumes, node, "", name);
+fn volume(node: &Node<'_>, observed: &mut ObservedState, name: &str) {
+    let volume = checked_entry(&mut observed.volumes, node, "", name);
     meta(node, &mut volume.meta);
     volume.status = match &volume.meta.deleted {
         Some(deleted) => Some(Fact::new(VolumeStatus::Terminating, deleted.line)),
-        None => parsed(said(node, &["status", "phase"])),
+        None => parsed(text_fact(node, &["status", "phase"])),
     };
-    volume.claim = node.at(&["spec", "claimRef"]).and_then(|at| {
+    volume.claim = node.at(&["spec", "claimRef"]).and_then(|field| {
         fact(
-            format!("{}/{}", at.text_at(&["namespace"]).unwrap_or_default(), at.text_at(&["name"])?),
-            at.line,
+            format!("{}/{}", field.text_at(&["namespace"]).unwrap_or_default(), field.text_at(&["name"])?),
+            field.line,
         )
     });
-    volume.class = said(node, &["spec", "storageClassName"]).or_else(|| fact("", node.line));
-    volume.capacity = parsed(said(node, &["spec", "capacity", "storage"]));
+    volume.class = text_fact(node, &["spec", "storageClassName"]).or_else(|| fact("", node.line));
+    volume.capacity = parsed(text_fact(node, &["spec", "capacity", "storage"]));
     volume.modes = modes(node);
-    volume.reclaim = parsed(said(node, &["spec", "persistentVolumeReclaimPolicy"]));
-    volume.volume_mode = parsed(said(node, &["spec", "volumeMode"]));
-    volume.driver = said(node, &["spec", "csi", "driver"]);
-    volume.handle = said(node, &["spec", "csi", "volumeHandle"]);
+    volume.reclaim = parsed(text_fact(node, &["spec", "persistentVolumeReclaimPolicy"]));
+    volume.volume_mode = parsed(text_fact(node, &["spec", "volumeMode"]));
+    volume.driver = text_fact(node, &["spec", "csi", "driver"]);
+    volume.handle = text_fact(node, &["spec", "csi", "volumeHandle"]);
     volume.provisioned =
         Some(node.text_at(&["metadata", "annotations", "pv.kubernetes.io/provisioned-by"]).is_some());
     let affinity = node.at(&["spec", "nodeAffinity", "required", "nodeSelectorTerms"]);
     volume.labels = labels(node.at(&["metadata", "labels"]));
     volume.affinity = affinity.map(terms);
-    volume.places = affinity.map(|at| {
-        let terms = at.list().iter();
+    volume.topology = affinity.map(|field| {
+        let terms = field.list().iter();
         Fact {
-            value: terms.flat_map(|term| places(term.list_at(&["matchExpressions"]))).collect(),
-            line: at.line,
+            value: terms.flat_map(|term| topology(term.list_at(&["matchExpressions"]))).collect(),
+            line: field.line,
         }
     });
 }
 
-fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
+fn parse_node(node: &Node<'_>, observed: &mut ObservedState, name: &str) {
     let conditions = node.list_at(&["status", "conditions"]);
     for condition in conditions {
-        let heard = condition.text_at(&["lastHeartbeatTime"]).and_then(parse_timestamp);
-        seen.saw_clock(heard);
+        let heartbeat = condition.text_at(&["lastHeartbeatTime"]).and_then(parse_timestamp);
+        observed.record_heartbeat(heartbeat);
     }
-    let machine = seen.nodes.entry("", name, node.line);
-    meta(node, &mut machine.meta);
-    let ready = conditions.iter().find(|one| one.text_at(&["type"]) == Some("Ready"));
-    machine.since =
-        When::at(ready.and_then(|one| one.text_at(&["lastTransitionTime"])).and_then(parse_timestamp));
-    machine.allocatable = node.at(&["status", "allocatable"]).map(|list| {
+    let entry = observed.nodes.entry("", name, node.line);
+    meta(node, &mut entry.meta);
+    let ready = conditions.iter().find(|item| item.text_at(&["type"]) == Some("Ready"));
+    entry.since =
+        When::at(ready.and_then(|item| item.text_at(&["lastTransitionTime"])).and_then(parse_timestamp));
+    entry.allocatable = node.at(&["status", "allocatable"]).map(|list| {
         let mut allocatable = resource_list(Some(list));
         // The kubelet's default `maxPods`, for input that was trimmed.
         allocatable.default_to(&ResourceList::from_iter([("pods", 110 * ResourceList::UNIT)]));
         allocatable
     });
-    let closed = node.bool_at(&["spec", "unschedulable"]) == Some(true);
-    machine.status = ready
-        .map(|one| Fact::new(NodeStatus::new(one.text_at(&["status"]) == Some("True"), closed), one.line));
+    let cordoned = node.bool_at(&["spec", "unschedulable"]) == Some(true);
+    entry.status = ready
+        .map(|item| Fact::new(NodeStatus::new(item.text_at(&["status"]) == Some("True"), cordoned), item.line));
     let taints = node.list_at(&["spec", "taints"]).iter().filter_map(|taint| {
         let part = |key| taint.text_at(&[key]).unwrap_or_default();
         let key = taint.text_at(&["key"])?.into();
@@ -380,15 +380,15 @@ fn machine(node: &Node<'_>, seen: &mut Situation, name: &str) {
             taint.line,
         ))
     });
-    machine.taints = Some(taints.collect());
+    entry.taints = Some(taints.collect());
     let labels = node.at(&["metadata", "labels"]).map(Node::pairs).unwrap_or_default();
-    machine.labels = labels
+    entry.labels = labels
         .iter()
         .map(|(key, value)| (key.to_string(), value.text().unwrap_or_default().into()))
         .collect();
     let in_use = node.list_at(&["status", "volumesInUse"]).iter();
-    machine.in_use =
-        node.at(&["status"]).map(|_| in_use.filter_map(|one| fact(one.text()?, one.line)).collect());
+    entry.in_use =
+        node.at(&["status"]).map(|_| in_use.filter_map(|item| fact(item.text()?, item.line)).collect());
 }
 
 fn pod_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
@@ -396,7 +396,7 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
     let name = &pod.meta.name;
     pod.constraints = Constraints::read(node, pod.meta.namespace_or_default(), extra_label);
     let spec = node.at(&["spec"]).map_or(node.line, |spec| spec.line);
-    pod.node = said(node, &["spec", "nodeName"]).or_else(|| fact("", spec));
+    pod.node = text_fact(node, &["spec", "nodeName"]).or_else(|| fact("", spec));
     let volumes = node.list_at(&["spec", "volumes"]).iter();
     let claims = volumes.filter_map(|volume| {
         let own = volume.at(&["persistentVolumeClaim", "claimName"]);
@@ -405,7 +405,7 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
             // The PVC of a generic ephemeral volume is named after the pod and the volume.
             None => volume
                 .at(&["ephemeral"])
-                .and_then(|at| fact(format!("{name}-{}", volume.text_at(&["name"])?), at.line)),
+                .and_then(|field| fact(format!("{name}-{}", volume.text_at(&["name"])?), field.line)),
         }
     });
     pod.claims = Some(claims.collect());
@@ -431,11 +431,11 @@ fn pod_spec(node: &Node<'_>, pod: &mut Pod, extra_label: Option<Label>) {
             line: value.line,
         })
         .collect();
-    pod.scheduler = said(node, &["spec", "schedulerName"]);
+    pod.scheduler = text_fact(node, &["spec", "schedulerName"]);
     let gates = node.at(&["spec", "schedulingGates"]);
-    pod.gates = gates.map(|at| {
-        let names = at.list().iter().filter_map(|gate| Some(gate.text_at(&["name"])?.to_owned()));
-        Fact { value: names.collect(), line: at.line }
+    pod.gates = gates.map(|field| {
+        let names = field.list().iter().filter_map(|gate| Some(gate.text_at(&["name"])?.to_owned()));
+        Fact { value: names.collect(), line: field.line }
     });
 }
 
@@ -446,38 +446,38 @@ fn containers<'n, 't>(pod: &'n Node<'t>) -> impl Iterator<Item = &'n Node<'t>> {
 fn pod_status(node: &Node<'_>, pod: &mut Pod) {
     let conditions = node.list_at(&["status", "conditions"]);
     if node.at(&["status"]).is_some() {
-        let placed = conditions.iter().find(|one| one.text_at(&["type"]) == Some("PodScheduled"));
-        pod.considered = Some(placed.is_some());
-        let truth = |name: &str| conditions.iter().find(|one| one.text_at(&["type"]) == Some(name));
-        let is = |name: &str, value: &str| truth(name).filter(|one| one.text_at(&["status"]) == Some(value));
-        pod.cut_off = is("Ready", "False")
-            .zip(is("ContainersReady", "True"))
+        let scheduled = conditions.iter().find(|item| item.text_at(&["type"]) == Some("PodScheduled"));
+        pod.considered = Some(scheduled.is_some());
+        let condition = |name: &str| conditions.iter().find(|item| item.text_at(&["type"]) == Some(name));
+        let condition_with = |name: &str, value: &str| condition(name).filter(|item| item.text_at(&["status"]) == Some(value));
+        pod.node_unreachable = condition_with("Ready", "False")
+            .zip(condition_with("ContainersReady", "True"))
             .map(|(ready, _)| Fact { value: true, line: ready.line });
-        pod.message = placed
-            .filter(|one| one.text_at(&["status"]) == Some("False"))
-            .and_then(|one| said(one, &["message"]));
+        pod.message = scheduled
+            .filter(|item| item.text_at(&["status"]) == Some("False"))
+            .and_then(|item| text_fact(item, &["message"]));
     }
-    let mut waiting = containers(node).filter_map(|one| {
-        let state = one.at(&["state"])?;
-        let (why, ended) = (state.at(&["waiting"]), state.at(&["terminated"]));
+    let mut waiting = containers(node).filter_map(|item| {
+        let state = item.at(&["state"])?;
+        let (waiting_state, ended) = (state.at(&["waiting"]), state.at(&["terminated"]));
         // A container that has completed, as init containers do, says nothing about the pod's
         // status.
-        let at = why.or(ended.filter(|ended| ended.text_at(&["reason"]) != Some("Completed")))?;
+        let field = waiting_state.or(ended.filter(|ended| ended.text_at(&["reason"]) != Some("Completed")))?;
         Some((
-            Fact::new(PodStatus::from(at.text_at(&["reason"])?), at.line),
-            at.text_at(&["message"]).and_then(|text| fact(text, at.line)),
+            Fact::new(PodStatus::from(field.text_at(&["reason"])?), field.line),
+            field.text_at(&["message"]).and_then(|text| fact(text, field.line)),
         ))
     });
     let ready = node.list_at(&["status", "containerStatuses"]);
     pod.ready = ready.first().map(|first| Fact {
-        value: ready.iter().all(|one| one.bool_at(&["ready"]) == Some(true)),
+        value: ready.iter().all(|item| item.bool_at(&["ready"]) == Some(true)),
         line: first.line,
     });
     // The STATUS column of kubectl, except that kubectl hides the deletion of a pod that has terminated.
-    let phase = parsed(said(node, &["status", "phase"]));
-    let over = matches!(phase.value(), Some(PodStatus::Succeeded | PodStatus::Failed));
+    let phase = parsed(text_fact(node, &["status", "phase"]));
+    let terminal = matches!(phase.value(), Some(PodStatus::Succeeded | PodStatus::Failed));
     pod.phase_running = phase.is(PodStatus::Running);
-    pod.terminal = phase.as_ref().map(|_| over);
+    pod.terminal = phase.as_ref().map(|_| terminal);
     pod.status = match (&pod.meta.deleted, waiting.next()) {
         (Some(deleted), _) => Some(Fact::new(PodStatus::Terminating, deleted.line)),
         (_, Some((reason, message))) => {
@@ -485,17 +485,17 @@ fn pod_status(node: &Node<'_>, pod: &mut Pod) {
             Some(reason)
         }
         _ if phase.is(PodStatus::Succeeded) => Some(Fact::new(PodStatus::Completed, node.line)),
-        _ => parsed(said(node, &["status", "reason"])).or(phase),
+        _ => parsed(text_fact(node, &["status", "reason"])).or(phase),
     };
-    pod.runs =
-        node.at(&["status"]).map(|_| containers(node).any(|one| one.at(&["state", "running"]).is_some()));
-    pod.nominated = said(node, &["status", "nominatedNodeName"]);
+    pod.running =
+        node.at(&["status"]).map(|_| containers(node).any(|item| item.at(&["state", "running"]).is_some()));
+    pod.nominated = text_fact(node, &["status", "nominatedNodeName"]);
     let finished = containers(node)
-        .filter_map(|one| one.text_at(&["state", "terminated", "finishedAt"]).and_then(parse_timestamp));
-    pod.ended = finished.max().filter(|_| pod.runs == Some(false)).map(|at| When::at(Some(at)));
+        .filter_map(|item| item.text_at(&["state", "terminated", "finishedAt"]).and_then(parse_timestamp));
+    pod.ended = finished.max().filter(|_| pod.running == Some(false)).map(|field| When::at(Some(field)));
 }
 
-fn event(node: &Node<'_>, seen: &mut Situation) {
+fn event(node: &Node<'_>, observed: &mut ObservedState) {
     let object = node.at(&["involvedObject"]).or_else(|| node.at(&["regarding"]));
     let part = |key| object.and_then(|object| object.text_at(&[key])).unwrap_or_default();
     let message = node.at(&["message"]).or_else(|| node.at(&["note"]));
@@ -513,14 +513,14 @@ fn event(node: &Node<'_>, seen: &mut Situation) {
         &["eventTime"],
         &["metadata", "creationTimestamp"],
     ]);
-    seen.saw_clock(last);
+    observed.record_heartbeat(last);
     let line = message.map_or(node.line, |message| message.line);
-    let mut event = about(Kind::named(part("kind")), part("namespace"), part("name"), (line, line));
+    let mut event = new_event(Kind::from_name(part("kind")), part("namespace"), part("name"), (line, line));
     event.reason = node.text_at(&["reason"]).unwrap_or_default().into();
-    event.message = Message::of_event(&event.reason, message.and_then(Node::text).unwrap_or_default());
+    event.message = Message::from_event(&event.reason, message.and_then(Node::text).unwrap_or_default());
     (event.last, event.first) = (When::at(last), When::at(first));
     event.count = [&["series", "count"][..], &["count"], &["deprecatedCount"]]
         .into_iter()
         .find_map(|keys| node.parsed_at(keys));
-    seen.events.push(event);
+    observed.events.push(event);
 }

@@ -1,10 +1,10 @@
 //! Parses objects as an API server sends them: one at a time, complete, and at a known time.
 
 use super::manifest;
-use crate::message::What;
+use crate::message::MessageKind;
 use crate::observed::{
-    Attachment, Claim, Class, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Observation, Pod,
-    ResourceQuota, Situation, Volume, VolumeStatus, When, Workload, text,
+    Attachment, Claim, StorageClass, DisruptionBudget, Driver, Event, Kind, LimitRange, Node, Observation, Pod,
+    ResourceQuota, ObservedState, Volume, VolumeStatus, When, Workload, text,
 };
 use crate::syntax::yaml::parse_json;
 
@@ -19,7 +19,7 @@ enum Facts {
     Volume(Box<Volume>),
     Node(Box<Node>),
     CsiNode(Box<Node>),
-    Class(Box<Class>),
+    Class(Box<StorageClass>),
     Attachment(Box<Attachment>),
     Driver(Box<Driver>),
     Workload(Kind, Box<Workload>),
@@ -38,29 +38,29 @@ impl Resource {
             json.replace(|next: char| next.is_control() || matches!(next, '\u{fffe}' | '\u{ffff}'), " ");
         // Line 0 means no line, because there is no input text to refer to.
         let node = parse_json(&json, 0).ok()?;
-        let mut seen = Situation::default();
-        Some(Resource(match Kind::named(manifest::take(&node, &mut seen)) {
-            Kind::Pod => Facts::Pod(seen.pods.into_last()?.into()),
-            Kind::Pvc => Facts::Claim(seen.claims.into_last()?.into()),
-            Kind::Pv => Facts::Volume(seen.volumes.into_last()?.into()),
-            Kind::Node => Facts::Node(seen.nodes.into_last()?.into()),
-            Kind::CsiNode => Facts::CsiNode(seen.nodes.into_last()?.into()),
-            Kind::StorageClass => Facts::Class(seen.classes.into_last()?.into()),
-            Kind::VolumeAttachment => Facts::Attachment(seen.attachments.into_last()?.into()),
-            Kind::CsiDriver => Facts::Driver(seen.drivers.into_last()?.into()),
+        let mut observed = ObservedState::default();
+        Some(Resource(match Kind::from_name(manifest::parse(&node, &mut observed)) {
+            Kind::Pod => Facts::Pod(observed.pods.into_last()?.into()),
+            Kind::Pvc => Facts::Claim(observed.claims.into_last()?.into()),
+            Kind::Pv => Facts::Volume(observed.volumes.into_last()?.into()),
+            Kind::Node => Facts::Node(observed.nodes.into_last()?.into()),
+            Kind::CsiNode => Facts::CsiNode(observed.nodes.into_last()?.into()),
+            Kind::StorageClass => Facts::Class(observed.classes.into_last()?.into()),
+            Kind::VolumeAttachment => Facts::Attachment(observed.attachments.into_last()?.into()),
+            Kind::CsiDriver => Facts::Driver(observed.drivers.into_last()?.into()),
             kind if Kind::WORKLOADS.contains(&kind) => {
-                Facts::Workload(kind, std::mem::take(seen.workloads_mut(kind)).into_last()?.into())
+                Facts::Workload(kind, std::mem::take(observed.workloads_mut(kind)).into_last()?.into())
             }
-            Kind::DisruptionBudget => Facts::Budget(seen.budgets.into_last()?.into()),
-            Kind::ResourceQuota => Facts::Quota(seen.quotas.into_last()?.into()),
-            Kind::LimitRange => Facts::LimitRange(seen.limit_ranges.into_last()?.into()),
+            Kind::DisruptionBudget => Facts::Budget(observed.budgets.into_last()?.into()),
+            Kind::ResourceQuota => Facts::Quota(observed.quotas.into_last()?.into()),
+            Kind::LimitRange => Facts::LimitRange(observed.limit_ranges.into_last()?.into()),
             Kind::Event => {
-                let relevant = |one: &Event| {
-                    one.message.what != What::Other
-                        || one.unrecognized_failure()
-                        || one.reason.starts_with("VolumeCondition")
+                let relevant = |object: &Event| {
+                    object.message.kind != MessageKind::Other
+                        || object.unrecognized_failure()
+                        || object.reason.starts_with("VolumeCondition")
                 };
-                Facts::Event(seen.events.pop().filter(relevant)?.into())
+                Facts::Event(observed.events.pop().filter(relevant)?.into())
             }
             _ => return None,
         }))
@@ -73,65 +73,65 @@ impl Resource {
         let Facts::Volume(volume) = &self.0 else { return true };
         let owner = volume.claim_ref();
         matches!(volume.status.value(), Some(VolumeStatus::Available | VolumeStatus::Released))
-            || owner.is_none_or(|(theirs, _)| theirs == namespace)
+            || owner.is_none_or(|(claim_namespace, _)| claim_namespace == namespace)
     }
 }
 
-impl Situation {
+impl ObservedState {
     /// Builds the state of a cluster at `now`, in Unix seconds. `resources` has every object of the
     /// `listed` kinds. `removed` has the objects whose deletion was observed, in order, each with
     /// its Unix time.
     #[must_use]
-    pub fn of<'r>(
+    pub fn from_resources<'r>(
         resources: impl Iterator<Item = &'r Resource>,
         removed: impl Iterator<Item = (i64, &'r Resource)>,
         listed: &[Kind],
         now: i64,
-    ) -> Situation {
+    ) -> ObservedState {
         let all_followed = listed.contains(&Kind::Event);
-        let mut seen = Situation {
+        let mut observed = ObservedState {
             listed: listed.into(),
-            all_followed,
+            all_events_complete: all_followed,
             now: Some(now),
             has_clock: true,
             request_known: true,
-            ..Situation::default()
+            ..ObservedState::default()
         };
         let mut csi_nodes = Vec::new();
         for Resource(facts) in resources {
             match facts {
-                Facts::Pod(one) => _ = seen.pods.insert((**one).clone()),
-                Facts::Claim(one) => _ = seen.claims.insert((**one).clone()),
-                Facts::Volume(one) => _ = seen.volumes.insert((**one).clone()),
-                Facts::Node(one) => _ = seen.nodes.insert((**one).clone()),
-                Facts::CsiNode(one) => csi_nodes.push(one),
-                Facts::Class(one) => _ = seen.classes.insert((**one).clone()),
-                Facts::Attachment(one) => _ = seen.attachments.insert((**one).clone()),
-                Facts::Driver(one) => _ = seen.drivers.insert((**one).clone()),
-                Facts::Workload(kind, one) => _ = seen.workloads_mut(*kind).insert((**one).clone()),
-                Facts::Budget(one) => _ = seen.budgets.insert((**one).clone()),
-                Facts::Quota(one) => _ = seen.quotas.insert((**one).clone()),
-                Facts::LimitRange(one) => _ = seen.limit_ranges.insert((**one).clone()),
-                Facts::Event(one) => seen.events.push(Event::clone(one)),
+                Facts::Pod(object) => _ = observed.pods.insert((**object).clone()),
+                Facts::Claim(object) => _ = observed.claims.insert((**object).clone()),
+                Facts::Volume(object) => _ = observed.volumes.insert((**object).clone()),
+                Facts::Node(object) => _ = observed.nodes.insert((**object).clone()),
+                Facts::CsiNode(object) => csi_nodes.push(object),
+                Facts::Class(object) => _ = observed.classes.insert((**object).clone()),
+                Facts::Attachment(object) => _ = observed.attachments.insert((**object).clone()),
+                Facts::Driver(object) => _ = observed.drivers.insert((**object).clone()),
+                Facts::Workload(kind, object) => _ = observed.workloads_mut(*kind).insert((**object).clone()),
+                Facts::Budget(object) => _ = observed.budgets.insert((**object).clone()),
+                Facts::Quota(object) => _ = observed.quotas.insert((**object).clone()),
+                Facts::LimitRange(object) => _ = observed.limit_ranges.insert((**object).clone()),
+                Facts::Event(object) => observed.events.push(Event::clone(object)),
             }
         }
-        for one in csi_nodes {
-            if let Some(node) = seen.nodes.get_mut("", &one.meta.name) {
-                node.drivers.clone_from(&one.drivers);
+        for object in csi_nodes {
+            if let Some(node) = observed.nodes.get_mut("", &object.meta.name) {
+                node.drivers.clone_from(&object.drivers);
             }
         }
-        for (at, Resource(facts)) in removed {
+        for (removed_at, Resource(facts)) in removed {
             let Facts::Pod(pod) = facts else { continue };
             for claim in pod.claims.iter().flatten() {
                 let volume =
-                    seen.claims.get(&pod.meta.namespace, &claim.value).and_then(|one| text(&one.volume));
+                    observed.claims.get(&pod.meta.namespace, &claim.value).and_then(|object| text(&object.volume));
                 if let Some((volume, node)) = volume.zip(text(&pod.node)) {
-                    seen.released.insert((volume.into(), node.into()), When::ago(Some(now.abs_diff(at))));
+                    observed.released.insert((volume.into(), node.into()), When::ago(Some(now.abs_diff(removed_at))));
                 }
             }
         }
-        seen.settle(1);
-        seen
+        observed.finalize(1);
+        observed
     }
 }
 

@@ -2,7 +2,7 @@
 
 use super::event;
 use crate::message::Message;
-use crate::observed::{Event, Fact, Kind, Situation, When, Workload, fact, parsed};
+use crate::observed::{Event, Fact, Kind, ObservedState, When, Workload, fact, parsed};
 use crate::syntax::time::parse_age;
 
 /// The names and start offsets of the columns.
@@ -15,7 +15,7 @@ pub(crate) struct Header {
 }
 
 /// The two-word column names, which are needed to parse collapsed tables.
-const PAIRS: &[&str] = &[
+const TWO_WORD_COLUMNS: &[&str] = &[
     "ACCESS MODES",
     "RECLAIM POLICY",
     "LAST SEEN",
@@ -28,31 +28,31 @@ const PAIRS: &[&str] = &[
 impl Header {
     /// Parses a table header. Returns `None` if the line is not one.
     pub(crate) fn read(line: &str) -> Option<Header> {
-        let bare = line.trim_start();
-        let first = bare.split_ascii_whitespace().next()?;
+        let trimmed = line.trim_start();
+        let first = trimmed.split_ascii_whitespace().next()?;
         if !matches!(first, "NAME" | "NAMESPACE" | "LAST" | "LASTSEEN" | "FIRSTSEEN")
-            || bare.bytes().any(|byte| byte.is_ascii_lowercase())
+            || trimmed.bytes().any(|byte| byte.is_ascii_lowercase())
         {
             return None;
         }
-        let indent = line.len() - bare.len();
+        let indent = line.len() - trimmed.len();
         // A two-word name that kubectl does not have is really two columns.
-        let joined = |(_, name): &(usize, String)| name.contains(' ') && !PAIRS.contains(&name.as_str());
+        let joined = |(_, name): &(usize, String)| name.contains(' ') && !TWO_WORD_COLUMNS.contains(&name.as_str());
         let collapsed = cells(line, false).iter().any(joined);
         let mut columns = cells(line, collapsed);
         if collapsed {
             let mut joined: Vec<(usize, String)> = Vec::new();
-            for (at, word) in columns {
-                match joined.last_mut().filter(|(_, last)| PAIRS.contains(&format!("{last} {word}").as_str()))
+            for (offset, word) in columns {
+                match joined.last_mut().filter(|(_, last)| TWO_WORD_COLUMNS.contains(&format!("{last} {word}").as_str()))
                 {
                     Some((_, last)) => *last = format!("{last} {word}"),
-                    None => joined.push((at, word)),
+                    None => joined.push((offset, word)),
                 }
             }
             columns = joined;
         }
         for (_, name) in &mut columns {
-            name.retain(|letter| !matches!(letter, ' ' | '-'));
+            name.retain(|c| !matches!(c, ' ' | '-'));
         }
         let has = |name: &str| columns.iter().any(|(_, column)| column == name);
         let kind = if has("LASTSEEN") {
@@ -85,7 +85,7 @@ impl Header {
     }
 
     /// Returns whether this is a table of events.
-    pub(crate) fn events(&self) -> bool {
+    pub(crate) fn is_events(&self) -> bool {
         self.kind == Kind::Event
     }
 
@@ -103,19 +103,19 @@ impl Header {
         if self.collapsed {
             // Empty cells have disappeared, so drop the columns that are most often empty.
             let mut names: Vec<&str> = self.columns.iter().map(|(_, name)| name.as_str()).collect();
-            for often in ["REASON", "VOLUME", "CAPACITY", "ACCESSMODES", "CLAIM", "STORAGECLASS"] {
+            for optional in ["REASON", "VOLUME", "CAPACITY", "ACCESSMODES", "CLAIM", "STORAGECLASS"] {
                 if names.len() > cells.len() {
-                    names.retain(|name| *name != often || (self.kind == Kind::Pv && often == "CAPACITY"));
+                    names.retain(|name| *name != optional || (self.kind == Kind::Pv && optional == "CAPACITY"));
                 }
             }
             return names.into_iter().zip(cells).map(|(name, (_, cell))| (name, cell)).collect();
         }
         let mut from = 0;
         let mut row = Vec::new();
-        for (at, cell) in cells {
+        for (offset, cell) in cells {
             // A cell starts at its column, or close to it in a misaligned table.
-            let near = |index: &usize| self.columns[*index].0.abs_diff(at);
-            let Some(index) = (from..self.columns.len()).min_by_key(near) else { break };
+            let distance = |index: &usize| self.columns[*index].0.abs_diff(offset);
+            let Some(index) = (from..self.columns.len()).min_by_key(distance) else { break };
             row.push((self.columns[index].1.as_str(), cell));
             from = index + 1;
         }
@@ -129,17 +129,17 @@ fn cells(line: &str, collapsed: bool) -> Vec<(usize, String)> {
     let mut cells: Vec<(usize, String)> = Vec::new();
     let mut end = usize::MAX;
     for word in line.split_ascii_whitespace() {
-        let at = word.as_ptr() as usize - line.as_ptr() as usize;
+        let offset = word.as_ptr() as usize - line.as_ptr() as usize;
         match cells.last_mut() {
             // "3 (5m ago)" is one cell.
             Some((_, cell))
-                if end + 1 == at && (!collapsed || word.starts_with('(') || word.ends_with("ago)")) =>
+                if end + 1 == offset && (!collapsed || word.starts_with('(') || word.ends_with("ago)")) =>
             {
                 *cell = format!("{cell} {word}");
             }
-            _ => cells.push((at, word.into())),
+            _ => cells.push((offset, word.into())),
         }
-        end = at + word.len();
+        end = offset + word.len();
     }
     cells
 }
@@ -155,18 +155,18 @@ pub(crate) enum Row {
 }
 
 /// Returns whether a word is a valid Kubernetes name, optionally with a `kind/` prefix.
-fn named(word: &str) -> bool {
-    word.starts_with(|letter: char| letter.is_ascii_lowercase() || letter.is_ascii_digit())
+fn is_valid_name(word: &str) -> bool {
+    word.starts_with(|c: char| c.is_ascii_lowercase() || c.is_ascii_digit())
         && word
             .bytes()
             .all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || b"-./:".contains(&byte))
 }
 
 /// Parses a row and records its object.
-pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, seen: &mut Situation) -> Row {
+pub(crate) fn parse_row(header: &Header, line: &str, number: u32, namespace: &str, observed: &mut ObservedState) -> Row {
     if header.kind == Kind::Event {
-        let Some((mut event, message)) = event::row(line, number) else { return Row::Nothing };
-        event.message = Message::of_event(&event.reason, message);
+        let Some((mut event, message)) = event::parse_row(line, number) else { return Row::Nothing };
+        event.message = Message::from_event(&event.reason, message);
         if event.namespace.is_empty() {
             event.namespace = namespace.into();
         }
@@ -174,31 +174,31 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
     }
     let row = header.row(line);
     let get = |name: &str| row.iter().find(|(column, _)| *column == name).map(|(_, cell)| cell.as_str());
-    let Some(shown) = get("NAME") else { return Row::Nothing };
-    let whole = shown.trim_end_matches(" (default)");
-    if !named(whole) {
+    let Some(name_cell) = get("NAME") else { return Row::Nothing };
+    let full_name = name_cell.trim_end_matches(" (default)");
+    if !is_valid_name(full_name) {
         return Row::Nothing;
     }
     if row.len() < 2 {
         return Row::Nothing;
     }
     let namespace = get("NAMESPACE").unwrap_or(namespace);
-    let (kind, name) = match whole.split_once('/') {
-        Some((kind, name)) => (Kind::named(kind), name),
-        None => (header.kind, whole),
+    let (kind, name) = match full_name.split_once('/') {
+        Some((kind, name)) => (Kind::from_name(kind), name),
+        None => (header.kind, full_name),
     };
-    let none = |cell: &str| if cell.starts_with('<') { String::new() } else { cell.to_owned() };
-    let said = |column: &str| get(column).and_then(|cell| fact(none(cell), number));
+    let strip_none = |cell: &str| if cell.starts_with('<') { String::new() } else { cell.to_owned() };
+    let cell_fact = |column: &str| get(column).and_then(|cell| fact(strip_none(cell), number));
     // If the table has the column, an empty cell means that the field is empty.
     let cell = |column: &str| {
-        let there = header.columns.iter().any(|(_, name)| name == column);
-        said(column).or_else(|| there.then(|| fact("", number))?)
+        let has_column = header.columns.iter().any(|(_, name)| name == column);
+        cell_fact(column).or_else(|| has_column.then(|| fact("", number))?)
     };
-    let made = When::ago(get("AGE").and_then(parse_age));
+    let created = When::ago(get("AGE").and_then(parse_age));
     macro_rules! into {
         ($object:expr, $($field:ident: $value:expr),* $(,)?) => {{
             let object = $object;
-            object.meta.made.update(made);
+            object.meta.creation_timestamp.update(created);
             $(if let Some(value) = $value { object.$field = Some(value); })*
         }};
     }
@@ -206,63 +206,63 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
         Kind::Pod => {
             let ready = get("READY").and_then(|ready| ready.split_once('/'));
             into!(
-                seen.pods.entry(namespace, name, number),
-                status: parsed(said("STATUS")),
-                ready: ready.map(|(ready, all)| Fact { value: ready == all && ready != "0", line: number }),
+                observed.pods.entry(namespace, name, number),
+                status: parsed(cell_fact("STATUS")),
+                ready: ready.map(|(ready, total)| Fact { value: ready == total && ready != "0", line: number }),
                 node: cell("NODE"),
-                nominated: said("NOMINATEDNODE").filter(|node| !node.value.is_empty()),
+                nominated: cell_fact("NOMINATEDNODE").filter(|node| !node.value.is_empty()),
             );
         }
         Kind::Pvc => into!(
-            seen.claims.entry(namespace, name, number),
-            status: parsed(said("STATUS")),
+            observed.claims.entry(namespace, name, number),
+            status: parsed(cell_fact("STATUS")),
             volume: cell("VOLUME"),
             capacity: parsed(cell("CAPACITY")),
-            modes: parsed(said("ACCESSMODES")),
+            modes: parsed(cell_fact("ACCESSMODES")),
             class: cell("STORAGECLASS"),
-            volume_mode: parsed(said("VOLUMEMODE")),
+            volume_mode: parsed(cell_fact("VOLUMEMODE")),
         ),
         Kind::Pv => into!(
-            seen.volumes.entry("", name, number),
-            status: parsed(said("STATUS")),
+            observed.volumes.entry("", name, number),
+            status: parsed(cell_fact("STATUS")),
             claim: cell("CLAIM"),
-            capacity: parsed(said("CAPACITY")),
-            modes: parsed(said("ACCESSMODES")),
-            reclaim: parsed(said("RECLAIMPOLICY")),
+            capacity: parsed(cell_fact("CAPACITY")),
+            modes: parsed(cell_fact("ACCESSMODES")),
+            reclaim: parsed(cell_fact("RECLAIMPOLICY")),
             class: cell("STORAGECLASS"),
-            volume_mode: parsed(said("VOLUMEMODE")),
+            volume_mode: parsed(cell_fact("VOLUMEMODE")),
         ),
-        Kind::Node => into!(seen.nodes.entry("", name, number), status: parsed(said("STATUS"))),
+        Kind::Node => into!(observed.nodes.entry("", name, number), status: parsed(cell_fact("STATUS"))),
         Kind::StorageClass => {
             into!(
-                seen.classes.entry("", name, number),
-                provisioner: said("PROVISIONER"),
-                binding: parsed(said("VOLUMEBINDINGMODE")),
-                default: Some(shown.ends_with("(default)")),
-                reclaim: parsed(said("RECLAIMPOLICY")),
-                grows: get("ALLOWVOLUMEEXPANSION").map(|cell| cell == "true"),
+                observed.classes.entry("", name, number),
+                provisioner: cell_fact("PROVISIONER"),
+                binding: parsed(cell_fact("VOLUMEBINDINGMODE")),
+                default: Some(name_cell.ends_with("(default)")),
+                reclaim: parsed(cell_fact("RECLAIMPOLICY")),
+                allow_expansion: get("ALLOWVOLUMEEXPANSION").map(|cell| cell == "true"),
             );
         }
         Kind::VolumeAttachment => into!(
-            seen.attachments.entry("", name, number),
-            driver: said("ATTACHER"),
-            volume: said("PV"),
-            node: said("NODE"),
+            observed.attachments.entry("", name, number),
+            driver: cell_fact("ATTACHER"),
+            volume: cell_fact("PV"),
+            node: cell_fact("NODE"),
             attached: get("ATTACHED").map(|cell| Fact { value: cell == "true", line: number }),
         ),
         Kind::CsiDriver => {
-            into!(seen.drivers.entry("", name, number), attaches: get("ATTACHREQUIRED").map(|cell| cell != "false"))
+            into!(observed.drivers.entry("", name, number), attaches: get("ATTACHREQUIRED").map(|cell| cell != "false"))
         }
         Kind::Deployment | Kind::StatefulSet => {
             let counts = get("READY").and_then(|cell| cell.split_once('/'));
-            if let Some((Ok(ready), Ok(replicas))) = counts.map(|(ready, all)| (ready.parse(), all.parse())) {
+            if let Some((Ok(ready), Ok(replicas))) = counts.map(|(ready, total)| (ready.parse(), total.parse())) {
                 let mut row = Workload {
                     replicas,
                     ready_replicas: Some(Fact { value: ready, line: number }),
                     ..Workload::default()
                 };
                 (row.meta.namespace, row.meta.name) = (namespace.into(), name.into());
-                seen.workload_rows.push((kind, row));
+                observed.workload_rows.push((kind, row));
             }
             // A row has no pod template, so it does not count as a listing of its kind.
             return Row::Object(Kind::Other, name.into());
@@ -273,36 +273,36 @@ pub(crate) fn take(header: &Header, line: &str, number: u32, namespace: &str, se
 }
 
 /// Infers the header for a row without one, such as `web-0   0/1   Pending   0   5m`.
-pub(crate) fn headless(line: &str) -> Option<Header> {
+pub(crate) fn infer_header(line: &str) -> Option<Header> {
     let words: Vec<&str> = line.split_ascii_whitespace().collect();
     let ready = |word: &str| {
         word.split_once('/').is_some_and(|(a, b)| {
             [a, b].iter().all(|part| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit()))
         })
     };
-    let known = |word: &str| matches!(word, "Pending" | "Bound" | "Lost" | "Terminating");
+    let is_claim_status = |word: &str| matches!(word, "Pending" | "Bound" | "Lost" | "Terminating");
     let names = match words.as_slice() {
         [name, count, status, ..]
-            if named(name)
+            if is_valid_name(name)
                 && ready(count)
-                && status.starts_with(|letter: char| letter.is_ascii_uppercase()) =>
+                && status.starts_with(|c: char| c.is_ascii_uppercase()) =>
         {
             "NAME READY STATUS RESTARTS AGE IP NODE"
         }
         [namespace, name, count, status, ..]
-            if named(namespace)
-                && named(name)
+            if is_valid_name(namespace)
+                && is_valid_name(name)
                 && ready(count)
-                && status.starts_with(|letter: char| letter.is_ascii_uppercase()) =>
+                && status.starts_with(|c: char| c.is_ascii_uppercase()) =>
         {
             "NAMESPACE NAME READY STATUS RESTARTS AGE IP NODE"
         }
         [name, status, volume, _, modes, ..]
-            if named(name) && known(status) && named(volume) && modes.starts_with("RW") =>
+            if is_valid_name(name) && is_claim_status(status) && is_valid_name(volume) && modes.starts_with("RW") =>
         {
             "NAME STATUS VOLUME CAPACITY ACCESSMODES STORAGECLASS AGE"
         }
-        [name, "Pending", class, time] if named(name) && named(class) && parse_age(time).is_some() => {
+        [name, "Pending", class, time] if is_valid_name(name) && is_valid_name(class) && parse_age(time).is_some() => {
             "NAME STATUS VOLUME STORAGECLASS AGE"
         }
         _ => return None,
@@ -312,28 +312,28 @@ pub(crate) fn headless(line: &str) -> Option<Header> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Header, take};
-    use crate::observed::{ClaimStatus, Observation, PodStatus, Situation, text};
+    use super::{Header, parse_row};
+    use crate::observed::{ClaimStatus, Observation, PodStatus, ObservedState, text};
 
-    fn read(table: &str) -> Situation {
-        let mut seen = Situation::default();
+    fn read(table: &str) -> ObservedState {
+        let mut observed = ObservedState::default();
         let mut lines = table.lines();
         let header = Header::read(lines.next().unwrap_or_default()).expect("the header should parse");
         for (number, line) in (2..).zip(lines) {
-            take(&header, line, number, "", &mut seen);
+            parse_row(&header, line, number, "", &mut observed);
         }
-        seen
+        observed
     }
 
     #[test]
-    fn a_claim_without_a_volume_keeps_its_class() {
-        let whole = "NAME   STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\ndata   Pending                                      disk           20s";
-        let lost = "NAME STATUS VOLUME CAPACITY ACCESS MODES STORAGECLASS AGE\ndata Pending disk 20s";
-        for table in [whole, lost] {
-            let seen = read(table);
-            let claim = seen.claims.get("", "data").expect("the PVC should be recorded");
+    fn unbound_pvc_keeps_its_storage_class() {
+        let aligned = "NAME   STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE\ndata   Pending                                      disk           20s";
+        let collapsed = "NAME STATUS VOLUME CAPACITY ACCESS MODES STORAGECLASS AGE\ndata Pending disk 20s";
+        for table in [aligned, collapsed] {
+            let observed = read(table);
+            let claim = observed.claims.get("", "data").expect("the PVC should be recorded");
             assert_eq!(
-                (claim.status.value(), text(&claim.class), claim.meta.made.ago),
+                (claim.status.value(), text(&claim.class), claim.meta.creation_timestamp.ago),
                 (Some(&ClaimStatus::Pending), Some("disk"), Some(20))
             );
             assert_eq!(text(&claim.volume), Some(""));
@@ -341,11 +341,11 @@ mod tests {
     }
 
     #[test]
-    fn the_kind_may_stand_in_front_of_the_name() {
-        let seen = read(
+    fn name_may_have_a_kind_prefix() {
+        let observed = read(
             "NAME        READY   STATUS    RESTARTS     AGE   IP       NODE\npod/web-0   1/1     Running   2 (5m ago)   9m    <none>   node-a",
         );
-        let pod = seen.pods.get("shop", "web-0").expect("the pod should be recorded");
+        let pod = observed.pods.get("shop", "web-0").expect("the pod should be recorded");
         assert_eq!((pod.status.value(), text(&pod.node)), (Some(&PodStatus::Running), Some("node-a")));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::Kubectl;
 use super::events::EventRow;
-use super::fields::{GRACE, claim_phase, condition, phase, running, short};
+use super::fields::{GRACE, claim_phase, condition, phase, running, short_modes};
 use super::format::{age, table};
 use std::fmt::Write;
 use tsunagu_model::cluster::PodPhase;
@@ -15,9 +15,9 @@ impl Kubectl {
     pub fn describe_pod(&self, namespace: &Name, name: &Name) -> Option<String> {
         let pod = self.pods().find(|pod| pod.spec.name == *name && pod.spec.namespace == *namespace)?;
         let node = pod.node.as_ref().map_or("<none>".to_owned(), |(node, _)| format!("{node}/10.0.0.1"));
-        let status = match pod.deleted {
-            Some(since) if self.seen.now > since + GRACE => {
-                format!("Terminating (lasts {})", age(self.seen.now - since - GRACE))
+        let status = match pod.deletion_requested_at {
+            Some(since) if self.snapshot.now > since + GRACE => {
+                format!("Terminating (lasts {})", age(self.snapshot.now - since - GRACE))
             }
             Some(_) => "Terminating".to_owned(),
             None => phase(pod).to_owned(),
@@ -42,23 +42,23 @@ impl Kubectl {
                 "Containers:\n  main:\n    State:          {state}\n    Ready:          {ready}\n    Restart Count:  0"
             );
         }
-        let mark = |yes: bool| if yes { "True" } else { "False" };
+        let condition_status = |yes: bool| if yes { "True" } else { "False" };
         let _ = writeln!(
             text,
             "Conditions:\n  Type              Status\n  Ready             {} \n  PodScheduled      {} ",
-            mark(pod.ready),
-            mark(pod.node.is_some())
+            condition_status(pod.ready),
+            condition_status(pod.node.is_some())
         );
         text += "Volumes:\n";
         for claim in &pod.spec.claims {
-            let only = pod.spec.read_only.contains(claim);
+            let read_only = pod.spec.read_only.contains(claim);
             let _ = writeln!(
                 text,
-                "  {claim}:\n    Type:       PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)\n    ClaimName:  {claim}\n    ReadOnly:   {only}"
+                "  {claim}:\n    Type:       PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)\n    ClaimName:  {claim}\n    ReadOnly:   {read_only}"
             );
         }
         let selector: Vec<String> =
-            pod.spec.selector.iter().map(|one| format!("{}={}", one.key, one.value)).collect();
+            pod.spec.node_selector.iter().map(|item| format!("{}={}", item.key, item.value)).collect();
         let selector = if selector.is_empty() {
             "<none>".to_owned()
         } else {
@@ -72,24 +72,24 @@ impl Kubectl {
     #[must_use]
     pub fn describe_claim(&self, namespace: &Name, name: &Name) -> Option<String> {
         let claim =
-            self.seen.claims.iter().find(|one| one.spec.name == *name && one.spec.namespace == *namespace)?;
+            self.snapshot.claims.iter().find(|item| item.spec.name == *name && item.spec.namespace == *namespace)?;
         let spec = &claim.spec;
         let bound = claim.phase == ClaimPhase::Bound;
-        let volume = spec.volume.as_ref().map(ToString::to_string).unwrap_or_default();
+        let volume = spec.volume_name.as_ref().map(ToString::to_string).unwrap_or_default();
         let class = spec.class.as_ref().map(ToString::to_string).unwrap_or_default();
         let size = claim.capacity.as_ref().filter(|_| bound).map(ToString::to_string).unwrap_or_default();
-        let modes = if bound { short(spec.modes) } else { String::new() };
-        let status = match claim.deleted {
-            Some(since) => format!("Terminating (lasts {})", age(self.seen.now - since)),
+        let modes = if bound { short_modes(spec.access_modes) } else { String::new() };
+        let status = match claim.deletion_timestamp {
+            Some(since) => format!("Terminating (lasts {})", age(self.snapshot.now - since)),
             None => claim_phase(claim).to_owned(),
         };
-        let users: Vec<String> = self.users(namespace, name).map(|pod| pod.spec.name.to_string()).collect();
-        let users = if users.is_empty() { "<none>".to_owned() } else { users.join("\n               ") };
+        let consumers: Vec<String> = self.consumers(namespace, name).map(|pod| pod.spec.name.to_string()).collect();
+        let consumers = if consumers.is_empty() { "<none>".to_owned() } else { consumers.join("\n               ") };
         let mode = if spec.block { "Block" } else { "Filesystem" };
         let text = format!(
             "Name:          {name}\nNamespace:     {namespace}\nStorageClass:  {class}\nStatus:        {status}\nVolume:        {volume}\n\
              Labels:        <none>\nFinalizers:    [kubernetes.io/pvc-protection]\nCapacity:      {size}\nAccess Modes:  {modes}\n\
-             VolumeMode:    {mode}\nUsed By:       {users}\n"
+             VolumeMode:    {mode}\nUsed By:       {consumers}\n"
         );
         let conditions = condition(claim).map(|(kind, message)| {
             format!("Conditions:\n  Type  Status  Message\n  {kind}  True  {message}\n")
@@ -100,25 +100,25 @@ impl Kubectl {
         )
     }
 
-    fn users<'s>(&'s self, namespace: &'s Name, claim: &'s Name) -> impl Iterator<Item = &'s Pod> {
+    fn consumers<'s>(&'s self, namespace: &'s Name, claim: &'s Name) -> impl Iterator<Item = &'s Pod> {
         self.pods().filter(move |pod| pod.spec.namespace == *namespace && pod.spec.claims.contains(claim))
     }
 
     fn events_of(&self, kind: &str, namespace: &Name, name: &Name) -> String {
-        let of = |one: &&EventRow| {
-            one.kind == kind && one.name == name.as_str() && one.namespace == namespace.as_str()
+        let is_for_object = |item: &&EventRow| {
+            item.kind == kind && item.name == name.as_str() && item.namespace == namespace.as_str()
         };
         let rows: Vec<[String; 5]> = self
             .events
             .iter()
-            .filter(of)
-            .map(|one| {
+            .filter(is_for_object)
+            .map(|item| {
                 [
-                    one.weight.into(),
-                    one.reason.into(),
-                    age(self.seen.now - one.at),
-                    one.from.clone(),
-                    one.message.clone(),
+                    item.event_type.into(),
+                    item.reason.into(),
+                    age(self.snapshot.now - item.at),
+                    item.from.clone(),
+                    item.message.clone(),
                 ]
             })
             .collect();

@@ -6,7 +6,7 @@
 use super::format::date;
 use std::collections::BTreeMap;
 use std::fmt::Write;
-use tsunagu_model::cluster::{ClaimId, Event, Pod, PodId, Rule, VolumeId, What, World};
+use tsunagu_model::cluster::{ClaimId, Event, Pod, PodId, Rule, VolumeId, EventKind, World};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
 
@@ -15,7 +15,7 @@ use tsunagu_model::time::Millis;
 pub(super) struct EventRow {
     pub(super) at: Millis,
     /// `Normal` or `Warning`.
-    pub(super) weight: &'static str,
+    pub(super) event_type: &'static str,
     pub(super) reason: &'static str,
     pub(super) kind: &'static str,
     pub(super) namespace: String,
@@ -40,7 +40,7 @@ impl EventRow {
             self.namespace,
             self.reason,
             self.from,
-            self.weight,
+            self.event_type,
         );
         text
     }
@@ -51,44 +51,44 @@ const CLAIMS: &str = "PersistentVolumeClaim";
 const VOLUMES: &str = "PersistentVolume";
 
 /// Returns the Kubernetes events for a simulation event. Most have none.
-pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
-    let about = &event.about;
+pub(super) fn to_event_rows(world: &World, event: &Event) -> Vec<EventRow> {
+    let refs = &event.refs;
     let volume =
-        |id: Option<VolumeId>| id.and_then(|id| world.volume(id)).map_or("", |one| one.spec.name.as_str());
-    let node = |id: Option<NodeId>| id.and_then(|id| world.node(id)).map_or("", |one| one.spec.name.as_str());
-    let pod = |id: PodId, weight, reason, from: &str, message: String| {
+        |id: Option<VolumeId>| id.and_then(|id| world.volume(id)).map_or("", |item| item.spec.name.as_str());
+    let node = |id: Option<NodeId>| id.and_then(|id| world.node(id)).map_or("", |item| item.spec.name.as_str());
+    let pod = |id: PodId, event_type, reason, from: &str, message: String| {
         world
             .pod(id)
-            .map(|pod| one(event.at, (weight, reason), (PODS, &pod.spec.namespace, &pod.name), from, message))
+            .map(|pod| event_row(event.at, (event_type, reason), (PODS, &pod.spec.namespace, &pod.name), from, message))
     };
-    let of_pod = |weight, reason, from, message| {
-        about.pod.and_then(|id| pod(id, weight, reason, from, message)).into_iter().collect()
+    let pod_event = |event_type, reason, from, message| {
+        refs.pod.and_then(|id| pod(id, event_type, reason, from, message)).into_iter().collect()
     };
-    let of_claim = |weight, reason, from: &str, message: String| {
-        let claim = about.claim.and_then(|id| world.claim(id));
-        let told = claim.map(|claim| {
+    let claim_event = |event_type, reason, from: &str, message: String| {
+        let claim = refs.claim.and_then(|id| world.claim(id));
+        let row = claim.map(|claim| {
             let spec = &claim.spec;
-            one(event.at, (weight, reason), (CLAIMS, &spec.namespace, &spec.name), from, message)
+            event_row(event.at, (event_type, reason), (CLAIMS, &spec.namespace, &spec.name), from, message)
         });
-        told.into_iter().collect::<Vec<_>>()
+        row.into_iter().collect::<Vec<_>>()
     };
     // The event is recorded on each pod that is waiting for the volume on that node.
-    let waiting = |weight, reason, message: String| {
+    let waiting = |event_type, reason, message: String| {
         let wants = |found: &Pod| {
-            let there = found.node.is_some_and(|(node, since)| Some(node) == about.node && since <= event.at);
-            there && found.volumes.iter().flatten().any(|&one| Some(one) == about.volume)
+            let on_node = found.node.is_some_and(|(node, since)| Some(node) == refs.node && since <= event.at);
+            on_node && found.volumes.iter().flatten().any(|&item| Some(item) == refs.volume)
         };
-        let pods = world.pods().filter(|(_, found)| wants(found) && (!found.gone || found.alive));
-        pods.filter_map(|(id, _)| pod(id, weight, reason, ATTACH_DETACH, message.clone())).collect::<Vec<_>>()
+        let pods = world.pods().filter(|(_, found)| wants(found) && (!found.removed || found.process_running));
+        pods.filter_map(|(id, _)| pod(id, event_type, reason, ATTACH_DETACH, message.clone())).collect::<Vec<_>>()
     };
-    let why = about.rule.map_or(String::new(), |rule| {
-        format!("rpc error: code = {} desc = {}", code(rule), driver_words(rule))
+    let error = refs.rule.map_or(String::new(), |rule| {
+        format!("rpc error: code = {} desc = {}", code(rule), driver_message(rule))
     });
-    match event.what {
-        What::Scheduled => {
+    match event.kind {
+        EventKind::Scheduled => {
             // A pod that sets `nodeName` bypasses the scheduler.
             let Some(found) =
-                about.pod.and_then(|id| world.pod(id)).filter(|pod| pod.spec.node_name.is_none())
+                refs.pod.and_then(|id| world.pod(id)).filter(|pod| pod.spec.node_name.is_none())
             else {
                 return Vec::new();
             };
@@ -96,155 +96,155 @@ pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
                 "Successfully assigned {}/{} to {}",
                 found.spec.namespace,
                 found.name,
-                node(about.node)
+                node(refs.node)
             );
-            of_pod("Normal", "Scheduled", SCHEDULER, message)
+            pod_event("Normal", "Scheduled", SCHEDULER, message)
         }
-        What::Unschedulable => {
-            let Some((id, found)) = about.pod.and_then(|id| Some((id, world.pod(id)?))) else {
+        EventKind::Unschedulable => {
+            let Some((id, found)) = refs.pod.and_then(|id| Some((id, world.pod(id)?))) else {
                 return Vec::new();
             };
-            let first = about.rule.map(|rule| (rule, about.count));
+            let first = refs.rule.map(|rule| (rule, refs.count));
             let reasons = match &found.unschedulable[..] {
                 now if now.first().copied() == first => now.to_vec(),
                 _ => first.into_iter().collect(),
             };
-            of_pod("Warning", "FailedScheduling", SCHEDULER, no_node(world, id, &reasons))
+            pod_event("Warning", "FailedScheduling", SCHEDULER, unschedulable_message(world, id, &reasons))
         }
-        What::Attached => {
-            let message = format!("AttachVolume.Attach succeeded for volume \"{}\" ", volume(about.volume));
+        EventKind::Attached => {
+            let message = format!("AttachVolume.Attach succeeded for volume \"{}\" ", volume(refs.volume));
             waiting("Normal", "SuccessfulAttachVolume", message)
         }
-        What::AttachFailed => {
+        EventKind::AttachFailed => {
             let message =
-                format!("AttachVolume.Attach failed for volume \"{}\" : {why}", volume(about.volume));
+                format!("AttachVolume.Attach failed for volume \"{}\" : {error}", volume(refs.volume));
             waiting("Warning", "FailedAttachVolume", message)
         }
-        What::MultiAttachNode | What::MultiAttachPod => {
-            let other = about.other.and_then(|id| world.pod(id)).map(|pod| &pod.name);
+        EventKind::MultiAttachByNode | EventKind::MultiAttachByPod => {
+            let other = refs.other_pod.and_then(|id| world.pod(id)).map(|pod| &pod.name);
             let held = match other {
                 Some(other) => format!("Volume is already used by pod(s) {other}"),
                 None => "Volume is already exclusively attached to one node and can't be attached to another"
                     .to_owned(),
             };
-            let message = format!("Multi-Attach error for volume \"{}\" {held}", volume(about.volume));
-            of_pod("Warning", "FailedAttachVolume", ATTACH_DETACH, message)
+            let message = format!("Multi-Attach error for volume \"{}\" {held}", volume(refs.volume));
+            pod_event("Warning", "FailedAttachVolume", ATTACH_DETACH, message)
         }
-        What::Running => {
+        EventKind::Running => {
             let [pulled, created, started] = [
                 ("Pulled", "Container image \"registry.example/main:1\" already present on machine"),
                 ("Created", "Created container: main"),
                 ("Started", "Started container main"),
             ]
-            .map(|(reason, message)| of_pod("Normal", reason, "kubelet", message.to_owned()));
+            .map(|(reason, message)| pod_event("Normal", reason, "kubelet", message.to_owned()));
             [pulled, created, started].concat()
         }
-        What::PodTerminating if event.actor == tsunagu_model::cluster::Actor::TaintEviction => {
-            let name = about
+        EventKind::PodTerminating if event.actor == tsunagu_model::cluster::Actor::TaintEviction => {
+            let name = refs
                 .pod
                 .and_then(|id| world.pod(id))
                 .map(|pod| format!("{}/{}", pod.spec.namespace, pod.name));
             let message = format!("Marking for deletion Pod {}", name.unwrap_or_default());
-            of_pod("Normal", "TaintManagerEviction", "taint-eviction-controller", message)
+            pod_event("Normal", "TaintManagerEviction", "taint-eviction-controller", message)
         }
-        What::Stopped => of_pod("Normal", "Killing", "kubelet", "Stopping container main".to_owned()),
-        What::NodeLost => {
-            let here = |found: &Pod| {
-                found.on() == about.node
-                    && !found.gone
+        EventKind::Stopped => pod_event("Normal", "Killing", "kubelet", "Stopping container main".to_owned()),
+        EventKind::NodeUnreachable => {
+            let runs_on_node = |found: &Pod| {
+                found.node_id() == refs.node
+                    && !found.removed
                     && found.running_since.is_some_and(|since| since <= event.at)
             };
-            let pods = world.pods().filter(|(_, found)| here(found));
+            let pods = world.pods().filter(|(_, found)| runs_on_node(found));
             pods.filter_map(|(id, _)| {
                 pod(id, "Warning", "NodeNotReady", "node-controller", "Node is not ready".to_owned())
             })
             .collect()
         }
-        What::WaitsForFirstConsumer => {
+        EventKind::WaitForFirstConsumer => {
             let message = "waiting for first consumer to be created before binding".to_owned();
-            of_claim("Normal", "WaitForFirstConsumer", BINDER, message)
+            claim_event("Normal", "WaitForFirstConsumer", BINDER, message)
         }
-        What::Provisioning => {
-            let (driver, name) = claim(world, about.claim);
-            let asked = format!(
+        EventKind::Provisioning => {
+            let (driver, name) = claim(world, refs.claim);
+            let requested = format!(
                 "Waiting for a volume to be created either by the external provisioner '{driver}' or manually by the system administrator. \
                  If volume creation is delayed, please verify that the provisioner is running and correctly registered."
             );
-            let begun = format!("External provisioner is provisioning volume for claim \"{name}\"");
+            let started = format!("External provisioner is provisioning volume for claim \"{name}\"");
             [
-                of_claim("Normal", "ExternalProvisioning", BINDER, asked),
-                of_claim("Normal", "Provisioning", &driver, begun),
+                claim_event("Normal", "ExternalProvisioning", BINDER, requested),
+                claim_event("Normal", "Provisioning", &driver, started),
             ]
             .concat()
         }
-        What::Provisioned => {
-            let (driver, _) = claim(world, about.claim);
-            let message = format!("Successfully provisioned volume {}", volume(about.volume));
-            of_claim("Normal", "ProvisioningSucceeded", &driver, message)
+        EventKind::Provisioned => {
+            let (driver, _) = claim(world, refs.claim);
+            let message = format!("Successfully provisioned volume {}", volume(refs.volume));
+            claim_event("Normal", "ProvisioningSucceeded", &driver, message)
         }
-        What::ProvisioningFailed => {
-            let (driver, _) = claim(world, about.claim);
+        EventKind::ProvisioningFailed => {
+            let (driver, _) = claim(world, refs.claim);
             let class =
-                about.claim.and_then(|id| world.claim(id)?.spec.class.as_ref()).map_or("", Name::as_str);
-            let message = format!("failed to provision volume with StorageClass \"{class}\": {why}");
-            of_claim("Warning", "ProvisioningFailed", &driver, message)
+                refs.claim.and_then(|id| world.claim(id)?.spec.class.as_ref()).map_or("", Name::as_str);
+            let message = format!("failed to provision volume with StorageClass \"{class}\": {error}");
+            claim_event("Warning", "ProvisioningFailed", &driver, message)
         }
-        What::ClaimWaits => match about.rule.and_then(|rule| unbound(world, about.claim, rule)) {
-            Some((weight, reason, message)) => of_claim(weight, reason, BINDER, message),
+        EventKind::ClaimPending => match refs.rule.and_then(|rule| unbound(world, refs.claim, rule)) {
+            Some((event_type, reason, message)) => claim_event(event_type, reason, BINDER, message),
             None => Vec::new(),
         },
-        What::MoreAsked => of_claim(
+        EventKind::ResizeRequested => claim_event(
             "Normal",
             "ExternalExpanding",
             "volume_expand",
             "waiting for an external controller to expand this PVC".into(),
         ),
-        What::Growing => of_claim(
+        EventKind::Resizing => claim_event(
             "Normal",
             "Resizing",
             RESIZER,
-            format!("External resizer is resizing volume {}", volume(about.volume)),
+            format!("External resizer is resizing volume {}", volume(refs.volume)),
         ),
-        What::GrowthFailed => {
-            let (driver, _) = claim(world, about.claim);
-            of_claim(
+        EventKind::VolumeResizeFailed => {
+            let (driver, _) = claim(world, refs.claim);
+            claim_event(
                 "Warning",
                 "VolumeResizeFailed",
                 RESIZER,
-                format!("resize volume \"{}\" by resizer \"{driver}\" failed: {why}", volume(about.volume)),
+                format!("resize volume \"{}\" by resizer \"{driver}\" failed: {error}", volume(refs.volume)),
             )
         }
-        What::Grown | What::GrownOnPaper => {
-            match about.volume.and_then(|id| world.driver_of(id)).is_some_and(|driver| driver.node_expand) {
-                true => of_claim(
+        EventKind::VolumeResized | EventKind::ControllerResizeSkipped => {
+            match refs.volume.and_then(|id| world.driver_of(id)).is_some_and(|driver| driver.node_expand) {
+                true => claim_event(
                     "Normal",
                     "FileSystemResizeRequired",
                     RESIZER,
                     "Require file system resize of volume on node".into(),
                 ),
                 false => {
-                    of_claim("Normal", "VolumeResizeSuccessful", RESIZER, "Resize volume succeeded".into())
+                    claim_event("Normal", "VolumeResizeSuccessful", RESIZER, "Resize volume succeeded".into())
                 }
             }
         }
-        What::FileSystemGrown => of_claim(
+        EventKind::FileSystemResized => claim_event(
             "Normal",
             "FileSystemResizeSuccessful",
             "kubelet",
-            format!("MountVolume.NodeExpandVolume succeeded for volume \"{}\"", volume(about.volume)),
+            format!("MountVolume.NodeExpandVolume succeeded for volume \"{}\"", volume(refs.volume)),
         ),
-        What::ClaimLost => {
+        EventKind::ClaimLost => {
             let message = "Bound claim has lost its PersistentVolume. Data on the volume is lost!".to_owned();
-            of_claim("Warning", "ClaimLost", BINDER, message)
+            claim_event("Warning", "ClaimLost", BINDER, message)
         }
-        What::VolumeStays => {
-            let found = about.volume.and_then(|id| world.volume(id));
-            let told = found.filter(|_| about.rule == Some(Rule::StillAttached)).map(|found| {
+        EventKind::VolumeNotDeleted => {
+            let found = refs.volume.and_then(|id| world.volume(id));
+            let row = found.filter(|_| refs.rule == Some(Rule::StillAttached)).map(|found| {
                 let name = &found.spec.name;
                 let message =
-                    format!("persistentvolume {name} is still attached to node {}", node(about.holder));
+                    format!("persistentvolume {name} is still attached to node {}", node(refs.other_node));
                 let default = Name::new("default").ok()?;
-                Some(one(
+                Some(event_row(
                     event.at,
                     ("Warning", "VolumeFailedDelete"),
                     (VOLUMES, &default, name),
@@ -252,7 +252,7 @@ pub(super) fn told(world: &World, event: &Event) -> Vec<EventRow> {
                     message,
                 ))
             });
-            told.flatten().into_iter().collect()
+            row.flatten().into_iter().collect()
         }
         _ => Vec::new(),
     }
@@ -263,15 +263,15 @@ const BINDER: &str = "persistentvolume-controller";
 const RESIZER: &str = "external-resizer";
 const SCHEDULER: &str = "default-scheduler";
 
-fn one(
+fn event_row(
     at: Millis,
-    (weight, reason): (&'static str, &'static str),
+    (event_type, reason): (&'static str, &'static str),
     (kind, namespace, name): (&'static str, &Name, &Name),
     from: &str,
     message: String,
 ) -> EventRow {
     let (namespace, name) = (namespace.to_string(), name.to_string());
-    EventRow { at, weight, reason, kind, namespace, name, from: from.to_owned(), message }
+    EventRow { at, event_type, reason, kind, namespace, name, from: from.to_owned(), message }
 }
 
 /// Returns the provisioner of a PVC and its `namespace/name`.
@@ -284,9 +284,9 @@ fn claim(world: &World, id: Option<ClaimId>) -> (String, String) {
 
 /// Returns a driver's error message. The wording differs between drivers, so the rule's name is
 /// used where there is no common one.
-const fn driver_words(rule: Rule) -> &'static str {
+const fn driver_message(rule: Rule) -> &'static str {
     match rule {
-        Rule::LimitReached => "attachment limit exceeded",
+        Rule::AttachLimitReached => "attachment limit exceeded",
         Rule::AttachmentDeleting => "volume attachment is being deleted",
         _ => rule.as_str(),
     }
@@ -300,13 +300,13 @@ pub(super) fn code(rule: Rule) -> String {
 /// Returns the type, reason and message of the PV controller's event for a PVC that stays Pending.
 fn unbound(world: &World, id: Option<ClaimId>, rule: Rule) -> Option<(&'static str, &'static str, String)> {
     let spec = &world.claim(id?)?.spec;
-    let volume = spec.volume.as_ref().map_or("", Name::as_str);
+    let volume = spec.volume_name.as_ref().map_or("", Name::as_str);
     let class = spec.class.as_ref().map_or("", Name::as_str);
-    let mismatch = |why: &str| {
-        Some(("Warning", "VolumeMismatch", format!("Cannot bind to requested volume \"{volume}\": {why}")))
+    let mismatch = |detail: &str| {
+        Some(("Warning", "VolumeMismatch", format!("Cannot bind to requested volume \"{volume}\": {detail}")))
     };
     match rule {
-        Rule::UnknownClass => Some((
+        Rule::StorageClassNotFound => Some((
             "Warning",
             "ProvisioningFailed",
             format!("storageclass.storage.k8s.io \"{class}\" not found"),
@@ -315,17 +315,17 @@ fn unbound(world: &World, id: Option<ClaimId>, rule: Rule) -> Option<(&'static s
             let message = "no volume plugin matched name: kubernetes.io/no-provisioner";
             Some(("Warning", "ProvisioningFailed", message.to_owned()))
         }
-        Rule::NoClass => {
+        Rule::NoStorageClass => {
             let message = "no persistent volumes available for this claim and no storage class is set";
             Some(("Normal", "FailedBinding", message.to_owned()))
         }
-        Rule::VolumeTaken => Some((
+        Rule::VolumeAlreadyBound => Some((
             "Warning",
             "FailedBinding",
             format!("volume \"{volume}\" already bound to a different claim."),
         )),
         Rule::VolumeTooSmall => mismatch("requested PV is too small"),
-        Rule::ClassMismatch => mismatch("storageClassName does not match"),
+        Rule::StorageClassMismatch => mismatch("storageClassName does not match"),
         Rule::VolumeModeMismatch => mismatch("incompatible volumeMode"),
         Rule::AccessModesMismatch => mismatch("incompatible accessMode"),
         _ => None,
@@ -333,13 +333,13 @@ fn unbound(world: &World, id: Option<ClaimId>, rule: Rule) -> Option<(&'static s
 }
 
 /// Formats the scheduler's FailedScheduling message.
-pub(super) fn no_node(world: &World, id: PodId, reasons: &[(Rule, u32)]) -> String {
-    let there = || world.nodes().filter(|(_, node)| node.gone.is_none());
-    let all = there().count();
+pub(super) fn unschedulable_message(world: &World, id: PodId, reasons: &[(Rule, u32)]) -> String {
+    let nodes = || world.nodes().filter(|(_, node)| node.removed_at.is_none());
+    let total = nodes().count();
     let Some(pod) = world.pod(id) else { return String::new() };
-    let named = |is: &dyn Fn(ClaimId) -> bool| {
+    let named = |predicate: &dyn Fn(ClaimId) -> bool| {
         let found = pod.spec.claims.iter().find(|name| match world.claim_named(&pod.spec.namespace, name) {
-            Some(claim) => is(claim),
+            Some(claim) => predicate(claim),
             None => false,
         });
         found.map_or("", Name::as_str)
@@ -347,57 +347,57 @@ pub(super) fn no_node(world: &World, id: PodId, reasons: &[(Rule, u32)]) -> Stri
     let missing =
         || pod.spec.claims.iter().find(|name| world.claim_named(&pod.spec.namespace, name).is_none());
     // Reasons that apply to all nodes are reported without a count.
-    let every = match reasons.first().map(|reason| reason.0) {
+    let prefilter_message = match reasons.first().map(|reason| reason.0) {
         Some(Rule::ClaimMissing) => {
             format!("persistentvolumeclaim \"{}\" not found", missing().map_or("", Name::as_str))
         }
         Some(Rule::ClaimTerminating) => {
-            let name = named(&|claim| world.claim(claim).is_some_and(|claim| claim.deleted.is_some()));
+            let name = named(&|claim| world.claim(claim).is_some_and(|claim| claim.deletion_timestamp.is_some()));
             format!("persistentvolumeclaim \"{name}\" is being deleted")
         }
-        Some(Rule::UnboundImmediate) => "pod has unbound immediate PersistentVolumeClaims".to_owned(),
+        Some(Rule::UnboundImmediateClaim) => "pod has unbound immediate PersistentVolumeClaims".to_owned(),
         Some(Rule::VolumeLost) => {
             let name = named(&|claim| world.claim(claim).is_some_and(|claim| claim.bound));
             format!("persistentvolumeclaim \"{name}\" bound to non-existent persistentvolume \"\"")
         }
         _ => String::new(),
     };
-    if !every.is_empty() {
-        return format!("0/{all} nodes are available: {every}. not found");
+    if !prefilter_message.is_empty() {
+        return format!("0/{total} nodes are available: {prefilter_message}. not found");
     }
     let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
     for &(rule, count) in reasons {
         let mut rest = count;
         if rule == Rule::NodeUnavailable {
-            let closed = there().filter(|(_, node)| node.ready() && node.cordoned).count() as u32;
-            rest = count.saturating_sub(closed);
-            counts.insert("node(s) were unschedulable", closed);
+            let cordoned = nodes().filter(|(_, node)| node.ready() && node.cordoned).count() as u32;
+            rest = count.saturating_sub(cordoned);
+            counts.insert("node(s) were unschedulable", cordoned);
         }
-        *counts.entry(of_nodes(rule)).or_default() += rest;
+        *counts.entry(filter_message(rule)).or_default() += rest;
     }
     let counted =
         counts.into_iter().filter(|(_, count)| *count > 0).map(|(text, count)| format!("{count} {text}"));
     let counted = counted.collect::<Vec<_>>().join(", ");
     format!(
-        "0/{all} nodes are available: {counted}. preemption: 0/{all} nodes are available: {all} Preemption is not helpful for scheduling."
+        "0/{total} nodes are available: {counted}. preemption: 0/{total} nodes are available: {total} Preemption is not helpful for scheduling."
     )
 }
 
-const fn of_nodes(rule: Rule) -> &'static str {
+const fn filter_message(rule: Rule) -> &'static str {
     match rule {
         Rule::NodeUnavailable => "node(s) had untolerated taint(s)",
-        Rule::SelectorMismatch => "node(s) didn't match Pod's node affinity/selector",
+        Rule::NodeAffinityMismatch => "node(s) didn't match Pod's node affinity/selector",
         Rule::PodAffinity => "node(s) didn't match pod affinity rules",
         Rule::TopologySpread => "node(s) didn't match pod topology spread constraints",
         Rule::HostPortConflict => "node(s) didn't have free ports for the requested pod ports",
-        Rule::PodsApart => "node(s) didn't match pod anti-affinity rules",
-        Rule::SinglePodOnly => {
+        Rule::PodAntiAffinity => "node(s) didn't match pod anti-affinity rules",
+        Rule::ReadWriteOncePodConflict => {
             "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod"
         }
-        Rule::TooManyVolumes => "node(s) exceed max volume count",
-        Rule::VolumeAffinity => "node(s) didn't match PersistentVolume's node affinity",
+        Rule::MaxVolumeCount => "node(s) exceed max volume count",
+        Rule::VolumeNodeAffinityConflict => "node(s) didn't match PersistentVolume's node affinity",
         Rule::NoVolumeToBind => "node(s) didn't find available persistent volumes to bind",
-        Rule::VolumeZone => "node(s) had no available volume zone",
+        Rule::VolumeZoneConflict => "node(s) had no available volume zone",
         _ => "Insufficient cpu",
     }
 }

@@ -1,16 +1,16 @@
 //! The field values that several output formats share.
 
-use crate::observed::AccessModes;
+use crate::observed::AccessModeList;
 use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Pod, Volume};
-use tsunagu_model::cluster::{Condition, Modes, PodPhase, VolumePhase};
+use tsunagu_model::cluster::{ResizeCondition, AccessModes, PodPhase, VolumePhase};
 use tsunagu_model::time::Millis;
 
 /// The `terminationGracePeriodSeconds` of every pod.
 pub(super) const GRACE: Millis = Millis::secs(30);
 
 /// Abbreviates access modes as `kubectl get` does.
-pub(super) fn short(modes: Modes) -> String {
-    AccessModes::of(modes.iter()).to_string()
+pub(super) fn short_modes(modes: AccessModes) -> String {
+    AccessModeList::of(modes.iter()).to_string()
 }
 
 /// Returns whether the pod was last reported as running. An unreachable node reports nothing newer.
@@ -31,7 +31,7 @@ pub(super) const fn phase(pod: &Pod) -> &'static str {
 /// Returns the STATUS column of a pod.
 pub(super) const fn status(pod: &Pod) -> &'static str {
     match pod.phase {
-        _ if pod.deleted.is_some() => "Terminating",
+        _ if pod.deletion_requested_at.is_some() => "Terminating",
         PodPhase::Pending if pod.node.is_some() => "ContainerCreating",
         PodPhase::Succeeded => "Completed",
         PodPhase::Failed => "Error",
@@ -48,7 +48,7 @@ pub(super) const fn claim_phase(claim: &Claim) -> &'static str {
 }
 
 pub(super) const fn claim_status(claim: &Claim) -> &'static str {
-    if claim.deleted.is_some() { "Terminating" } else { claim_phase(claim) }
+    if claim.deletion_timestamp.is_some() { "Terminating" } else { claim_phase(claim) }
 }
 
 pub(super) const fn volume_phase(volume: &Volume) -> &'static str {
@@ -60,20 +60,20 @@ pub(super) const fn volume_phase(volume: &Volume) -> &'static str {
     }
 }
 
-pub(super) fn attachment_name(one: &Attachment) -> String {
-    format!("csi-{}-{}", one.volume, one.node)
+pub(super) fn attachment_name(attachment: &Attachment) -> String {
+    format!("csi-{}-{}", attachment.volume, attachment.node)
 }
 
 /// Returns the type and message of the condition of a PVC that is being expanded.
 pub(super) fn condition(claim: &Claim) -> Option<(&'static str, &'static str)> {
-    if claim.node_resize.is_some() {
+    if claim.fs_resize_pending_since.is_some() {
         return Some((
-            Condition::FileSystemResizePending.as_str(),
+            ResizeCondition::FileSystemResizePending.as_str(),
             "Waiting for user to (re-)start a pod to finish file system resize of volume on node.",
         ));
     }
     Some((
-        Condition::ControllerResizeError.as_str(),
-        claim.refused.filter(|_| claim.phase == ClaimPhase::Bound)?.as_str(),
+        ResizeCondition::ControllerResizeError.as_str(),
+        claim.last_error.filter(|_| claim.phase == ClaimPhase::Bound)?.as_str(),
     ))
 }

@@ -5,8 +5,8 @@ use super::events::{self, EventRow};
 use super::fields::{GRACE, attachment_name, claim_phase, condition, phase, running, volume_phase};
 use super::format::date;
 use std::fmt::Write;
-use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Node, Pod, Seen, Volume};
-use tsunagu_model::cluster::{Class, Effect, HOSTNAME, Label, Modes, PodPhase, Tolerates, VolumePhase, ZONE};
+use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Node, Pod, ClusterSnapshot, Volume};
+use tsunagu_model::cluster::{StorageClass, TaintEffect, HOSTNAME, Label, AccessModes, PodPhase, NoExecuteToleration, VolumePhase, ZONE};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
 
@@ -16,21 +16,21 @@ impl Kubectl {
     #[must_use]
     pub fn yaml(&self) -> String {
         let pods = self.pods().map(|pod| self.pod_yaml(pod));
-        let claims = self.seen.claims.iter().map(|claim| self.claim_yaml(claim));
-        let volumes = self.seen.volumes.iter().map(volume_yaml);
-        let classes = self.seen.classes.iter().map(class_yaml);
+        let claims = self.snapshot.claims.iter().map(|claim| self.claim_yaml(claim));
+        let volumes = self.snapshot.volumes.iter().map(volume_yaml);
+        let classes = self.snapshot.classes.iter().map(class_yaml);
         let nodes = self.nodes().map(|node| self.node_yaml(node));
-        let limits = self.nodes().map(|node| csi_node_yaml(node, &self.seen));
-        let drivers = self.seen.drivers.iter().map(|one| {
-            format!("apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata:\n  name: {}\nspec:\n  attachRequired: {}\n", one.name, one.attach)
+        let limits = self.nodes().map(|node| csi_node_yaml(node, &self.snapshot));
+        let drivers = self.snapshot.drivers.iter().map(|item| {
+            format!("apiVersion: storage.k8s.io/v1\nkind: CSIDriver\nmetadata:\n  name: {}\nspec:\n  attachRequired: {}\n", item.name, item.attach_required)
         });
-        let attachments = self.seen.attachments.iter().map(|one| self.attachment_yaml(one));
+        let attachments = self.snapshot.attachments.iter().map(|item| self.attachment_yaml(item));
         let events = self.events.iter().map(EventRow::yaml);
         let all = pods.chain(claims).chain(volumes).chain(classes).chain(nodes).chain(limits);
         let mut text = String::from("apiVersion: v1\nitems:\n");
         for item in all.chain(drivers).chain(attachments).chain(events) {
-            for (at, line) in item.lines().enumerate() {
-                let _ = writeln!(text, "{}{line}", if at == 0 { "- " } else { "  " });
+            for (index, line) in item.lines().enumerate() {
+                let _ = writeln!(text, "{}{line}", if index == 0 { "- " } else { "  " });
             }
         }
         text + "kind: List\nmetadata:\n  resourceVersion: \"\"\n"
@@ -39,8 +39,8 @@ impl Kubectl {
     fn pod_yaml(&self, pod: &Pod) -> String {
         let spec = &pod.spec;
         let mut text = String::from("apiVersion: v1\nkind: Pod\nmetadata:\n");
-        let made = self.made("Pod", &spec.namespace, &spec.name).unwrap_or_default();
-        meta(&mut text, made, pod.deleted.map(|since| (since, GRACE)), &spec.name, Some(&spec.namespace));
+        let created_at = self.created_at("Pod", &spec.namespace, &spec.name).unwrap_or_default();
+        meta(&mut text, created_at, pod.deletion_requested_at.map(|since| (since, GRACE)), &spec.name, Some(&spec.namespace));
         if let Some((kind, name)) = self.owner(pod) {
             let _ = writeln!(
                 text,
@@ -51,22 +51,22 @@ impl Kubectl {
         if let Some((node, _)) = &pod.node {
             let _ = writeln!(text, "  nodeName: {node}");
         }
-        if !spec.selector.is_empty() {
+        if !spec.node_selector.is_empty() {
             text += "  nodeSelector:\n";
-            labels(&mut text, "    ", &spec.selector);
+            labels(&mut text, "    ", &spec.node_selector);
         }
         let _ = writeln!(
             text,
             "  priority: {}\n  schedulerName: default-scheduler\n  tolerations:",
             spec.priority
         );
-        let always = (spec.tolerates == Tolerates::Forever).then_some("out-of-service");
+        let always = (spec.unreachable_toleration == NoExecuteToleration::Forever).then_some("out-of-service");
         for key in ["not-ready", "unreachable"].into_iter().chain(always) {
             let _ = writeln!(
                 text,
                 "  - effect: NoExecute\n    key: node.kubernetes.io/{key}\n    operator: Exists"
             );
-            if let Tolerates::For(length) = spec.tolerates {
+            if let NoExecuteToleration::For(length) = spec.unreachable_toleration {
                 let _ = writeln!(text, "    tolerationSeconds: {}", length.0 / 1000);
             }
         }
@@ -80,8 +80,8 @@ impl Kubectl {
             }
         }
         text += "status:\n  conditions:\n";
-        let mark = |yes: bool| if yes { "True" } else { "False" };
-        let _ = writeln!(text, "  - status: \"{}\"\n    type: Ready", mark(pod.ready));
+        let condition_status = |yes: bool| if yes { "True" } else { "False" };
+        let _ = writeln!(text, "  - status: \"{}\"\n    type: Ready", condition_status(pod.ready));
         match &pod.node {
             Some((_, since)) => {
                 let _ = writeln!(
@@ -89,7 +89,7 @@ impl Kubectl {
                     "  - lastTransitionTime: \"{}\"\n    status: \"True\"\n    type: PodScheduled",
                     date(*since)
                 );
-                let state = match (running(pod).then(|| pod.started.unwrap_or(*since)), pod.phase) {
+                let state = match (running(pod).then(|| pod.started_at.unwrap_or(*since)), pod.phase) {
                     (Some(at), _) => format!("running:\n          startedAt: \"{}\"", date(at)),
                     (_, PodPhase::Pending) => "waiting:\n          reason: ContainerCreating".to_owned(),
                     _ => "terminated:\n          exitCode: 0".to_owned(),
@@ -101,12 +101,12 @@ impl Kubectl {
                 );
             }
             None => {
-                let why = self.unplaced.iter().find(|one| one.0 == spec.namespace && one.1 == spec.name);
-                if let Some((_, _, why)) = why {
-                    let why = why.replace('\'', "''");
+                let message = self.unschedulable.iter().find(|item| item.0 == spec.namespace && item.1 == spec.name);
+                if let Some((_, _, message)) = message {
+                    let message = message.replace('\'', "''");
                     let _ = writeln!(
                         text,
-                        "  - message: '{why}'\n    reason: Unschedulable\n    status: \"False\"\n    type: PodScheduled"
+                        "  - message: '{message}'\n    reason: Unschedulable\n    status: \"False\"\n    type: PodScheduled"
                     );
                 }
             }
@@ -117,44 +117,44 @@ impl Kubectl {
     fn claim_yaml(&self, claim: &Claim) -> String {
         let spec = &claim.spec;
         let mut text = String::from("apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata:\n");
-        let driver = self.seen.classes.iter().find(|class| Some(&class.name) == spec.class.as_ref());
-        if claim.selected.is_some() || claim.phase == ClaimPhase::Bound {
+        let driver = self.snapshot.classes.iter().find(|class| Some(&class.name) == spec.class.as_ref());
+        if claim.selected_node.is_some() || claim.phase == ClaimPhase::Bound {
             text += "  annotations:\n";
             if claim.phase == ClaimPhase::Bound {
                 text += "    pv.kubernetes.io/bind-completed: \"yes\"\n";
             }
-            if let Some(node) = &claim.selected {
+            if let Some(node) = &claim.selected_node {
                 let _ = writeln!(text, "    volume.kubernetes.io/selected-node: {node}");
             }
             if let Some(class) = driver {
                 let _ = writeln!(text, "    volume.kubernetes.io/storage-provisioner: {}", class.driver);
             }
         }
-        let made = self.made("PersistentVolumeClaim", &spec.namespace, &spec.name).unwrap_or_default();
+        let created_at = self.created_at("PersistentVolumeClaim", &spec.namespace, &spec.name).unwrap_or_default();
         text += "  finalizers:\n  - kubernetes.io/pvc-protection\n";
         meta(
             &mut text,
-            made,
-            claim.deleted.map(|since| (since, Millis::ZERO)),
+            created_at,
+            claim.deletion_timestamp.map(|since| (since, Millis::ZERO)),
             &spec.name,
             Some(&spec.namespace),
         );
         text += "spec:\n  accessModes:\n";
-        modes(&mut text, spec.modes);
+        modes(&mut text, spec.access_modes);
         let _ = writeln!(text, "  resources:\n    requests:\n      storage: {}", spec.size);
         if !spec.selector.is_empty() {
             text += "  selector:\n    matchExpressions:\n";
-            for one in &spec.selector {
-                expression(&mut text, "    ", one);
+            for item in &spec.selector {
+                expression(&mut text, "    ", item);
             }
         }
         if let Some(class) = &spec.class {
             let _ = writeln!(text, "  storageClassName: {class}");
-        } else if spec.classless {
+        } else if spec.explicitly_no_class {
             text += "  storageClassName: \"\"\n";
         }
         let _ = writeln!(text, "  volumeMode: {}", if spec.block { "Block" } else { "Filesystem" });
-        if let Some(volume) = &spec.volume {
+        if let Some(volume) = &spec.volume_name {
             let _ = writeln!(text, "  volumeName: {volume}");
         }
         text += "status:\n";
@@ -172,12 +172,12 @@ impl Kubectl {
 
     fn node_yaml(&self, node: &Node) -> String {
         let mut text = String::from("apiVersion: v1\nkind: Node\nmetadata:\n  labels:\n");
-        let given = |key: &str| Label::find(&node.spec.labels, key).is_some();
+        let has_label = |key: &str| Label::find(&node.spec.labels, key).is_some();
         labels(&mut text, "    ", &node.spec.labels);
-        if !given(HOSTNAME) {
+        if !has_label(HOSTNAME) {
             let _ = writeln!(text, "    {HOSTNAME}: {}", node.spec.name);
         }
-        if let Some(zone) = node.spec.zone.as_ref().filter(|_| !given(ZONE)) {
+        if let Some(zone) = node.spec.zone.as_ref().filter(|_| !has_label(ZONE)) {
             let _ = writeln!(text, "    {ZONE}: {}", zone.as_str());
         }
         meta(&mut text, Millis::ZERO, None, &node.spec.name, None);
@@ -190,13 +190,13 @@ impl Kubectl {
             }
         };
         if !node.ready {
-            taint("unreachable", "NoSchedule", Some(node.since));
+            taint("unreachable", "NoSchedule", Some(node.last_transition_time));
         }
-        if let Some(since) = node.no_execute {
+        if let Some(since) = node.no_execute_since {
             taint("unreachable", "NoExecute", Some(since));
         }
         if let Some((effect, since)) = node.out_of_service {
-            let effect = if effect == Effect::NoExecute { "NoExecute" } else { "NoSchedule" };
+            let effect = if effect == TaintEffect::NoExecute { "NoExecute" } else { "NoSchedule" };
             taint("out-of-service", effect, Some(since));
         }
         if node.cordoned {
@@ -211,36 +211,36 @@ impl Kubectl {
         }
         // The kubelet updates the node status at least every five minutes. Liveness is based on its
         // Lease.
-        let heard = node.silent.unwrap_or(self.seen.now);
+        let heartbeat = node.unreachable_since.unwrap_or(self.snapshot.now);
         let (status, reason) =
             if node.ready { ("True", "KubeletReady") } else { ("Unknown", "NodeStatusUnknown") };
         let _ = writeln!(
             text,
             "status:\n  allocatable:\n    pods: \"110\"\n  conditions:\n  - lastHeartbeatTime: \"{}\"\n    lastTransitionTime: \"{}\"\n    reason: {reason}\n    status: \"{status}\"\n    type: Ready",
-            date(heard),
-            date(node.since),
+            date(heartbeat),
+            date(node.last_transition_time),
         );
-        let used = node.in_use.as_deref().unwrap_or_default();
+        let used = node.volumes_in_use.as_deref().unwrap_or_default();
         if !used.is_empty() {
             text += "  volumesInUse:\n";
         }
         for volume in used {
             let handle =
-                self.seen.volumes.iter().find(|one| one.spec.name == *volume).map(|one| &one.spec.handle);
+                self.snapshot.volumes.iter().find(|item| item.spec.name == *volume).map(|item| &item.spec.handle);
             let handle = handle.map_or(volume.as_str(), |handle| handle);
             let _ = writeln!(text, "  - kubernetes.io/csi/{}^{handle}", self.driver_of(volume));
         }
         text
     }
 
-    fn attachment_yaml(&self, one: &Attachment) -> String {
+    fn attachment_yaml(&self, attachment: &Attachment) -> String {
         let mut text = String::from("apiVersion: storage.k8s.io/v1\nkind: VolumeAttachment\nmetadata:\n");
-        let asked = one.asked.unwrap_or_default();
-        let deleted = one.deleting.then_some((asked, Millis::ZERO));
+        let requested_at = attachment.call_started_at.unwrap_or_default();
+        let deleted = attachment.deleting.then_some((requested_at, Millis::ZERO));
         let _ = writeln!(
             text,
             "  creationTimestamp: \"{}\"",
-            date(if one.deleting { Millis::ZERO } else { asked })
+            date(if attachment.deleting { Millis::ZERO } else { requested_at })
         );
         if let Some((since, _)) = deleted {
             let _ =
@@ -249,14 +249,14 @@ impl Kubectl {
         let _ = writeln!(
             text,
             "  name: {}\nspec:\n  attacher: {}\n  nodeName: {}\n  source:\n    persistentVolumeName: {}",
-            attachment_name(one),
-            self.driver_of(&one.volume),
-            one.node,
-            one.volume
+            attachment_name(attachment),
+            self.driver_of(&attachment.volume),
+            attachment.node,
+            attachment.volume
         );
         text += "status:\n";
-        if let Some(error) = one.error {
-            let field = if one.deleting { "detachError" } else { "attachError" };
+        if let Some(error) = attachment.error {
+            let field = if attachment.deleting { "detachError" } else { "attachError" };
             let _ = writeln!(
                 text,
                 "  {field}:\n    message: 'rpc error: code = {} desc = {}'\n    time: \"{}\"",
@@ -265,7 +265,7 @@ impl Kubectl {
                 date(error.at)
             );
         }
-        text + "  attached: " + if one.attached { "true\n" } else { "false\n" }
+        text + "  attached: " + if attachment.attached { "true\n" } else { "false\n" }
     }
 }
 
@@ -276,9 +276,9 @@ fn volume_yaml(volume: &Volume) -> String {
         text += "  labels:\n";
         labels(&mut text, "    ", &spec.labels);
     }
-    meta(&mut text, Millis::ZERO, volume.deleted.map(|since| (since, Millis::ZERO)), &spec.name, None);
+    meta(&mut text, Millis::ZERO, volume.deletion_timestamp.map(|since| (since, Millis::ZERO)), &spec.name, None);
     text += "spec:\n  accessModes:\n";
-    modes(&mut text, spec.modes);
+    modes(&mut text, spec.access_modes);
     let _ = writeln!(text, "  capacity:\n    storage: {}", spec.size);
     if let Some(claim) = &spec.claim_ref {
         let _ = writeln!(
@@ -291,16 +291,16 @@ fn volume_yaml(volume: &Volume) -> String {
         }
     }
     let _ = writeln!(text, "  csi:\n    driver: {}\n    volumeHandle: {}", spec.driver, spec.handle);
-    if let Some(terms) = &spec.affinity {
+    if let Some(terms) = &spec.node_affinity {
         text += "  nodeAffinity:\n    required:\n      nodeSelectorTerms:\n";
         for term in terms {
             text += "      - matchExpressions:\n";
-            for one in &term.expressions {
-                expression(&mut text, "        ", one);
+            for item in &term.expressions {
+                expression(&mut text, "        ", item);
             }
         }
     }
-    let _ = writeln!(text, "  persistentVolumeReclaimPolicy: {}", spec.reclaim);
+    let _ = writeln!(text, "  persistentVolumeReclaimPolicy: {}", spec.reclaim_policy);
     if let Some(class) = &spec.class {
         let _ = writeln!(text, "  storageClassName: {class}");
     }
@@ -308,32 +308,32 @@ fn volume_yaml(volume: &Volume) -> String {
     text + "  volumeMode: " + mode + "\nstatus:\n  phase: " + volume_phase(volume) + "\n"
 }
 
-fn class_yaml(class: &Class) -> String {
+fn class_yaml(class: &StorageClass) -> String {
     let mut text = format!(
         "allowVolumeExpansion: {}\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata:\n",
-        class.expand
+        class.allow_volume_expansion
     );
-    if class.default {
+    if class.is_default {
         text += "  annotations:\n    storageclass.kubernetes.io/is-default-class: \"true\"\n";
     }
     meta(&mut text, Millis::ZERO, None, &class.name, None);
-    let binding = class.binding.as_str();
+    let binding = class.binding_mode.as_str();
     let _ = writeln!(
         text,
         "provisioner: {}\nreclaimPolicy: {}\nvolumeBindingMode: {binding}",
-        class.driver, class.reclaim
+        class.driver, class.reclaim_policy
     );
     text
 }
 
-fn csi_node_yaml(node: &Node, seen: &Seen) -> String {
+fn csi_node_yaml(node: &Node, snapshot: &ClusterSnapshot) -> String {
     let mut text = String::from("apiVersion: storage.k8s.io/v1\nkind: CSINode\nmetadata:\n");
     meta(&mut text, Millis::ZERO, None, &node.spec.name, None);
     text += "spec:\n  drivers:\n";
-    for driver in &seen.drivers {
+    for driver in &snapshot.drivers {
         let _ = writeln!(text, "  - name: {}\n    nodeID: {}", driver.name, node.spec.name);
         let limit = node.spec.limits.iter().find(|limit| limit.driver == driver.name);
-        if let Some(count) = limit.and_then(|limit| limit.told) {
+        if let Some(count) = limit.and_then(|limit| limit.advertised) {
             let _ = writeln!(text, "    allocatable:\n      count: {count}");
         }
     }
@@ -342,12 +342,12 @@ fn csi_node_yaml(node: &Node, seen: &Seen) -> String {
 
 fn meta(
     text: &mut String,
-    made: Millis,
+    created_at: Millis,
     deleted: Option<(Millis, Millis)>,
     name: &Name,
     namespace: Option<&Name>,
 ) {
-    let _ = writeln!(text, "  creationTimestamp: \"{}\"", date(made));
+    let _ = writeln!(text, "  creationTimestamp: \"{}\"", date(created_at));
     if let Some((since, grace)) = deleted {
         let _ = writeln!(
             text,
@@ -368,17 +368,17 @@ fn labels(text: &mut String, indent: &str, labels: &[Label]) {
     }
 }
 
-fn expression(text: &mut String, indent: &str, one: &tsunagu_model::cluster::Requirement) {
-    let _ = writeln!(text, "{indent}- key: {}\n{indent}  operator: {:?}", one.key, one.operator);
-    if !one.values.is_empty() {
+fn expression(text: &mut String, indent: &str, requirement: &tsunagu_model::cluster::Requirement) {
+    let _ = writeln!(text, "{indent}- key: {}\n{indent}  operator: {:?}", requirement.key, requirement.operator);
+    if !requirement.values.is_empty() {
         let _ = writeln!(text, "{indent}  values:");
     }
-    for value in &one.values {
+    for value in &requirement.values {
         let _ = writeln!(text, "{indent}  - \"{value}\"");
     }
 }
 
-fn modes(text: &mut String, modes: Modes) {
+fn modes(text: &mut String, modes: AccessModes) {
     for mode in modes.iter() {
         let _ = writeln!(text, "  - {}", mode.as_str());
     }

@@ -19,13 +19,13 @@ pub(crate) struct Line<'t> {
 
 impl Line<'_> {
     /// Returns the text without its indentation.
-    pub(crate) fn bare(&self) -> &str {
+    pub(crate) fn trimmed(&self) -> &str {
         self.text.trim_start()
     }
 
     /// Returns the number of leading spaces.
     pub(crate) fn indent(&self) -> usize {
-        self.text.len() - self.bare().len()
+        self.text.len() - self.trimmed().len()
     }
 }
 
@@ -35,15 +35,15 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut lines: Vec<Line<'_>> = (1..)
         .zip(text.split('\n'))
-        .map(|(number, line)| Line { number, text: plain(line), raw: line.trim_end() })
+        .map(|(number, line)| Line { number, text: normalize(line), raw: line.trim_end() })
         .collect();
-    let stamped = lines.iter().filter(|line| stamp(&line.text) > 0).count();
+    let timestamped = lines.iter().filter(|line| timestamp_len(&line.text) > 0).count();
     // Log lines also start with a timestamp, and must keep it. Timestamps were added by another
     // tool only if nearly every line has one.
-    if stamped * 10 > 9 * lines.iter().filter(|line| !line.text.is_empty()).count() {
+    if timestamped * 10 > 9 * lines.iter().filter(|line| !line.text.is_empty()).count() {
         for line in &mut lines {
-            let length = stamp(&line.text);
-            cut(&mut line.text, length);
+            let length = timestamp_len(&line.text);
+            remove_prefix(&mut line.text, length);
         }
     }
     lines
@@ -51,106 +51,106 @@ pub(crate) fn clean(text: &str) -> Vec<Line<'_>> {
 
 /// Removes colors, block quote markers and code fences from a line, and normalizes its spaces and
 /// quotation marks.
-fn plain(line: &str) -> Cow<'_, str> {
+fn normalize(line: &str) -> Cow<'_, str> {
     let mut text = Cow::Borrowed(line.trim_end());
-    let odd = |byte: u8| byte.is_ascii_control() || byte == b'&' || byte >= 0x80;
-    if text.bytes().any(odd) {
-        text = Cow::Owned(replaced(&text));
+    let is_special = |byte: u8| byte.is_ascii_control() || byte == b'&' || byte >= 0x80;
+    if text.bytes().any(is_special) {
+        text = Cow::Owned(replace_special_chars(&text));
     }
     while let Some(quoted) =
         text.strip_prefix("> ").or_else(|| text.strip_prefix(">").filter(|_| text.len() == 1))
     {
         let length = text.len() - quoted.len();
-        cut(&mut text, length);
+        remove_prefix(&mut text, length);
     }
-    let bare = text.trim_start();
-    if bare.starts_with("```") || bare.starts_with("~~~") || (bare.starts_with('`') && bare.len() == 1) {
+    let trimmed = text.trim_start();
+    if trimmed.starts_with("```") || trimmed.starts_with("~~~") || (trimmed.starts_with('`') && trimmed.len() == 1) {
         return Cow::Borrowed("");
     }
     // Markdown inline code.
     if let Some(code) =
-        bare.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).filter(|code| !code.contains('`'))
+        trimmed.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).filter(|code| !code.contains('`'))
     {
         // The indentation is kept, because the line may be part of a block scalar in YAML.
-        return Cow::Owned([&text[..text.len() - bare.len()], code].concat());
+        return Cow::Owned([&text[..text.len() - trimmed.len()], code].concat());
     }
     text
 }
 
-fn cut(text: &mut Cow<'_, str>, length: usize) {
+fn remove_prefix(text: &mut Cow<'_, str>, length: usize) {
     match text {
-        Cow::Borrowed(all) => *all = &all[length..],
-        Cow::Owned(all) => drop(all.drain(..length)),
+        Cow::Borrowed(content) => *content = &content[length..],
+        Cow::Owned(content) => drop(content.drain(..length)),
     }
 }
 
 /// Replaces look-alike characters and HTML entities, and removes terminal escape sequences.
-fn replaced(line: &str) -> String {
+fn replace_special_chars(line: &str) -> String {
     // The border of a k9s pane.
     let line = line.strip_prefix("│ ").unwrap_or(line).trim_end_matches('│');
-    let mut plain = String::with_capacity(line.len());
-    let mut letters = line.chars().peekable();
-    while let Some(letter) = letters.next() {
-        match letter {
-            '\u{1b}' => skip_code(&mut letters),
+    let mut output = String::with_capacity(line.len());
+    let mut chars = line.chars().peekable();
+    while let Some(c) = chars.next() {
+        match c {
+            '\u{1b}' => skip_escape(&mut chars),
             // A tab separates columns, as two spaces do.
-            '\t' => plain.push_str("  "),
-            '\u{a0}' | '\u{2007}' | '\u{202f}' | '\u{3000}' => plain.push(' '),
+            '\t' => output.push_str("  "),
+            '\u{a0}' | '\u{2007}' | '\u{202f}' | '\u{3000}' => output.push(' '),
             '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => {}
             other if other.is_control() => {}
-            '“' | '”' | '„' => plain.push('"'),
-            '‘' | '’' => plain.push('\''),
-            other => plain.push(other),
+            '“' | '”' | '„' => output.push('"'),
+            '‘' | '’' => output.push('\''),
+            other => output.push(other),
         }
     }
-    for (code, letter) in [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")] {
-        if plain.contains(code) {
-            plain = plain.replace(code, letter);
+    for (code, c) in [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#39;", "'"), ("&amp;", "&")] {
+        if output.contains(code) {
+            output = output.replace(code, c);
         }
     }
-    plain.truncate(plain.trim_end().len());
-    plain
+    output.truncate(output.trim_end().len());
+    output
 }
 
 /// Skips an escape sequence: `ESC [ … letter`, or `ESC` and one character.
-fn skip_code(letters: &mut std::iter::Peekable<std::str::Chars<'_>>) {
-    if letters.next_if_eq(&'[').is_some() {
-        for letter in letters.by_ref() {
-            if letter.is_ascii_alphabetic() {
+fn skip_escape(chars: &mut std::iter::Peekable<std::str::Chars<'_>>) {
+    if chars.next_if_eq(&'[').is_some() {
+        for c in chars.by_ref() {
+            if c.is_ascii_alphabetic() {
                 return;
             }
         }
     } else {
-        letters.next();
+        chars.next();
     }
 }
 
 /// Returns the length of the timestamp at the start of a line, including the space after it:
 /// `2026-12-24T18:01:14.123Z `, `2026-12-24 18:01:14 `, `[18:01:14] `, `18:01:14 `.
-pub(crate) fn stamp(line: &str) -> usize {
+pub(crate) fn timestamp_len(line: &str) -> usize {
     let bytes = line.as_bytes();
-    let mut at = usize::from(bytes.first() == Some(&b'['));
+    let mut offset = usize::from(bytes.first() == Some(&b'['));
     let digits =
         |from: usize| bytes[from.min(bytes.len())..].iter().take_while(|byte| byte.is_ascii_digit()).count();
-    if digits(at) == 4 && bytes.get(at + 4).is_some_and(|byte| matches!(byte, b'-' | b'/')) {
-        let day = digits(at + 5) == 2 && digits(at + 8) == 2;
-        if !day || !bytes.get(at + 10).is_some_and(|byte| matches!(byte, b'T' | b' ')) {
+    if digits(offset) == 4 && bytes.get(offset + 4).is_some_and(|byte| matches!(byte, b'-' | b'/')) {
+        let day = digits(offset + 5) == 2 && digits(offset + 8) == 2;
+        if !day || !bytes.get(offset + 10).is_some_and(|byte| matches!(byte, b'T' | b' ')) {
             return 0;
         }
-        at += 11;
+        offset += 11;
     }
-    if digits(at) != 2
-        || bytes.get(at + 2) != Some(&b':')
-        || digits(at + 3) != 2
-        || bytes.get(at + 5) != Some(&b':')
+    if digits(offset) != 2
+        || bytes.get(offset + 2) != Some(&b':')
+        || digits(offset + 3) != 2
+        || bytes.get(offset + 5) != Some(&b':')
     {
         return 0;
     }
-    let rest = &bytes[at..];
+    let rest = &bytes[offset..];
     let time = rest.iter().take_while(|byte| byte.is_ascii_digit() || b":.,Z+-]".contains(byte)).count();
     match rest.get(time) {
-        Some(b' ') => at + time + 1,
-        None => at + time,
+        Some(b' ') => offset + time + 1,
+        None => offset + time,
         _ => 0,
     }
 }
@@ -170,14 +170,14 @@ pub(crate) fn ranges(mut numbers: Vec<u32>) -> Vec<Lines> {
 
 #[cfg(test)]
 mod tests {
-    use super::{clean, ranges, stamp};
+    use super::{clean, ranges, timestamp_len};
 
     fn texts(text: &str) -> Vec<String> {
         clean(text).into_iter().map(|line| line.text.into_owned()).collect()
     }
 
     #[test]
-    fn what_was_put_around_a_line_is_taken_off() {
+    fn strips_fences_quotes_and_colors() {
         assert_eq!(
             texts("```yaml\r\n> a\u{a0}b\r\n\u{1b}[31mred\u{1b}[0m  \n“x”\ta"),
             ["", "a b", "red", "\"x\"  a"]
@@ -185,18 +185,18 @@ mod tests {
     }
 
     #[test]
-    fn a_time_in_front_of_every_line_goes_and_one_in_a_log_stays() {
+    fn strips_timestamps_only_if_every_line_has_one() {
         assert_eq!(
             texts("2026-12-24T18:01:14.12Z kind: Pod\n2026-12-24T18:01:14.12Z   name: a"),
             ["kind: Pod", "  name: a"]
         );
-        assert_eq!(stamp("18:01:14 x"), 9);
-        assert_eq!(stamp("18:01 x"), 0);
+        assert_eq!(timestamp_len("18:01:14 x"), 9);
+        assert_eq!(timestamp_len("18:01 x"), 0);
         assert_eq!(texts("a\nb\n18:01:14 x")[2], "18:01:14 x");
     }
 
     #[test]
-    fn neighbours_are_one_range() {
+    fn merges_adjacent_lines_into_ranges() {
         assert_eq!(ranges(vec![4, 1, 2, 9]), [(1, 2), (4, 4), (9, 9)]);
     }
 }

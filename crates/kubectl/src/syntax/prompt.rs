@@ -5,17 +5,17 @@ pub(crate) const PROMPTS: [&str; 4] = ["$", "#", "%", "❯"];
 
 /// Returns the command on a line, with or without a prompt.
 pub(crate) fn command(text: &str) -> Option<&str> {
-    let at = ["kubectl ", "oc ", "etcdctl "].iter().filter_map(|tool| text.find(tool)).min();
+    let start = ["kubectl ", "oc ", "etcdctl "].iter().filter_map(|tool| text.find(tool)).min();
     let short = || {
         text.find(" k ")
-            .filter(|at| text[..*at].ends_with(['$', '#', '%', '❯']))
+            .filter(|start| text[..*start].ends_with(['$', '#', '%', '❯']))
             .or_else(|| text.starts_with("k ").then_some(0))
     };
-    let at = at.or_else(short)?;
-    let before = text[..at].trim_end();
+    let start = start.or_else(short)?;
+    let before = text[..start].trim_end();
     let prompt = before.is_empty()
         || before.ends_with(['$', '#', '%', '>', '❯', '`', '~'])
         || before.ends_with("ETCDCTL_API=3")
         || before == "sudo";
-    prompt.then(|| text[at..].trim_end_matches('`'))
+    prompt.then(|| text[start..].trim_end_matches('`'))
 }

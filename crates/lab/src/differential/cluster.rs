@@ -2,11 +2,11 @@
 
 use super::generate::{self, DEDICATED, GPU, HIGH_PRIORITY, Manifest, RACK};
 use super::state::{State, claim_names};
-use crate::api::{Api, Json, Key, Kind, unless};
+use crate::api::{Api, JsonExt, Key, Kind, ignore_status};
 use crate::cache::Object;
 use crate::control_plane::{Flags, Speed};
-use crate::lab::named;
-use crate::{Call, Lab, Power, Programs};
+use crate::lab::parse_name;
+use crate::{Call, Lab, Power, Binaries};
 use anyhow::{Context, Result, ensure};
 use kube::api::DeleteParams;
 use serde_json::{Value, json};
@@ -16,7 +16,7 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, thread};
-use tsunagu_model::cluster::{Driver, HOSTNAME, Label, Limit, NodeSpec, ZONE};
+use tsunagu_model::cluster::{CsiDriver, HOSTNAME, Label, VolumeLimit, NodeSpec, ZONE};
 use tsunagu_model::place::Zone;
 
 const POLL: Duration = Duration::from_millis(100);
@@ -49,20 +49,20 @@ pub(super) const NAMESPACED: [Kind; 11] = [
 ];
 
 /// Starts an accelerated control plane with CSI drivers and no nodes.
-pub(super) fn start(programs: &Programs) -> Result<Lab> {
-    let lab = Lab::empty(programs, Flags { speed: Speed::Accelerated, ..Flags::default() })?;
+pub(super) fn start(binaries: &Binaries) -> Result<Lab> {
+    let lab = Lab::empty(binaries, Flags { speed: Speed::Accelerated, ..Flags::default() })?;
     for (driver, _) in drivers()? {
-        lab.block_on(lab.player().add_driver(&driver))?;
+        lab.block_on(lab.fakes().add_driver(&driver))?;
     }
-    lab.block_on(lab.player().api.create(&Kind::PriorityClass.named(HIGH_PRIORITY), json!({"value": 1000})))?;
+    lab.block_on(lab.fakes().api.create(&Kind::PriorityClass.named(HIGH_PRIORITY), json!({"value": 1000})))?;
     Ok(lab)
 }
 
-fn drivers() -> Result<Vec<(Driver, Option<u32>)>> {
-    let local = Driver {
-        attach: false,
-        topology: Some(HOSTNAME.into()),
-        ..Driver::disk(named("local.csi.example")?)
+fn drivers() -> Result<Vec<(CsiDriver, Option<u32>)>> {
+    let local = CsiDriver {
+        attach_required: false,
+        topology_key: Some(HOSTNAME.into()),
+        ..CsiDriver::disk(parse_name("local.csi.example")?)
     };
     Ok(crate::lab::drivers()?.into_iter().chain([(local, None)]).collect())
 }
@@ -90,7 +90,7 @@ impl<'a> Cluster<'a> {
     pub(super) fn new(lab: &'a Lab, namespace: String) -> Cluster<'a> {
         Cluster {
             lab,
-            api: &lab.player().api,
+            api: &lab.fakes().api,
             namespace,
             manifests: Vec::new(),
             transcript: String::new(),
@@ -105,7 +105,7 @@ impl<'a> Cluster<'a> {
     }
 
     pub(super) fn state(&self) -> State {
-        State::read(&self.lab.player().cache)
+        State::read(&self.lab.fakes().cache)
     }
 
     pub(super) fn list(&self, kind: Kind, namespace: &str) -> Result<Vec<Value>> {
@@ -115,22 +115,22 @@ impl<'a> Cluster<'a> {
     pub(super) fn add_nodes(&mut self, nodes: &[generate::Node]) -> Result<()> {
         for node in nodes {
             self.log(format!("{node:?}"));
-            let limit = |(driver, told): (Driver, _)| {
-                (Limit { driver: driver.name.clone(), told, real: None }, driver)
+            let limit = |(driver, reported): (CsiDriver, _)| {
+                (VolumeLimit { driver: driver.name.clone(), advertised: reported, actual: None }, driver)
             };
             let (limits, drivers) = drivers()?.into_iter().map(limit).unzip();
             let labels = node.rack.iter().map(|rack| Label::new(RACK, rack)).collect();
             let spec = NodeSpec {
                 zone: Zone::new(node.zone).ok(),
                 labels,
-                room: node.size,
+                capacity: node.size,
                 limits,
-                ..NodeSpec::new(named(&node.name)?)
+                ..NodeSpec::new(parse_name(&node.name)?)
             };
-            self.lab.block_on(self.lab.player().add_node(spec, drivers))?;
+            self.lab.block_on(self.lab.fakes().add_node(spec, drivers))?;
         }
         for node in nodes {
-            self.lab.until_untainted(&node.name)?;
+            self.lab.wait_until_untainted(&node.name)?;
             let (key, gpus) = (Kind::Node.named(&node.name), json!({GPU: node.gpus.to_string()}));
             if node.gpus > 0 {
                 self.lab.block_on(
@@ -158,7 +158,7 @@ impl<'a> Cluster<'a> {
 
     /// Creates the seed's PVCs again, unless they still exist.
     pub(super) fn recreate_claims(&mut self) -> Result<()> {
-        let claims = self.manifests.iter().filter(|one| one["kind"] == "PersistentVolumeClaim").cloned();
+        let claims = self.manifests.iter().filter(|manifest| manifest["kind"] == "PersistentVolumeClaim").cloned();
         Vec::from_iter(claims).into_iter().try_for_each(|claim| {
             self.log(format!("create Claim {}", claim["metadata"]["name"]));
             self.create((Kind::Claim, claim["metadata"]["name"].text().into(), claim))
@@ -172,9 +172,9 @@ impl<'a> Cluster<'a> {
 
     /// Creates an object, unless an earlier fault has created it or added a quota that forbids it.
     pub(super) fn create(&mut self, (kind, name, mut body): Manifest) -> Result<()> {
-        let key = kind.within(if NAMESPACED.contains(&kind) { &self.namespace } else { "" }, &name);
+        let key = kind.namespaced(if NAMESPACED.contains(&kind) { &self.namespace } else { "" }, &name);
         let created = self.lab.block_on(self.api.ensure(&key, body.clone()));
-        unless(403, created).with_context(|| format!("cannot create {key:?}"))?;
+        ignore_status(403, created).with_context(|| format!("cannot create {key:?}"))?;
         let resource = kind.resource();
         (body["apiVersion"], body["kind"]) = (resource.api_version.into(), resource.kind.into());
         (body["metadata"]["namespace"], body["metadata"]["name"]) = (key.namespace.into(), name.into());
@@ -189,15 +189,15 @@ impl<'a> Cluster<'a> {
 
     pub(super) fn delete(&mut self, key: &Key) -> Result<()> {
         self.log(format!("delete {:?} {}", key.kind, key.name));
-        Ok(unless(404, self.lab.block_on(self.api.delete(key, &DeleteParams::default())))?)
+        Ok(ignore_status(404, self.lab.block_on(self.api.delete(key, &DeleteParams::default())))?)
     }
 
-    pub(super) fn switch(&mut self, node: &str, to: Power) -> Result<()> {
-        self.log(format!("power {node} {to:?}"));
-        if to != Power::On {
+    pub(super) fn set_power(&mut self, node: &str, power: Power) -> Result<()> {
+        self.log(format!("power {node} {power:?}"));
+        if power != Power::On {
             self.stopped_nodes.push(node.to_owned());
         }
-        self.lab.switch(node, to)
+        self.lab.set_power(node, power)
     }
 
     /// Makes a driver call fail for a PV, or for a whole Namespace.
@@ -223,7 +223,7 @@ impl<'a> Cluster<'a> {
     fn set_driver_error(&mut self, call: Call, object: &Key, error: Option<&str>) -> Result<()> {
         let patch = json!({"metadata": {"annotations": {call.annotation(): error}}});
         self.log(format!("annotate {:?} {} {patch}", object.kind, object.name));
-        Ok(unless(404, self.lab.block_on(self.api.patch(object, patch)))?)
+        Ok(ignore_status(404, self.lab.block_on(self.api.patch(object, patch)))?)
     }
 
     /// Waits until the cluster stops changing.
@@ -241,7 +241,7 @@ impl<'a> Cluster<'a> {
             thread::sleep(POLL);
             let previous = std::mem::replace(&mut state, self.state());
             quiet = if state.same_as(&previous) { quiet + POLL } else { Duration::ZERO };
-            for node in state.all(Kind::Node).filter(|node| !node.is("Ready")) {
+            for node in state.all(Kind::Node).filter(|node| !node.has_condition("Ready")) {
                 ensure!(
                     self.stopped_nodes.contains(&node.key.name),
                     "{} missed its heartbeats: the machine is overloaded",
@@ -272,8 +272,8 @@ impl<'a> Cluster<'a> {
     /// Whether the node lifecycle controller has yet to notice that a node went down or came back.
     fn node_change_pending(&self, state: &State) -> bool {
         state.all(Kind::Node).any(|node| {
-            let on = self.lab.player().power(node.name()) == Some(Power::On);
-            on != node.is("Ready") || on == has_taint(node, "node.kubernetes.io/unreachable")
+            let on = self.lab.fakes().power(node.name()) == Some(Power::On);
+            on != node.has_condition("Ready") || on == has_taint(node, "node.kubernetes.io/unreachable")
         })
     }
 
@@ -281,7 +281,7 @@ impl<'a> Cluster<'a> {
     /// Job's backoff (from 10 s), or the backoff of the attach/detach controller.
     fn controller_pending(&self, state: &State) -> bool {
         let backs_off = |job: &Object| {
-            !job.is("Failed") && job.status["active"].is_null() && !job.status["failed"].is_null()
+            !job.has_condition("Failed") && job.status["active"].is_null() && !job.status["failed"].is_null()
         };
         let awaits_gc = |pod: &Object| {
             pod.terminating()
@@ -290,7 +290,7 @@ impl<'a> Cluster<'a> {
         let unreported = |attachment: &Object| {
             let volume = state.get(Kind::Volume, attachment.spec["source"]["persistentVolumeName"].text());
             volume.zip(state.node_of(attachment)).is_some_and(|(volume, node)| {
-                !node.status["volumesAttached"].items().any(|one| one["name"] == volume.unique_name())
+                !node.status["volumesAttached"].items().any(|attached| attached["name"] == volume.unique_name())
             })
         };
         state.all(Kind::Job).any(backs_off)
@@ -312,12 +312,12 @@ impl<'a> Cluster<'a> {
 
     fn set_volumes_in_use(&self, node: &Object, volumes: &[&Value]) -> Result<()> {
         let patch = json!({"status": {"volumesInUse": volumes}});
-        Ok(unless(404, self.lab.block_on(self.api.patch_status(&node.key, patch)))?)
+        Ok(ignore_status(404, self.lab.block_on(self.api.patch_status(&node.key, patch)))?)
     }
 
     /// Runs a command through `sh -c` in `directory`, and returns whether it succeeded. It is killed if it
     /// still runs after the cluster has not changed for `patience`.
-    pub(super) fn shell(&mut self, command: &str, directory: &Path, patience: Duration) -> Result<bool> {
+    pub(super) fn shell(&mut self, command: &str, directory: &Path, idle_timeout: Duration) -> Result<bool> {
         self.log(format!("$ {command}"));
         let output = self.lab.kubeconfig().with_file_name("command.log");
         let (file, inherited) = (File::create(&output)?, env::var_os("PATH").unwrap_or_default());
@@ -339,7 +339,7 @@ impl<'a> Cluster<'a> {
             .stdout(file.try_clone()?)
             .stderr(file)
             .spawn()?;
-        let waited = self.wait(patience, |_| !matches!(child.try_wait(), Ok(None)));
+        let waited = self.wait(idle_timeout, |_| !matches!(child.try_wait(), Ok(None)));
         if child.try_wait()?.is_none() {
             Command::new("sh").args(["-c", &format!("kill -9 -{}", child.id())]).status()?;
         }
@@ -351,13 +351,13 @@ impl<'a> Cluster<'a> {
     /// Deletes everything but the Namespace and its Events, which no later seed reads.
     pub(super) fn reset(&mut self) -> Result<()> {
         self.repair_driver()?;
-        self.lab.player().remove_machines();
+        self.lab.fakes().remove_machines();
         let delete_all = |kind, namespace| self.lab.block_on(self.api.delete_all(kind, namespace));
         NAMESPACED.into_iter().try_for_each(|kind| delete_all(kind, &self.namespace))?;
-        self.lab.until(|| self.delete_leftovers())?;
-        [Kind::Node, Kind::CsiNode, Kind::Class].into_iter().try_for_each(|kind| delete_all(kind, ""))?;
+        self.lab.retry(|| self.delete_leftovers())?;
+        [Kind::Node, Kind::CsiNode, Kind::StorageClass].into_iter().try_for_each(|kind| delete_all(kind, ""))?;
         delete_all(Kind::Event, "default")?;
-        self.lab.until(|| self.state().all(Kind::Node).next().is_none().then_some(()).context("nodes remain"))
+        self.lab.retry(|| self.state().all(Kind::Node).next().is_none().then_some(()).context("nodes remain"))
     }
 
     /// Fails until no pod or volume is left.
@@ -369,8 +369,8 @@ impl<'a> Cluster<'a> {
         let kinds = [Kind::Pod, Kind::Claim, Kind::Attachment, Kind::Volume];
         let leftovers: Vec<&Object> = kinds.into_iter().flat_map(|kind| state.all(kind)).collect();
         for Object { key, .. } in &leftovers {
-            unless(404, self.lab.block_on(self.api.delete(key, &DeleteParams::default().grace_period(0))))?;
-            unless(404, self.lab.block_on(self.api.patch(key, json!({"metadata": {"finalizers": null}}))))?;
+            ignore_status(404, self.lab.block_on(self.api.delete(key, &DeleteParams::default().grace_period(0))))?;
+            ignore_status(404, self.lab.block_on(self.api.patch(key, json!({"metadata": {"finalizers": null}}))))?;
         }
         ensure!(leftovers.is_empty(), "{} objects remain", leftovers.len());
         Ok(())

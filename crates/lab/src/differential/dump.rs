@@ -2,7 +2,7 @@
 
 use super::cluster::{Cluster, NAMESPACED};
 use super::state::State;
-use crate::api::{Json, Kind};
+use crate::api::{JsonExt, Kind};
 use anyhow::Result;
 use k8s_openapi::jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
@@ -13,8 +13,8 @@ const AGE: SignedDuration = SignedDuration::from_mins(15);
 const RETRIES: u64 = 3;
 
 pub(super) fn read(cluster: &Cluster<'_>) -> Result<Vec<Value>> {
-    use Kind::{Attachment, Class, CsiDriver, CsiNode, Event, Node, PriorityClass, Volume};
-    let global = [Node, Volume, Attachment, Class, CsiNode, CsiDriver, PriorityClass].map(|kind| (kind, ""));
+    use Kind::{Attachment, StorageClass, CsiDriver, CsiNode, Event, Node, PriorityClass, Volume};
+    let global = [Node, Volume, Attachment, StorageClass, CsiNode, CsiDriver, PriorityClass].map(|kind| (kind, ""));
     let namespaced = NAMESPACED.into_iter().chain([Event]).map(|kind| (kind, cluster.namespace.as_str()));
     let mut items = Vec::new();
     for (kind, namespace) in namespaced.chain(global).chain([(Event, "default")]) {
@@ -53,18 +53,18 @@ pub(super) fn age(items: &mut [Value], state: &State) {
 
 /// Whether this is a warning that has been repeated, about an object that is still stuck.
 fn recurs(event: &Value, state: &State) -> bool {
-    let about = &event["involvedObject"];
-    let find = |kind| state.all(kind).find(|object| about["uid"] == object.uid);
+    let involved = &event["involvedObject"];
+    let find = |kind| state.all(kind).find(|object| involved["uid"] == object.uid);
     event["type"] == "Warning"
         && (event["count"].as_u64() > Some(1)
             || event["message"].text().starts_with("(combined from similar events)"))
-        && match about["kind"].text() {
-            "Pod" => find(Kind::Pod).is_some_and(|pod| !pod.is("Ready") && !pod.terminating()),
+        && match involved["kind"].text() {
+            "Pod" => find(Kind::Pod).is_some_and(|pod| !pod.has_condition("Ready") && !pod.terminating()),
             "PersistentVolumeClaim" => {
                 find(Kind::Claim).is_some_and(|claim| claim.status["phase"] == "Pending")
             }
             _ => state.apps().iter().any(|app| {
-                about["name"].text().starts_with(app) && state.pods(app).count() < state.desired(app)
+                involved["name"].text().starts_with(app) && state.pods(app).count() < state.desired(app)
             }),
         }
 }

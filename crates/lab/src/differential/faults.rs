@@ -3,7 +3,7 @@
 use super::cluster::Cluster;
 use super::generate::{self, Random, Workload};
 use super::state::{State, app, claim_names};
-use crate::api::{Json, Kind, now};
+use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use crate::{Call, Power};
 use anyhow::Result;
@@ -110,7 +110,7 @@ struct Injection<'a, 'lab> {
 impl Injection<'_, '_> {
     fn apply(mut self, fault: Fault, trigger: bool) -> Result<()> {
         match fault {
-            NodeDown => self.cluster.switch(self.node.name(), self.random.pick([Power::Off, Power::Off, Power::Disconnected])),
+            NodeDown => self.cluster.set_power(self.node.name(), self.random.pick([Power::Off, Power::Off, Power::Disconnected])),
             Cordon => self.patch_nodes(trigger, |_| json!({"unschedulable": true})),
             Taint => self.patch_nodes(trigger, |node| {
                 let others = node.spec["taints"].items().filter(|taint| taint["key"] != "maintenance").cloned();

@@ -46,13 +46,13 @@ pub(super) type Manifest = (Kind, String, Value);
 pub(super) fn nodes(random: &mut Random, seed: u32) -> Vec<Node> {
     let zones = ["zone-1", "zone-1", "zone-2", random.pick(["zone-2", "zone-2", "zone-3"])];
     let count = random.pick([3, 3, 4]);
-    let node = |(letter, zone)| Node {
-        name: format!("node-{seed}{letter}"),
+    let node = |(suffix, zone)| Node {
+        name: format!("node-{seed}{suffix}"),
         zone,
         rack: Some(random.pick(["rack-1", "rack-2", "rack-3"])).filter(|_| random.percent(90)),
         size: random.pick([4, 4, 8]),
-        gpus: if letter == 'a' { 2 } else { random.pick([0, 1, 2]) },
-        dedicated: letter != 'a' && random.percent(10),
+        gpus: if suffix == 'a' { 2 } else { random.pick([0, 1, 2]) },
+        dedicated: suffix != 'a' && random.percent(10),
     };
     ('a'..).zip(zones).take(count).map(node).collect()
 }
@@ -83,7 +83,7 @@ pub(super) fn storage_classes() -> [Manifest; 6] {
     .map(|(name, driver, mode, policy)| {
         let provisioner = format!("{driver}.csi.example");
         (
-            Kind::Class,
+            Kind::StorageClass,
             name.into(),
             json!({"provisioner": provisioner, "volumeBindingMode": mode, "reclaimPolicy": policy}),
         )

@@ -94,7 +94,7 @@ impl Report {
     /// The seeds that have any of these findings, in ascending order.
     #[must_use]
     pub fn seeds(&self, wanted: &[Finding]) -> Vec<u32> {
-        let matching = self.0.iter().filter(|(_, findings)| findings.iter().any(|one| wanted.contains(one)));
+        let matching = self.0.iter().filter(|(_, findings)| findings.iter().any(|finding| wanted.contains(finding)));
         matching.map(|(seed, _)| *seed).collect()
     }
 

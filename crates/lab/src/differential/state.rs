@@ -1,7 +1,7 @@
 //! A snapshot of the real cluster, and what got worse between two snapshots.
 
 use crate::Call;
-use crate::api::{Json, Kind};
+use crate::api::{JsonExt, Kind};
 use crate::cache::{Cache, Object};
 use crate::player::SELECTED_NODE;
 use serde_json::json;
@@ -18,7 +18,7 @@ pub(super) fn app(pod: &Object) -> &str {
 }
 
 pub(super) fn is_ready(pod: &Object) -> bool {
-    pod.is("Ready") && !pod.terminating()
+    pod.has_condition("Ready") && !pod.terminating()
 }
 
 fn is_active(pod: &Object) -> bool {
@@ -70,7 +70,7 @@ impl State {
     /// Returns the pods of a workload, except DaemonSet pods on nodes that are down, because
     /// nothing replaces those.
     pub(super) fn pods(&self, name: &str) -> impl Iterator<Item = &Object> {
-        let node_is_down = |pod| self.node_of(pod).is_some_and(|node| !node.is("Ready"));
+        let node_is_down = |pod| self.node_of(pod).is_some_and(|node| !node.has_condition("Ready"));
         self.all(Kind::Pod)
             .filter(move |pod| app(pod) == name && !(pod.owned_by("DaemonSet") && node_is_down(pod)))
     }
@@ -126,7 +126,7 @@ impl State {
         let has_error =
             |field| self.all(Kind::Attachment).any(|attachment| attachment.status.get(field).is_some());
         let mut pods =
-            self.all(Kind::Pod).filter(|pod| self.node_of(pod).is_some_and(|node| node.is("Ready")));
+            self.all(Kind::Pod).filter(|pod| self.node_of(pod).is_some_and(|node| node.has_condition("Ready")));
         match call {
             Call::Provision => self
                 .all(Kind::Claim)
@@ -135,7 +135,7 @@ impl State {
             Call::Detach => has_error("detachError"),
             Call::Unmount => pods.any(Object::terminating),
             Call::Stage | Call::Mount => {
-                pods.any(|pod| !pod.is("Ready") && !pod.terminating() && !self.waits_for_attach(pod))
+                pods.any(|pod| !pod.has_condition("Ready") && !pod.terminating() && !self.waits_for_attach(pod))
             }
             Call::Delete | Call::Expand => false,
         }
@@ -152,14 +152,14 @@ impl State {
 
     /// Whether a Ready node waits for a volume that has no VolumeAttachment on any node.
     pub(super) fn lacks_attachment(&self) -> bool {
-        let nodes = || self.all(Kind::Node).filter(|node| node.is("Ready"));
+        let nodes = || self.all(Kind::Node).filter(|node| node.has_condition("Ready"));
         self.all(Kind::Volume).any(|volume| {
             nodes()
                 .flat_map(|node| node.status["volumesInUse"].items())
                 .any(|name| *name == volume.unique_name())
                 && !self
                     .all(Kind::Attachment)
-                    .any(|one| one.spec["source"]["persistentVolumeName"] == volume.name())
+                    .any(|attachment| attachment.spec["source"]["persistentVolumeName"] == volume.name())
         })
     }
 
@@ -174,8 +174,8 @@ impl State {
     fn waits_for_attach(&self, pod: &Object) -> bool {
         let Some(node) = self.node_of(pod) else { return false };
         claim_names(pod).filter_map(|claim| self.volume_of(claim)).map(Object::unique_name).any(|name| {
-            node.status["volumesInUse"].items().any(|one| *one == name)
-                && !node.status["volumesAttached"].items().any(|one| one["name"] == name)
+            node.status["volumesInUse"].items().any(|entry| *entry == name)
+                && !node.status["volumesAttached"].items().any(|entry| entry["name"] == name)
         })
     }
 
@@ -217,7 +217,7 @@ impl State {
     pub(super) fn summary(&self) -> String {
         let line = |object: &Arc<Object>| {
             let (spec, phase) = (&object.spec, &object.status["phase"]);
-            let ready = if object.is("Ready") { "Ready" } else { "NotReady" };
+            let ready = if object.has_condition("Ready") { "Ready" } else { "NotReady" };
             let details = match object.key.kind {
                 Kind::Node => json!([
                     ready,
@@ -276,8 +276,8 @@ mod tests {
             ("ab", 1, "a", false),
             ("A", 1, "", true),
         ] {
-            let found = deployment(replicas, after).degraded_since(&deployment(2, before), "web");
-            assert_eq!(found, degraded, "{before} -> {after} of {replicas}");
+            let actual = deployment(replicas, after).degraded_since(&deployment(2, before), "web");
+            assert_eq!(actual, degraded, "{before} -> {after} of {replicas}");
         }
     }
 

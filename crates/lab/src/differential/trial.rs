@@ -102,8 +102,8 @@ impl<'a> Trial<'a> {
     /// Injects one or two faults. With `disruptive`, a second one also follows a first that had no effect.
     fn inject_faults(&mut self, disruptive: bool) -> Result<()> {
         let Trial { cluster, random, .. } = self;
-        let two = random.percent(35);
-        for is_last in [!two, true] {
+        let two_faults = random.percent(35);
+        for is_last in [!two_faults, true] {
             let trigger = disruptive && (is_last || random.percent(30));
             let fault = match (trigger, disruptive && random.percent(40)) {
                 (true, _) => Fault::disruptive(random),
@@ -121,7 +121,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Runs the binary on a dump. Returns its exit code and JSON, or `None` if it printed no valid answer.
-    pub(super) fn ask<T: DeserializeOwned>(
+    pub(super) fn query<T: DeserializeOwned>(
         &mut self,
         arguments: &str,
         items: &[Value],
@@ -142,14 +142,14 @@ impl<'a> Trial<'a> {
     /// backoff.
     ///
     /// An error causes the seed to be run again, so it must not hide data loss.
-    pub(super) fn judge(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
-        self.judge_settled(&compare).or_else(|error| {
+    pub(super) fn evaluate(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
+        self.evaluate_settled(&compare).or_else(|error| {
             let outcome = compare(&self.cluster.state());
             if outcome.findings.contains(&Finding::UnannouncedLoss) { Ok(outcome) } else { Err(error) }
         })
     }
 
-    fn judge_settled(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
+    fn evaluate_settled(&self, compare: impl Fn(&State) -> Outcome) -> Result<Outcome> {
         let agrees = |state: &State| !compare(state).findings.iter().any(|finding| finding.is_mismatch());
         let mut state = self.cluster.settle()?;
         if !agrees(&state) {

@@ -6,7 +6,7 @@ use super::state::{State, app};
 use super::trial::{DUMP, Outcome, Trial};
 use super::{Finding, dump};
 use crate::Power;
-use crate::api::{Json, Kind};
+use crate::api::{JsonExt, Kind};
 use anyhow::{Context, Result};
 use serde_json::Value;
 use tsunagu_model::cluster::ZONE;
@@ -68,30 +68,30 @@ fn choose_action(random: &mut Random, state: &State, namespace: &str) -> Option<
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
     let action = choose_action(&mut trial.random, before, &trial.cluster.namespace);
     let Action { arguments, effect } = action.context("the cluster is empty")?;
-    let question = format!("what-if {arguments}");
-    let answer = trial.ask::<Value>(&format!("{question} --from {DUMP}"), &dump::read(&trial.cluster)?)?;
+    let query = format!("what-if {arguments}");
+    let answer = trial.query::<Value>(&format!("{query} --from {DUMP}"), &dump::read(&trial.cluster)?)?;
     let Some((verdict @ (SAFE | UNSAFE | CANNOT_TELL), answer)) = answer else {
-        return Ok(Some(Outcome::new(Finding::NoAnswer, question)));
+        return Ok(Some(Outcome::new(Finding::NoAnswer, query)));
     };
     if !trial.cluster.state().same_as(before) {
         return Ok(None);
     }
-    let patience = if verdict == SAFE { QUIET_CONFIRMED } else { QUIET_COMMAND };
+    let idle_timeout = if verdict == SAFE { QUIET_CONFIRMED } else { QUIET_COMMAND };
     let succeeded = match effect {
-        Effect::Command(command) => trial.cluster.shell(&command, trial.directory, patience)?,
+        Effect::Command(command) => trial.cluster.shell(&command, trial.directory, idle_timeout)?,
         Effect::PowerOff(nodes) => {
-            nodes.iter().try_for_each(|node| trial.cluster.switch(node, Power::Off))?;
+            nodes.iter().try_for_each(|node| trial.cluster.set_power(node, Power::Off))?;
             true
         }
     };
     let announced: Vec<String> = answer["deletes"].items().map(|volume| volume.text().into()).collect();
     let compare = |after: &State| {
         let harm = if succeeded { harm(before, after) } else { Some("the command failed or hung".into()) };
-        let detail = format!("{question}: {}", harm.as_deref().unwrap_or("no harm"));
+        let detail = format!("{query}: {}", harm.as_deref().unwrap_or("no harm"));
         Outcome::new(classify(verdict, &answer, harm.is_some()), detail)
             .with_losses(&after.deleted_since(before), &announced)
     };
-    trial.judge(compare).map(Some)
+    trial.evaluate(compare).map(Some)
 }
 
 /// The first reason why the action was unsafe.
@@ -106,12 +106,12 @@ fn harm(before: &State, after: &State) -> Option<String> {
 }
 
 fn classify(verdict: i32, answer: &Value, harmed: bool) -> Finding {
-    let says = |runs: &str| answer["pods"].items().any(|pod| pod["runs"] == runs);
+    let predicts = |runs: &str| answer["pods"].items().any(|pod| pod["runs"] == runs);
     match (verdict, harmed) {
         (SAFE, false) => Finding::Safe,
         (SAFE, true) => Finding::FalseSafe,
         (UNSAFE, true) => Finding::Unsafe,
-        (UNSAFE, false) if says("perhaps") && !says("never") => Finding::Perhaps,
+        (UNSAFE, false) if predicts("perhaps") && !predicts("never") => Finding::Perhaps,
         (UNSAFE, false) => Finding::FalseAlarm,
         _ => Finding::CannotTell,
     }

@@ -82,7 +82,7 @@ struct Target<'a> {
 
 impl<'a> Target<'a> {
     /// Returns `None` if the answer is not about anything that is stuck.
-    fn of(answer: &Answer, state: &'a State) -> Option<Target<'a>> {
+    fn from_answer(answer: &Answer, state: &'a State) -> Option<Target<'a>> {
         let (kind, name) = answer.object.split_once('/').filter(|_| answer.ends != "healthy")?;
         let pod = state.get(Kind::Pod, name).filter(|_| kind == "pod");
         // The names of pods, ReplicaSets and PVCs all contain the name of their workload.
@@ -107,15 +107,15 @@ impl<'a> Target<'a> {
 /// Returns `None`, without acting, if the cluster is no longer in the state `before`.
 pub(super) fn check(trial: &mut Trial<'_>, before: &State) -> Result<Option<Outcome>> {
     let no_answer = || Ok(Some(Outcome::new(Finding::NoAnswer, "why".into())));
-    let (question, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
-    let Some((_, mut answers)) = trial.ask::<Answers>(&question, &items)? else { return no_answer() };
+    let (query, mut items) = (format!("why {DUMP}"), dump::read(&trial.cluster)?);
+    let Some((_, mut answers)) = trial.query::<Answers>(&query, &items)? else { return no_answer() };
     let is_final = answers.answers.iter().all(|answer| answer.ends == "never")
         && first_diagnosis(&answers, before).is_some();
     // A fault is only seconds old here, so "cannot tell yet" can be right. Ask again about a later time.
     if !is_final && !promises_recovery(&answers, before) {
         trial.cluster.log("asking again with an aged dump");
         dump::age(&mut items, before);
-        let Some((_, later)) = trial.ask(&question, &items)? else { return no_answer() };
+        let Some((_, later)) = trial.query(&query, &items)? else { return no_answer() };
         answers = later;
     }
     let diagnosis = first_diagnosis(&answers, before)
@@ -146,7 +146,7 @@ fn promises_recovery(answers: &Answers, state: &State) -> bool {
 }
 
 fn first_diagnosis<'a>(answers: &'a Answers, state: &'a State) -> Option<(&'a Answer, Target<'a>)> {
-    let diagnoses = answers.answers.iter().filter_map(|answer| Some((answer, Target::of(answer, state)?)));
+    let diagnoses = answers.answers.iter().filter_map(|answer| Some((answer, Target::from_answer(answer, state)?)));
     diagnoses.min_by_key(|(answer, _)| answer.object.starts_with("pvc/"))
 }
 
@@ -159,12 +159,12 @@ fn check_answer(
     let executable = || answer.ways.iter().enumerate().filter(|(_, fix)| fix.is_executable());
     let lower =
         trial.random.choose(executable().skip(1)).filter(|_| trial.random.percent(LOWER_RANKED_PERCENT));
-    let question = format!("why {} [{}]", answer.object, answer.cause);
+    let query = format!("why {} [{}]", answer.object, answer.cause);
     let Some((rank, fix)) = lower.or(executable().next()) else {
-        return Ok(Outcome::new(Finding::FirstFixManual, format!("{question}: {}", answer.ways[0].sentence)));
+        return Ok(Outcome::new(Finding::FirstFixManual, format!("{query}: {}", answer.ways[0].sentence)));
     };
     let succeeded = apply(trial, fix, target)?;
-    let mut outcome = trial.judge(|after| {
+    let mut outcome = trial.evaluate(|after| {
         let failure = if succeeded {
             failure(fix, target, before, after)
         } else {
@@ -180,7 +180,7 @@ fn check_answer(
         let (deleted, mut replaced) = (after.deleted_since(before), after.replaced_since(before));
         replaced.retain(|volume| !deleted.contains(volume));
         let announced = fix.announced(&replaced);
-        Outcome::new(finding, format!("{question}: {result} after fix {}: {}", rank + 1, fix.sentence))
+        Outcome::new(finding, format!("{query}: {result} after fix {}: {}", rank + 1, fix.sentence))
             .with_losses(&[deleted, replaced].concat(), &announced)
     })?;
     if !answer.ways[0].is_executable() {
@@ -219,7 +219,7 @@ fn apply(trial: &mut Trial<'_>, fix: &Fix, target: &Target<'_>) -> Result<bool> 
     }
     if fix.manual_steps.contains(&ManualStep::StartNode) {
         for node in trial.cluster.stopped_nodes.clone().iter().filter(|node| fix.sentence.contains(*node)) {
-            trial.cluster.switch(node, Power::On)?;
+            trial.cluster.set_power(node, Power::On)?;
         }
     }
     run(trial, rest)

@@ -1,32 +1,32 @@
 //! A fake external-attacher (`pkg/controller/csi_handler.go`), including the driver's responses.
 
-use super::{Call, Job, Player, Power, has_mode, locked, rpc};
-use crate::api::{Json, Kind, now};
+use super::{Call, Job, Fakes, Power, has_access_mode, locked, rpc_error};
+use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use anyhow::{Context, Result, ensure};
 use futures::FutureExt;
 use serde_json::json;
 use std::sync::Arc;
-use tsunagu_model::cluster::Driver;
+use tsunagu_model::cluster::CsiDriver;
 
 pub(crate) fn finalizer(driver: &str) -> String {
     format!("external-attacher/{}", driver.replace('.', "-"))
 }
 
-pub(super) fn jobs(player: &Arc<Player>) -> Vec<Job> {
+pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
     let mut jobs = Vec::new();
-    for one in player.cache.all(Kind::Attachment) {
-        let due = one.terminating() || one.status["attached"] != true;
-        if let Some(driver) = player.driver(&one.spec["attacher"]).filter(|_| due) {
-            let name = format!("{} {}", if one.terminating() { "detach" } else { "attach" }, one.uid);
-            jobs.push((name, sync(player.clone(), driver, one).boxed()));
+    for attachment in fakes.cache.all(Kind::Attachment) {
+        let needs_sync = attachment.terminating() || attachment.status["attached"] != true;
+        if let Some(driver) = fakes.driver(&attachment.spec["attacher"]).filter(|_| needs_sync) {
+            let name = format!("{} {}", if attachment.terminating() { "detach" } else { "attach" }, attachment.uid);
+            jobs.push((name, sync(fakes.clone(), driver, attachment).boxed()));
         }
     }
-    for volume in player.cache.all(Kind::Volume).filter(|volume| volume.terminating()) {
-        let (ours, api) = (finalizer(volume.spec["csi"]["driver"].text()), player.api.clone());
-        if volume.has_finalizer(&ours) && player.cache.attachments_of(volume.name()).next().is_none() {
+    for volume in fakes.cache.all(Kind::Volume).filter(|volume| volume.terminating()) {
+        let (own_finalizer, api) = (finalizer(volume.spec["csi"]["driver"].text()), fakes.api.clone());
+        if volume.has_finalizer(&own_finalizer) && fakes.cache.attachments_of(volume.name()).next().is_none() {
             let name = format!("release {}", volume.uid);
-            jobs.push((name, async move { Ok(api.remove_finalizer(&volume.key, &ours).await?) }.boxed()));
+            jobs.push((name, async move { Ok(api.remove_finalizer(&volume.key, &own_finalizer).await?) }.boxed()));
         }
     }
     jobs
@@ -34,80 +34,80 @@ pub(super) fn jobs(player: &Arc<Player>) -> Vec<Job> {
 
 /// Attaches or detaches a volume. Errors go into the status of the VolumeAttachment; no event is
 /// recorded.
-async fn sync(player: Arc<Player>, driver: Driver, attachment: Arc<Object>) -> Result<()> {
-    let (field, done) = match attachment.terminating() {
-        true => ("detachError", detach(&player, &driver, &attachment).await),
-        false => ("attachError", attach(&player, &driver, &attachment).await),
+async fn sync(fakes: Arc<Fakes>, driver: CsiDriver, attachment: Arc<Object>) -> Result<()> {
+    let (field, result) = match attachment.terminating() {
+        true => ("detachError", detach(&fakes, &driver, &attachment).await),
+        false => ("attachError", attach(&fakes, &driver, &attachment).await),
     };
-    if let Err(error) = &done {
+    if let Err(error) = &result {
         let status = json!({"status": {field: {"message": error.to_string(), "time": now()}}});
-        player.api.patch_status(&attachment.key, status).await?;
+        fakes.api.patch_status(&attachment.key, status).await?;
     }
-    done
+    result
 }
 
-fn volume_of(player: &Player, attachment: &Object) -> Result<Arc<Object>> {
+fn volume_of(fakes: &Fakes, attachment: &Object) -> Result<Arc<Object>> {
     let name = attachment.spec["source"]["persistentVolumeName"].text();
-    player
+    fakes
         .cache
         .get(&Kind::Volume.named(name))
         .with_context(|| format!("persistentvolume {name:?} not found"))
 }
 
-async fn attach(player: &Player, driver: &Driver, attachment: &Object) -> Result<()> {
-    let (volume, node) = (volume_of(player, attachment)?, attachment.spec["nodeName"].text());
+async fn attach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Result<()> {
+    let (volume, node) = (volume_of(fakes, attachment)?, attachment.spec["nodeName"].text());
     ensure!(!volume.terminating(), "PersistentVolume {:?} is marked for deletion", volume.name());
-    let ours = finalizer(driver.name.as_str());
-    player.api.add_finalizer(&volume.key, &ours).await?;
-    let [once, readers, writers] =
-        ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"].map(|mode| has_mode(&volume, mode));
+    let own_finalizer = finalizer(driver.name.as_str());
+    fakes.api.add_finalizer(&volume.key, &own_finalizer).await?;
+    let [rwo, rox, rwx] =
+        ["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"].map(|mode| has_access_mode(&volume, mode));
     ensure!(
-        writers || !(once && readers),
+        rwx || !(rwo && rox),
         "CSI does not support ReadOnlyMany and ReadWriteOnce on the same PersistentVolume"
     );
-    let machine = player.cache.get(&Kind::Node.named(node)).and(player.machine(node));
+    let machine = fakes.cache.get(&Kind::Node.named(node)).and(fakes.machine(node));
     let machine = machine.with_context(|| format!("csinode.storage.k8s.io {node:?} not found"))?;
-    ensure!(machine.runs(driver.name.as_str()), "CSINode {node} does not contain driver {}", driver.name);
-    player.api.add_finalizer(&attachment.key, &ours).await?;
+    ensure!(machine.has_driver(driver.name.as_str()), "CSINode {node} does not contain driver {}", driver.name);
+    fakes.api.add_finalizer(&attachment.key, &own_finalizer).await?;
 
-    player.call_latency().await;
-    player.fault(Call::Attach, &volume, node)?;
+    fakes.call_latency().await;
+    fakes.check_fault(Call::Attach, &volume, node)?;
     {
-        let disks = &mut player.truth().disks;
-        disks.retain(|(disk, at)| disk != volume.name() || at.name() != node);
-        if let Some((_, other)) = disks.iter().find(|(disk, _)| disk == volume.name() && !readers && !writers)
+        let disks = &mut fakes.backend().disks;
+        disks.retain(|(disk, holder)| disk != volume.name() || holder.name() != node);
+        if let Some((_, other)) = disks.iter().find(|(disk, _)| disk == volume.name() && !rox && !rwx)
         {
-            return Err(rpc(
+            return Err(rpc_error(
                 "FailedPrecondition",
                 &format!("volume is already attached to {}", other.name()),
             ));
         }
-        let slots =
-            machine.spec.limits.iter().find(|limit| limit.driver == driver.name).and_then(|limit| limit.real);
-        let taken = disks.iter().filter(|(_, at)| Arc::ptr_eq(at, &machine)).count();
+        let max_volumes =
+            machine.spec.limits.iter().find(|limit| limit.driver == driver.name).and_then(|limit| limit.actual);
+        let attached = disks.iter().filter(|(_, holder)| Arc::ptr_eq(holder, &machine)).count();
         ensure!(
-            slots.is_none_or(|slots| taken < slots as usize),
-            rpc("ResourceExhausted", "attachment limit exceeded")
+            max_volumes.is_none_or(|max_volumes| attached < max_volumes as usize),
+            rpc_error("ResourceExhausted", "attachment limit exceeded")
         );
         disks.push((volume.name().to_owned(), machine));
     }
     let status = json!({"status": {"attached": true, "attachError": null}});
-    Ok(player.api.patch_status(&attachment.key, status).await?)
+    Ok(fakes.api.patch_status(&attachment.key, status).await?)
 }
 
-async fn detach(player: &Player, driver: &Driver, attachment: &Object) -> Result<()> {
-    let (volume, node) = (volume_of(player, attachment)?, attachment.spec["nodeName"].text());
-    player.call_latency().await;
-    player.fault(Call::Detach, &volume, node)?;
-    if let Some(machine) = player.holders(volume.name()).iter().find(|machine| machine.name() == node) {
-        let scrapped =
-            locked(&machine.power).0 == Power::Off && player.cache.get(&Kind::Node.named(node)).is_none();
-        let gone = scrapped || player.replaced(machine);
+async fn detach(fakes: &Fakes, driver: &CsiDriver, attachment: &Object) -> Result<()> {
+    let (volume, node) = (volume_of(fakes, attachment)?, attachment.spec["nodeName"].text());
+    fakes.call_latency().await;
+    fakes.check_fault(Call::Detach, &volume, node)?;
+    if let Some(machine) = fakes.attached_machines(volume.name()).iter().find(|machine| machine.name() == node) {
+        let decommissioned =
+            locked(&machine.power).0 == Power::Off && fakes.cache.get(&Kind::Node.named(node)).is_none();
+        let gone = decommissioned || fakes.is_replaced(machine);
         ensure!(
-            !gone || driver.forgives_gone_machine,
-            rpc("NotFound", &format!("instance {node} not found"))
+            !gone || driver.detaches_from_missing_node,
+            rpc_error("NotFound", &format!("instance {node} not found"))
         );
     }
-    player.unplug(volume.name(), node);
-    Ok(player.api.remove_finalizer(&attachment.key, &finalizer(driver.name.as_str())).await?)
+    fakes.detach_disk(volume.name(), node);
+    Ok(fakes.api.remove_finalizer(&attachment.key, &finalizer(driver.name.as_str())).await?)
 }

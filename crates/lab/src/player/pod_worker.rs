@@ -5,20 +5,20 @@
 //! failures.
 
 use super::switches::EXIT_CODE;
-use super::{Backoff, Call, Machine, Player, has_mode, resizer, rpc};
-use crate::api::{Json, Kind, now};
+use super::{Backoff, Call, Machine, Fakes, has_access_mode, resizer, rpc_error};
+use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use anyhow::{Context, Result, anyhow, ensure};
 use kube::api::{DeleteParams, Preconditions};
 use serde_json::{Value, json};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use tsunagu_model::cluster::Expand;
+use tsunagu_model::cluster::ExpansionSupport;
 
 /// How long containers take to start or stop.
-const RUNTIME: Duration = Duration::from_secs(1);
+const CONTAINER_DELAY: Duration = Duration::from_secs(1);
 /// `syncFrequency`: how often the volumes of a running pod are checked.
-const RESYNC: Duration = Duration::from_secs(60);
+const SYNC_FREQUENCY: Duration = Duration::from_secs(60);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stage {
@@ -31,11 +31,11 @@ enum Stage {
 }
 
 pub(super) struct PodWorker {
-    player: Arc<Player>,
+    fakes: Arc<Fakes>,
     machine: Arc<Machine>,
     /// The pod as last observed. A force-deleted pod still has to be stopped.
     pod: Arc<Object>,
-    gone: bool,
+    deleted: bool,
     stage: Stage,
     since: Instant,
     /// The PVs that the pod needs or has mounted.
@@ -46,13 +46,13 @@ pub(super) struct PodWorker {
 }
 
 impl PodWorker {
-    pub(super) fn new(player: Arc<Player>, machine: Arc<Machine>, pod: Arc<Object>) -> PodWorker {
+    pub(super) fn new(fakes: Arc<Fakes>, machine: Arc<Machine>, pod: Arc<Object>) -> PodWorker {
         PodWorker {
             stage: if pod.finished() { Stage::Unmounted } else { Stage::Waiting },
-            player,
+            fakes,
             machine,
             pod,
-            gone: false,
+            deleted: false,
             since: Instant::now(),
             volumes: Vec::new(),
             mounted: false,
@@ -66,8 +66,8 @@ impl PodWorker {
         &self.pod.uid
     }
 
-    pub(super) fn over(&self) -> bool {
-        self.gone && self.stage == Stage::Unmounted
+    pub(super) fn is_done(&self) -> bool {
+        self.deleted && self.stage == Stage::Unmounted
     }
 
     /// Returns the names of the PVs that are mounted into the pod.
@@ -83,64 +83,64 @@ impl PodWorker {
     fn attachable(&self) -> impl Iterator<Item = &Arc<Object>> {
         self.volumes.iter().filter(|volume| {
             let driver = &volume.spec["csi"]["driver"];
-            !driver.is_null() && self.player.driver(driver).is_none_or(|driver| driver.attach)
+            !driver.is_null() && self.fakes.driver(driver).is_none_or(|driver| driver.attach_required)
         })
     }
 
     /// Advances the pod by one step, if one is due. `published` lists the PVs mounted into any pod
     /// on the node.
     pub(super) async fn sync(&mut self, published: &[String]) -> kube::Result<()> {
-        match self.player.cache.get(&self.pod.key).filter(|pod| pod.uid == self.pod.uid) {
+        match self.fakes.cache.get(&self.pod.key).filter(|pod| pod.uid == self.pod.uid) {
             Some(pod) => self.pod = pod,
-            None => self.gone = true,
+            None => self.deleted = true,
         }
         if let Some(next) = self.step(published).await? {
             (self.stage, self.since) = (next, Instant::now());
         }
-        if self.gone {
+        if self.deleted {
             return Ok(());
         }
-        self.report().await?;
+        self.report_status().await?;
         if self.stage == Stage::Unmounted && self.pod.terminating() {
-            let this = Preconditions { uid: Some(self.pod.uid.clone()), resource_version: None };
-            self.player
+            let preconditions = Preconditions { uid: Some(self.pod.uid.clone()), resource_version: None };
+            self.fakes
                 .api
-                .delete(&self.pod.key, &DeleteParams::default().grace_period(0).preconditions(this))
+                .delete(&self.pod.key, &DeleteParams::default().grace_period(0).preconditions(preconditions))
                 .await?;
         }
         Ok(())
     }
 
     async fn step(&mut self, published: &[String]) -> kube::Result<Option<Stage>> {
-        let ends = self.gone || self.pod.terminating();
-        let exits = self.pod.annotation(EXIT_CODE).filter(|_| self.pod.spec["restartPolicy"] == "Never");
+        let should_stop = self.deleted || self.pod.terminating();
+        let requested_exit = self.pod.annotation(EXIT_CODE).filter(|_| self.pod.spec["restartPolicy"] == "Never");
         Ok(match self.stage {
-            Stage::Waiting | Stage::Starting if ends => Some(Stage::Stopped),
+            Stage::Waiting | Stage::Starting if should_stop => Some(Stage::Stopped),
             Stage::Waiting => self.mount(published).await?.then_some(Stage::Starting),
-            Stage::Starting if self.since.elapsed() >= self.player.speed.limit(RUNTIME, 100) => {
-                self.tell("Pulled", |one| {
-                    format!("Container image {} already present on machine", one["image"])
+            Stage::Starting if self.since.elapsed() >= self.fakes.speed.limit(CONTAINER_DELAY, 100) => {
+                self.record_container_events("Pulled", |container| {
+                    format!("Container image {} already present on machine", container["image"])
                 })
                 .await;
-                self.tell("Created", |one| format!("Created container: {}", one["name"].text())).await;
-                self.tell("Started", |one| format!("Started container {}", one["name"].text())).await;
+                self.record_container_events("Created", |container| format!("Created container: {}", container["name"].text())).await;
+                self.record_container_events("Started", |container| format!("Started container {}", container["name"].text())).await;
                 Some(Stage::Running)
             }
-            Stage::Running if ends => {
+            Stage::Running if should_stop => {
                 // A server shuts down cleanly on SIGTERM, but an interrupted Job has not succeeded.
                 self.exit_code = if self.pod.owned_by("Job") { 143 } else { 0 };
-                self.tell("Killing", |one| format!("Stopping container {}", one["name"].text())).await;
+                self.record_container_events("Killing", |container| format!("Stopping container {}", container["name"].text())).await;
                 Some(Stage::Stopping)
             }
-            Stage::Running if exits.is_some() => {
-                self.exit_code = exits.and_then(|code| code.parse().ok()).unwrap_or(1);
+            Stage::Running if requested_exit.is_some() => {
+                self.exit_code = requested_exit.and_then(|code| code.parse().ok()).unwrap_or(1);
                 Some(Stage::Stopped)
             }
-            Stage::Running if self.since.elapsed() >= RESYNC => {
-                self.grow_file_systems().await?;
+            Stage::Running if self.since.elapsed() >= SYNC_FREQUENCY => {
+                self.expand_file_systems().await?;
                 Some(Stage::Running)
             }
-            Stage::Stopping if self.since.elapsed() >= self.player.speed.limit(RUNTIME, 100) => {
+            Stage::Stopping if self.since.elapsed() >= self.fakes.speed.limit(CONTAINER_DELAY, 100) => {
                 Some(Stage::Stopped)
             }
             Stage::Stopped => self.unmount().then_some(Stage::Unmounted),
@@ -148,9 +148,9 @@ impl PodWorker {
         })
     }
 
-    async fn tell(&self, reason: &str, message: fn(&Value) -> String) {
+    async fn record_container_events(&self, reason: &str, message: fn(&Value) -> String) {
         for container in self.pod.spec["containers"].items() {
-            self.player.event(&self.pod, "kubelet", reason, &message(container)).await;
+            self.fakes.record_event(&self.pod, "kubelet", reason, &message(container)).await;
         }
     }
 
@@ -159,28 +159,28 @@ impl PodWorker {
     }
 
     /// Returns the PVC that a pod volume references and the PV that it is bound to.
-    fn bound(&self, source: &Value) -> Result<(Arc<Object>, Arc<Object>)> {
+    fn resolve_claim(&self, source: &Value) -> Result<(Arc<Object>, Arc<Object>)> {
         let (namespace, name) = (&self.pod.key.namespace, source["claimName"].text());
-        let fault = |why| {
-            format!("Unable to attach or mount volumes: error processing PVC {namespace}/{name}: {why}")
+        let error_message = |reason| {
+            format!("Unable to attach or mount volumes: error processing PVC {namespace}/{name}: {reason}")
         };
-        let claim = self.player.cache.get(&Kind::Claim.within(namespace, name));
-        let claim = claim.with_context(|| fault("failed to fetch PVC from API server"))?;
-        let volume = self.player.cache.get(&Kind::Volume.named(claim.spec["volumeName"].text()));
+        let claim = self.fakes.cache.get(&Kind::Claim.namespaced(namespace, name));
+        let claim = claim.with_context(|| error_message("failed to fetch PVC from API server"))?;
+        let volume = self.fakes.cache.get(&Kind::Volume.named(claim.spec["volumeName"].text()));
         let volume =
-            volume.filter(|_| claim.status["phase"] == "Bound").with_context(|| fault("PVC is not bound"))?;
+            volume.filter(|_| claim.status["phase"] == "Bound").with_context(|| error_message("PVC is not bound"))?;
         Ok((claim, volume))
     }
 
     async fn mount(&mut self, published: &[String]) -> kube::Result<bool> {
         match self.mountable(published) {
             Ok(true) => {
-                self.grow_file_systems().await?;
+                self.expand_file_systems().await?;
                 self.mounted = true;
             }
-            Err(error) if self.backoff.due() => {
-                self.backoff.step();
-                self.player.event(&self.pod, "kubelet", "FailedMount", &format!("{error:#}")).await;
+            Err(error) if self.backoff.is_due() => {
+                self.backoff.advance();
+                self.fakes.record_event(&self.pod, "kubelet", "FailedMount", &format!("{error:#}")).await;
             }
             _ => {}
         }
@@ -190,13 +190,13 @@ impl PodWorker {
     /// Returns whether all volumes can be mounted. Like the real kubelet, it waits for an
     /// attachment without recording an event.
     fn mountable(&mut self, published: &[String]) -> Result<bool> {
-        self.volumes = self.claims().map(|source| Ok(self.bound(source)?.1)).collect::<Result<_>>()?;
-        let Some(node) = self.player.cache.get(&Kind::Node.named(self.machine.name())) else {
+        self.volumes = self.claims().map(|source| Ok(self.resolve_claim(source)?.1)).collect::<Result<_>>()?;
+        let Some(node) = self.fakes.cache.get(&Kind::Node.named(self.machine.name())) else {
             return Ok(false);
         };
         let attached = |name: String| {
-            node.status["volumesInUse"].items().any(|one| *one == name)
-                && node.status["volumesAttached"].items().any(|one| one["name"] == name)
+            node.status["volumesInUse"].items().any(|entry| *entry == name)
+                && node.status["volumesAttached"].items().any(|entry| entry["name"] == name)
         };
         if !self.in_use().all(attached) {
             return Ok(false);
@@ -204,7 +204,7 @@ impl PodWorker {
         for volume in &self.volumes {
             let failed = |step| format!("MountVolume.{step} failed for volume {:?} ", volume.name());
             ensure!(
-                reaches(volume, &node),
+                matches_node_affinity(volume, &node),
                 anyhow!("no matching NodeSelectorTerms").context(failed("NodeAffinity check"))
             );
             self.stage_volume(volume).with_context(|| failed("MountDevice"))?;
@@ -217,38 +217,38 @@ impl PodWorker {
     fn stage_volume(&self, volume: &Arc<Object>) -> Result<()> {
         let Some(driver) = volume.spec["csi"]["driver"].as_str() else { return Ok(()) };
         ensure!(
-            self.machine.runs(driver),
+            self.machine.has_driver(driver),
             "driver name {driver} not found in the list of registered CSI drivers"
         );
-        let here = self.player.holders(volume.name()).iter().any(|at| Arc::ptr_eq(at, &self.machine));
+        let attached_here = self.fakes.attached_machines(volume.name()).iter().any(|machine| Arc::ptr_eq(machine, &self.machine));
         ensure!(
-            here || !self.attachable().any(|one| Arc::ptr_eq(one, volume)),
-            rpc("NotFound", "failed to find device path")
+            attached_here || !self.attachable().any(|other| Arc::ptr_eq(other, volume)),
+            rpc_error("NotFound", "failed to find device path")
         );
-        self.player.fault(Call::Stage, volume, self.machine.name())
+        self.fakes.check_fault(Call::Stage, volume, self.machine.name())
     }
 
     fn publish_volume(&self, volume: &Object, shared: bool) -> Result<()> {
         if shared {
             ensure!(
-                !has_mode(volume, "ReadWriteOncePod"),
+                !has_access_mode(volume, "ReadWriteOncePod"),
                 "volume uses the ReadWriteOncePod access mode and is already in use by another pod"
             );
-            let driver = self.player.driver(&volume.spec["csi"]["driver"]);
-            let strict = driver.is_some_and(|driver| driver.one_target && !driver.multi_writer);
+            let driver = self.fakes.driver(&volume.spec["csi"]["driver"]);
+            let strict = driver.is_some_and(|driver| driver.strict_single_writer && !driver.multi_writer);
             ensure!(
-                !(strict && has_mode(volume, "ReadWriteOnce")),
-                rpc("FailedPrecondition", "volume is published at another path")
+                !(strict && has_access_mode(volume, "ReadWriteOnce")),
+                rpc_error("FailedPrecondition", "volume is published at another path")
             );
         }
-        self.player.fault(Call::Mount, volume, self.machine.name())
+        self.fakes.check_fault(Call::Mount, volume, self.machine.name())
     }
 
     /// Unmounts the volumes and returns whether that succeeded. No event is recorded, because the
     /// real kubelet only logs a failure.
     fn unmount(&mut self) -> bool {
         let fails =
-            |volume: &Arc<Object>| self.player.fault(Call::Unmount, volume, self.machine.name()).is_err();
+            |volume: &Arc<Object>| self.fakes.check_fault(Call::Unmount, volume, self.machine.name()).is_err();
         self.mounted &= self.volumes.iter().any(fails);
         if !self.mounted {
             self.volumes.clear();
@@ -256,22 +256,22 @@ impl PodWorker {
         !self.mounted
     }
 
-    async fn grow_file_systems(&self) -> kube::Result<()> {
-        let written = self.claims().filter(|source| source["readOnly"] != true);
-        let bound: Vec<_> = written.filter_map(|source| self.bound(source).ok()).collect();
-        for (claim, volume) in bound {
+    async fn expand_file_systems(&self) -> kube::Result<()> {
+        let writable = self.claims().filter(|source| source["readOnly"] != true);
+        let resolve_claim: Vec<_> = writable.filter_map(|source| self.resolve_claim(source).ok()).collect();
+        for (claim, volume) in resolve_claim {
             let online = self
-                .player
+                .fakes
                 .driver(&volume.spec["csi"]["driver"])
-                .is_some_and(|one| one.expand == Expand::Online);
-            if claim.is(resizer::ON_NODE) && (online || !self.mounted) {
-                self.player.api.patch_status(&claim.key, resizer::finished(&volume.spec["capacity"])).await?;
-                let told = format!(
+                .is_some_and(|driver| driver.expansion == ExpansionSupport::Online);
+            if claim.has_condition(resizer::FS_RESIZE_PENDING) && (online || !self.mounted) {
+                self.fakes.api.patch_status(&claim.key, resizer::resize_finished_patch(&volume.spec["capacity"])).await?;
+                let message = format!(
                     "MountVolume.NodeExpandVolume succeeded for volume {:?} {}",
                     volume.name(),
                     self.machine.name()
                 );
-                self.player.event(&claim, "kubelet", "FileSystemResizeSuccessful", &told).await;
+                self.fakes.record_event(&claim, "kubelet", "FileSystemResizeSuccessful", &message).await;
             }
         }
         Ok(())
@@ -279,7 +279,7 @@ impl PodWorker {
 
     /// Writes the pod status if it differs from the one in the API server, even if the node
     /// lifecycle controller set that.
-    async fn report(&self) -> kube::Result<()> {
+    async fn report_status(&self) -> kube::Result<()> {
         let (pod, code) = (&self.pod, self.exit_code);
         let (phase, ready) = match self.stage {
             Stage::Running | Stage::Stopping => ("Running", true),
@@ -289,18 +289,18 @@ impl PodWorker {
             Stage::Stopped | Stage::Unmounted => (if code == 0 { "Succeeded" } else { "Failed" }, false),
         };
         let started = pod.status["startTime"].as_str();
-        if pod.finished() || started.is_some() && pod.status["phase"] == phase && pod.is("Ready") == ready {
+        if pod.finished() || started.is_some() && pod.status["phase"] == phase && pod.has_condition("Ready") == ready {
             return Ok(());
         }
-        let ended = |reason| json!({"terminated": {"exitCode": code, "reason": reason, "finishedAt": now()}});
+        let terminated = |reason| json!({"terminated": {"exitCode": code, "reason": reason, "finishedAt": now()}});
         let (state, reason) = match phase {
-            "Succeeded" => (ended("Completed"), Some("PodCompleted")),
-            "Failed" => (ended("Error"), Some("PodFailed")),
+            "Succeeded" => (terminated("Completed"), Some("PodCompleted")),
+            "Failed" => (terminated("Error"), Some("PodFailed")),
             _ if ready => (json!({"running": {"startedAt": now()}}), None),
             _ => (json!({"waiting": {"reason": "ContainerCreating"}}), Some("ContainersNotReady")),
         };
-        let container = |one: &Value| json!({"name": one["name"], "image": one["image"], "ready": ready, "started": ready, "state": state});
-        let condition = |kind, holds, reason: Option<&str>| json!({"type": kind, "status": if holds { "True" } else { "False" }, "reason": reason, "lastTransitionTime": now()});
+        let container = |spec: &Value| json!({"name": spec["name"], "image": spec["image"], "ready": ready, "started": ready, "state": state});
+        let condition = |kind, is_true, reason: Option<&str>| json!({"type": kind, "status": if is_true { "True" } else { "False" }, "reason": reason, "lastTransitionTime": now()});
         let status = json!({
             "phase": phase,
             "startTime": started.map_or_else(now, str::to_owned),
@@ -314,26 +314,26 @@ impl PodWorker {
             "containerStatuses": pod.spec["containers"].items().map(container).collect::<Value>(),
         });
         // Including the UID prevents a write to a replacement pod with the same name.
-        self.player.api.patch_status(&pod.key, json!({"metadata": {"uid": pod.uid}, "status": status})).await
+        self.fakes.api.patch_status(&pod.key, json!({"metadata": {"uid": pod.uid}, "status": status})).await
     }
 }
 
 /// Returns whether the node's labels satisfy the PV's node affinity.
-fn reaches(volume: &Object, node: &Object) -> bool {
-    let holds = |wanted: &Value| {
-        let found = node.label(wanted["key"].text());
-        let listed = wanted["values"].items().any(|value| value.as_str() == found);
+fn matches_node_affinity(volume: &Object, node: &Object) -> bool {
+    let satisfies = |requirement: &Value| {
+        let actual = node.label(requirement["key"].text());
+        let listed = requirement["values"].items().any(|value| value.as_str() == actual);
         let numbers =
-            found.and_then(|found| found.parse::<i64>().ok()).zip(wanted["values"][0].text().parse().ok());
-        match wanted["operator"].text() {
+            actual.and_then(|actual| actual.parse::<i64>().ok()).zip(requirement["values"][0].text().parse().ok());
+        match requirement["operator"].text() {
             "In" => listed,
             "NotIn" => !listed,
-            "Exists" => found.is_some(),
-            "Gt" => numbers.is_some_and(|(found, bound)| found > bound),
-            "Lt" => numbers.is_some_and(|(found, bound)| found < bound),
-            _ => found.is_none(),
+            "Exists" => actual.is_some(),
+            "Gt" => numbers.is_some_and(|(actual, bound)| actual > bound),
+            "Lt" => numbers.is_some_and(|(actual, bound)| actual < bound),
+            _ => actual.is_none(),
         }
     };
     let terms = &volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"];
-    terms.is_null() || terms.items().any(|term| term["matchExpressions"].items().all(holds))
+    terms.is_null() || terms.items().any(|term| term["matchExpressions"].items().all(satisfies))
 }

@@ -2,8 +2,8 @@
 //!
 //! Not implemented: snapshots as a data source, and the finalizer on the source of a clone.
 
-use super::{Call, Job, Player, has_mode, rpc, size};
-use crate::api::{Json, Kind, unless};
+use super::{Call, Job, Fakes, has_access_mode, rpc_error, storage_size};
+use crate::api::{JsonExt, Kind, ignore_status};
 use crate::cache::Object;
 use anyhow::{Context, Result, bail, ensure};
 use futures::FutureExt;
@@ -11,37 +11,37 @@ use kube::api::DeleteParams;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::sync::Arc;
-use tsunagu_model::cluster::{Driver, HOSTNAME, ManyNodes};
+use tsunagu_model::cluster::{CsiDriver, HOSTNAME, MultiNodeSupport};
 
 pub(crate) const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
 const PROVISIONER: &str = "volume.kubernetes.io/storage-provisioner";
 const FINALIZER: &str = "external-provisioner.volume.kubernetes.io/finalizer";
 
-pub(super) fn jobs(player: &Arc<Player>) -> Vec<Job> {
-    let provisioner = |name: &Value| player.driver(name).filter(|driver| driver.provisions);
-    let claims = player.cache.all(Kind::Claim).filter(|claim| claim.spec["volumeName"].is_null());
+pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
+    let provisioner = |name: &Value| fakes.driver(name).filter(|driver| driver.has_provisioner);
+    let claims = fakes.cache.all(Kind::Claim).filter(|claim| claim.spec["volumeName"].is_null());
     let claims = claims.filter_map(|claim| {
         claim.annotation(PROVISIONER)?;
-        let class = player.cache.get(&Kind::Class.named(claim.spec["storageClassName"].text()))?;
+        let class = fakes.cache.get(&Kind::StorageClass.named(claim.spec["storageClassName"].text()))?;
         let driver = provisioner(&class.rest["provisioner"])?;
         let node = claim.annotation(SELECTED_NODE);
-        let made = player.cache.get(&Kind::Volume.named(&volume_name(&claim))).is_some();
-        let due = !made && (node.is_some() || class.rest["volumeBindingMode"] == "Immediate");
+        let provisioned = fakes.cache.get(&Kind::Volume.named(&volume_name(&claim))).is_some();
+        let due = !provisioned && (node.is_some() || class.rest["volumeBindingMode"] == "Immediate");
         let name = format!("provision {} {node:?}", claim.uid);
-        due.then(|| (name, Request { player: player.clone(), driver, class, claim }.provision().boxed()))
+        due.then(|| (name, Request { fakes: fakes.clone(), driver, class, claim }.provision().boxed()))
     });
-    let volumes = player.cache.all(Kind::Volume).filter_map(|volume| {
+    let volumes = fakes.cache.all(Kind::Volume).filter_map(|volume| {
         let driver = provisioner(&volume.spec["csi"]["driver"])?;
-        let (goes, held) =
+        let (reclaim_delete, has_finalizer) =
             (volume.spec["persistentVolumeReclaimPolicy"] == "Delete", volume.has_finalizer(FINALIZER));
-        let (player, phase) = (player.clone(), volume.status["phase"].text());
-        let name = format!("reclaim {} {goes}", volume.uid);
-        let job = if goes && phase == "Released" && (held || !volume.terminating()) {
-            delete(player, driver, volume).boxed()
-        } else if goes && phase == "Bound" && !held && !volume.terminating() {
-            async move { Ok(player.api.add_finalizer(&volume.key, FINALIZER).await?) }.boxed()
-        } else if !goes && held {
-            async move { Ok(player.api.remove_finalizer(&volume.key, FINALIZER).await?) }.boxed()
+        let (fakes, phase) = (fakes.clone(), volume.status["phase"].text());
+        let name = format!("reclaim {} {reclaim_delete}", volume.uid);
+        let job = if reclaim_delete && phase == "Released" && (has_finalizer || !volume.terminating()) {
+            delete(fakes, driver, volume).boxed()
+        } else if reclaim_delete && phase == "Bound" && !has_finalizer && !volume.terminating() {
+            async move { Ok(fakes.api.add_finalizer(&volume.key, FINALIZER).await?) }.boxed()
+        } else if !reclaim_delete && has_finalizer {
+            async move { Ok(fakes.api.remove_finalizer(&volume.key, FINALIZER).await?) }.boxed()
         } else {
             return None;
         };
@@ -54,56 +54,56 @@ fn volume_name(claim: &Object) -> String {
     format!("pvc-{}", claim.uid)
 }
 
-fn source(driver: &Driver) -> String {
+fn source(driver: &CsiDriver) -> String {
     format!("{}_csi-controller-0_lab", driver.name)
 }
 
 /// Returns the first value in a PV's node affinity.
-fn place_of(volume: &Object) -> Option<&str> {
+fn topology_value(volume: &Object) -> Option<&str> {
     volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"][0]["matchExpressions"][0]["values"][0]
         .as_str()
 }
 
 /// Returns the values of the label `key` on the nodes that have the driver, or on `only_node` if it
 /// is given.
-fn places(player: &Player, driver: &Driver, key: &str, only: Option<&str>) -> BTreeSet<String> {
-    let nodes = player.cache.all(Kind::Node).filter(|node| only.is_none_or(|only| only == node.name()));
+fn topology_values(fakes: &Fakes, driver: &CsiDriver, key: &str, only_node: Option<&str>) -> BTreeSet<String> {
+    let nodes = fakes.cache.all(Kind::Node).filter(|node| only_node.is_none_or(|only_node| only_node == node.name()));
     let nodes =
-        nodes.filter(|node| player.machine(node.name()).is_some_and(|at| at.runs(driver.name.as_str())));
+        nodes.filter(|node| fakes.machine(node.name()).is_some_and(|machine| machine.has_driver(driver.name.as_str())));
     nodes.filter_map(|node| node.label(key).map(str::to_owned)).collect()
 }
 
 struct Request {
-    player: Arc<Player>,
-    driver: Driver,
+    fakes: Arc<Fakes>,
+    driver: CsiDriver,
     class: Arc<Object>,
     claim: Arc<Object>,
 }
 
 impl Request {
     async fn provision(self) -> Result<()> {
-        let Request { player, driver, class, claim } = &self;
+        let Request { fakes, driver, class, claim } = &self;
         let (source, name) = (source(driver), volume_name(claim));
-        let whose = format!("{}/{}", claim.key.namespace, claim.name());
-        let told = format!("External provisioner is provisioning volume for claim {whose:?}");
-        player.event(claim, &source, "Provisioning", &told).await;
-        player.call_latency().await;
+        let claim_key = format!("{}/{}", claim.key.namespace, claim.name());
+        let message = format!("External provisioner is provisioning volume for claim {claim_key:?}");
+        fakes.record_event(claim, &source, "Provisioning", &message).await;
+        fakes.call_latency().await;
         let error = match self.volume() {
             Ok(volume) => {
-                player.api.ensure(&Kind::Volume.named(&name), volume).await?;
-                let told = format!("Successfully provisioned volume {name}");
-                player.event(claim, &source, "ProvisioningSucceeded", &told).await;
+                fakes.api.ensure(&Kind::Volume.named(&name), volume).await?;
+                let message = format!("Successfully provisioned volume {name}");
+                fakes.record_event(claim, &source, "ProvisioningSucceeded", &message).await;
                 return Ok(());
             }
             Err(error) => error,
         };
-        let told = format!("failed to provision volume with StorageClass {:?}: {error}", class.name());
-        player.event(claim, &source, "ProvisioningFailed", &told).await;
+        let message = format!("failed to provision volume with StorageClass {:?}: {error}", class.name());
+        fakes.record_event(claim, &source, "ProvisioningFailed", &message).await;
         if claim.annotation(SELECTED_NODE).is_some()
-            && (self.lost_node().is_some() || told.contains("code = ResourceExhausted"))
+            && (self.missing_selected_node().is_some() || message.contains("code = ResourceExhausted"))
         {
             // End this attempt and let the scheduler select a node again.
-            return Ok(player
+            return Ok(fakes
                 .api
                 .patch(&claim.key, json!({"metadata": {"annotations": {SELECTED_NODE: null}}}))
                 .await?);
@@ -111,41 +111,41 @@ impl Request {
         Err(error)
     }
 
-    fn lost_node(&self) -> Option<&str> {
+    fn missing_selected_node(&self) -> Option<&str> {
         self.claim
             .annotation(SELECTED_NODE)
-            .filter(|node| self.player.cache.get(&Kind::Node.named(node)).is_none())
+            .filter(|node| self.fakes.cache.get(&Kind::Node.named(node)).is_none())
     }
 
     fn volume(&self) -> Result<Value> {
-        let Request { player, driver, class, claim } = self;
-        if let Some(node) = self.lost_node() {
+        let Request { fakes, driver, class, claim } = self;
+        if let Some(node) = self.missing_selected_node() {
             bail!("failed to get target node: node {node:?} not found");
         }
         ensure!(claim.spec["selector"].is_null(), "claim Selector is not supported");
-        let original = self.original()?;
-        let affinity = self.affinity(original.as_deref().and_then(place_of))?;
-        player.fault(Call::Provision, claim, claim.annotation(SELECTED_NODE).unwrap_or_default())?;
-        let wanted = &claim.spec["resources"]["requests"];
+        let source_volume = self.clone_source()?;
+        let affinity = self.affinity(source_volume.as_deref().and_then(topology_value))?;
+        fakes.check_fault(Call::Provision, claim, claim.annotation(SELECTED_NODE).unwrap_or_default())?;
+        let requested = &claim.spec["resources"]["requests"];
         ensure!(
-            driver.largest.is_none() || size(wanted) <= driver.largest,
-            rpc("OutOfRange", "no disk is that large")
+            driver.max_size.is_none() || storage_size(requested) <= driver.max_size,
+            rpc_error("OutOfRange", "no disk is that large")
         );
-        let shares = match driver.many_nodes {
-            ManyNodes::Never => false,
-            ManyNodes::Block => claim.spec["volumeMode"] == "Block",
-            ManyNodes::Always => true,
+        let supports_multi_node = match driver.multi_node {
+            MultiNodeSupport::Never => false,
+            MultiNodeSupport::Block => claim.spec["volumeMode"] == "Block",
+            MultiNodeSupport::Always => true,
         };
-        let shared =
-            has_mode(claim, "ReadWriteMany") || has_mode(claim, "ReadOnlyMany") && original.is_none();
-        ensure!(shares || !shared, rpc("InvalidArgument", "Volume capabilities not supported"));
+        let needs_multi_node =
+            has_access_mode(claim, "ReadWriteMany") || has_access_mode(claim, "ReadOnlyMany") && source_volume.is_none();
+        ensure!(supports_multi_node || !needs_multi_node, rpc_error("InvalidArgument", "Volume capabilities not supported"));
         Ok(json!({
             "metadata": {
                 "annotations": {"pv.kubernetes.io/provisioned-by": driver.name.as_str()},
                 "finalizers": (class.rest["reclaimPolicy"] == "Delete").then_some([FINALIZER]),
             },
             "spec": {
-                "capacity": wanted,
+                "capacity": requested,
                 "accessModes": claim.spec["accessModes"],
                 "volumeMode": claim.spec["volumeMode"],
                 "storageClassName": class.name(),
@@ -161,67 +161,67 @@ impl Request {
     }
 
     /// Returns the PV to clone, if the PVC has a data source.
-    fn original(&self) -> Result<Option<Arc<Object>>> {
-        let Request { player, driver, claim, .. } = self;
+    fn clone_source(&self) -> Result<Option<Arc<Object>>> {
+        let Request { fakes, driver, claim, .. } = self;
         let Some(name) = claim.spec["dataSource"]["name"].as_str() else { return Ok(None) };
         ensure!(
             claim.spec["dataSource"]["kind"] == "PersistentVolumeClaim",
             "CSI driver does not support snapshot restore"
         );
         ensure!(driver.clones, "CSI driver does not support clone operations");
-        let from = player.cache.get(&Kind::Claim.within(&claim.key.namespace, name));
-        let from = from.with_context(|| format!("persistentvolumeclaim {name:?} not found"))?;
-        let volume = player
+        let source_claim = fakes.cache.get(&Kind::Claim.namespaced(&claim.key.namespace, name));
+        let source_claim = source_claim.with_context(|| format!("persistentvolumeclaim {name:?} not found"))?;
+        let volume = fakes
             .cache
-            .get(&Kind::Volume.named(from.spec["volumeName"].text()))
-            .filter(|_| !from.terminating());
+            .get(&Kind::Volume.named(source_claim.spec["volumeName"].text()))
+            .filter(|_| !source_claim.terminating());
         let volume =
             volume.with_context(|| format!("the PVC DataSource {name} must have a status of Bound"))?;
         ensure!(
             volume.spec["csi"]["driver"] == driver.name.as_str(),
             "claim in dataSource not bound or invalid"
         );
-        let fits = size(&from.spec["resources"]["requests"]) <= size(&claim.spec["resources"]["requests"]);
+        let fits = storage_size(&source_claim.spec["resources"]["requests"]) <= storage_size(&claim.spec["resources"]["requests"]);
         ensure!(
             fits,
             "new PVC request must be greater than or equal in size to the specified PVC data source"
         );
-        let alike = from.spec["volumeMode"] == claim.spec["volumeMode"];
-        ensure!(alike, "the source PVC and destination PVCs must have the same volume mode for cloning");
+        let same_mode = source_claim.spec["volumeMode"] == claim.spec["volumeMode"];
+        ensure!(same_mode, "the source PVC and destination PVCs must have the same volume mode for cloning");
         Ok(Some(volume))
     }
 
     /// Chooses the node affinity of the new volume. A clone can only be provisioned in
     /// `source_topology`, the location of its source.
-    fn affinity(&self, beside: Option<&str>) -> Result<Value> {
-        let Request { player, driver, class, claim } = self;
-        let Some(key) = driver.topology.as_deref() else { return Ok(Value::Null) };
-        let mut places = places(player, driver, key, claim.annotation(SELECTED_NODE));
+    fn affinity(&self, source_topology: Option<&str>) -> Result<Value> {
+        let Request { fakes, driver, class, claim } = self;
+        let Some(key) = driver.topology_key.as_deref() else { return Ok(Value::Null) };
+        let mut values = topology_values(fakes, driver, key, claim.annotation(SELECTED_NODE));
         let allowed = &class.rest["allowedTopologies"][0]["matchLabelExpressions"][0];
         if !allowed.is_null() {
-            places.retain(|place| allowed["key"] == key && allowed["values"].items().any(|one| one == place));
+            values.retain(|value| allowed["key"] == key && allowed["values"].items().any(|item| item == value));
             ensure!(
-                !places.is_empty(),
+                !values.is_empty(),
                 "error generating accessibility requirements: topology is not in requisite"
             );
         }
-        if let Some(beside) = beside {
-            places.retain(|place| place == beside);
+        if let Some(source_topology) = source_topology {
+            values.retain(|value| value == source_topology);
             ensure!(
-                !places.is_empty(),
-                rpc("ResourceExhausted", &format!("the source volume is in {beside}"))
+                !values.is_empty(),
+                rpc_error("ResourceExhausted", &format!("the source volume is in {source_topology}"))
             );
         }
-        let place = places.iter().nth(spread(claim.name()) as usize % places.len().max(1));
-        let term = place
-            .map(|place| json!({"matchExpressions": [{"key": key, "operator": "In", "values": [place]}]}));
+        let value = values.iter().nth(hash_claim_name(claim.name()) as usize % values.len().max(1));
+        let term = value
+            .map(|value| json!({"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]}));
         Ok(term.map_or(Value::Null, |term| json!({"required": {"nodeSelectorTerms": [term]}})))
     }
 }
 
 /// Returns the FNV-1 hash of the PVC name or, for a StatefulSet's PVC, the hash of the StatefulSet
 /// name plus the ordinal, as `getPVCNameHashAndIndexOffset` does.
-fn spread(claim: &str) -> u32 {
+fn hash_claim_name(claim: &str) -> u32 {
     let mut parts = claim.rsplit('-');
     let numbered = parts.next().and_then(|last| last.parse().ok()).zip(parts.next());
     let (ordinal, stem) = numbered.unwrap_or((0, claim));
@@ -230,28 +230,28 @@ fn spread(claim: &str) -> u32 {
     hash.wrapping_add(ordinal)
 }
 
-async fn delete(player: Arc<Player>, driver: Driver, volume: Arc<Object>) -> Result<()> {
-    if let Err(error) = deletable(&player, &driver, &volume) {
-        player.event(&volume, &source(&driver), "VolumeFailedDelete", &error.to_string()).await;
+async fn delete(fakes: Arc<Fakes>, driver: CsiDriver, volume: Arc<Object>) -> Result<()> {
+    if let Err(error) = check_deletable(&fakes, &driver, &volume) {
+        fakes.record_event(&volume, &source(&driver), "VolumeFailedDelete", &error.to_string()).await;
         return Err(error);
     }
-    unless(404, player.api.delete(&volume.key, &DeleteParams::default()).await)?;
-    Ok(player.api.remove_finalizer(&volume.key, FINALIZER).await?)
+    ignore_status(404, fakes.api.delete(&volume.key, &DeleteParams::default()).await)?;
+    Ok(fakes.api.remove_finalizer(&volume.key, FINALIZER).await?)
 }
 
-fn deletable(player: &Player, driver: &Driver, volume: &Object) -> Result<()> {
-    if let Some(attachment) = player.cache.attachments_of(volume.name()).next() {
+fn check_deletable(fakes: &Fakes, driver: &CsiDriver, volume: &Object) -> Result<()> {
+    if let Some(attachment) = fakes.cache.attachments_of(volume.name()).next() {
         bail!(
             "persistentvolume {} is still attached to node {}",
             volume.name(),
             attachment.spec["nodeName"].text()
         );
     }
-    if let Some(host) = place_of(volume).filter(|_| driver.topology.as_deref() == Some(HOSTNAME)) {
+    if let Some(host) = topology_value(volume).filter(|_| driver.topology_key.as_deref() == Some(HOSTNAME)) {
         ensure!(
-            places(player, driver, HOSTNAME, None).contains(host),
-            rpc("Unavailable", &format!("node {host} not found"))
+            topology_values(fakes, driver, HOSTNAME, None).contains(host),
+            rpc_error("Unavailable", &format!("node {host} not found"))
         );
     }
-    player.fault(Call::Delete, volume, "")
+    fakes.check_fault(Call::Delete, volume, "")
 }

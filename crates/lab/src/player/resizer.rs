@@ -1,56 +1,56 @@
 //! A fake external-resizer (`pkg/controller`), including the driver's responses.
 
-use super::{Call, Job, Player, rpc, size};
-use crate::api::{Json, Kind, now};
+use super::{Call, Job, Fakes, rpc_error, storage_size};
+use crate::api::{JsonExt, Kind, now};
 use crate::cache::Object;
 use anyhow::{Result, ensure};
 use futures::FutureExt;
 use serde_json::{Value, json};
 use std::sync::Arc;
-use tsunagu_model::cluster::{Driver, Expand};
+use tsunagu_model::cluster::{CsiDriver, ExpansionSupport};
 
-pub(super) const ON_NODE: &str = "FileSystemResizePending";
+pub(super) const FS_RESIZE_PENDING: &str = "FileSystemResizePending";
 
-pub(super) fn jobs(player: &Arc<Player>) -> Vec<Job> {
+pub(super) fn jobs(fakes: &Arc<Fakes>) -> Vec<Job> {
     let job = |claim: Arc<Object>| {
-        let wanted = &claim.spec["resources"]["requests"];
-        let differs = claim.status["phase"] == "Bound" && claim.status["capacity"] != *wanted;
+        let requested = &claim.spec["resources"]["requests"];
+        let differs = claim.status["phase"] == "Bound" && claim.status["capacity"] != *requested;
         let volume =
-            differs.then(|| player.cache.get(&Kind::Volume.named(claim.spec["volumeName"].text())))??;
-        let driver = player.driver(&volume.spec["csi"]["driver"])?;
-        let due = driver.expand != Expand::Never && size(&volume.spec["capacity"]) < size(wanted);
+            differs.then(|| fakes.cache.get(&Kind::Volume.named(claim.spec["volumeName"].text())))??;
+        let driver = fakes.driver(&volume.spec["csi"]["driver"])?;
+        let due = driver.expansion != ExpansionSupport::Never && storage_size(&volume.spec["capacity"]) < storage_size(requested);
         // The key includes the attachment count, so an expansion that was rejected while the volume
         // was in use is retried right after the detach.
-        let name = format!("resize {} {wanted} {}", claim.uid, player.holders(volume.name()).len());
-        due.then(|| (name, resize(player.clone(), driver, claim, volume).boxed()))
+        let name = format!("resize {} {requested} {}", claim.uid, fakes.attached_machines(volume.name()).len());
+        due.then(|| (name, resize(fakes.clone(), driver, claim, volume).boxed()))
     };
-    player.cache.all(Kind::Claim).filter_map(job).collect()
+    fakes.cache.all(Kind::Claim).filter_map(job).collect()
 }
 
-async fn resize(player: Arc<Player>, driver: Driver, claim: Arc<Object>, volume: Arc<Object>) -> Result<()> {
-    let (source, wanted) =
+async fn resize(fakes: Arc<Fakes>, driver: CsiDriver, claim: Arc<Object>, volume: Arc<Object>) -> Result<()> {
+    let (source, requested) =
         (format!("external-resizer {}", driver.name), &claim.spec["resources"]["requests"]);
     let progress = |stage: &str, conditions: Value| {
-        let status = json!({"allocatedResources": wanted, "allocatedResourceStatuses": {"storage": stage}, "conditions": conditions});
-        player.api.patch_status(&claim.key, json!({"status": status}))
+        let status = json!({"allocatedResources": requested, "allocatedResourceStatuses": {"storage": stage}, "conditions": conditions});
+        fakes.api.patch_status(&claim.key, json!({"status": status}))
     };
     progress("ControllerResizeInProgress", json!([condition("Resizing", "")])).await?;
-    let told = format!("External resizer is resizing volume {}", volume.name());
-    player.event(&claim, &source, "Resizing", &told).await;
-    if let Err(error) = expand(&player, &driver, &volume, wanted).await {
+    let event_message = format!("External resizer is resizing volume {}", volume.name());
+    fakes.record_event(&claim, &source, "Resizing", &event_message).await;
+    if let Err(error) = expand(&fakes, &driver, &volume, requested).await {
         let failed = condition("ControllerResizeError", &format!("failed to expand pvc with {error}"));
         progress("ControllerResizeInProgress", json!([failed])).await?;
-        let told =
+        let event_message =
             format!("resize volume {:?} by resizer \"{}\" failed: {error}", volume.name(), driver.name);
-        player.event(&claim, &source, "VolumeResizeFailed", &told).await;
+        fakes.record_event(&claim, &source, "VolumeResizeFailed", &event_message).await;
         return Err(error);
     }
-    player.api.patch(&volume.key, json!({"spec": {"capacity": wanted}})).await?;
+    fakes.api.patch(&volume.key, json!({"spec": {"capacity": requested}})).await?;
     if driver.node_expand {
         let message = "Waiting for user to (re-)start a pod to finish file system resize of volume on node.";
-        progress("NodeResizePending", json!([condition(ON_NODE, message), {"$patch": "replace"}])).await?;
-        player
-            .event(
+        progress("NodeResizePending", json!([condition(FS_RESIZE_PENDING, message), {"$patch": "replace"}])).await?;
+        fakes
+            .record_event(
                 &claim,
                 &source,
                 "FileSystemResizeRequired",
@@ -58,28 +58,28 @@ async fn resize(player: Arc<Player>, driver: Driver, claim: Arc<Object>, volume:
             )
             .await;
     } else {
-        player.api.patch_status(&claim.key, finished(wanted)).await?;
-        player.event(&claim, &source, "VolumeResizeSuccessful", "Resize volume succeeded").await;
+        fakes.api.patch_status(&claim.key, resize_finished_patch(requested)).await?;
+        fakes.record_event(&claim, &source, "VolumeResizeSuccessful", "Resize volume succeeded").await;
     }
     Ok(())
 }
 
-async fn expand(player: &Player, driver: &Driver, volume: &Object, wanted: &Value) -> Result<()> {
+async fn expand(fakes: &Fakes, driver: &CsiDriver, volume: &Object, requested: &Value) -> Result<()> {
     if driver.controller_expand {
-        player.fault(Call::Expand, volume, "")?;
+        fakes.check_fault(Call::Expand, volume, "")?;
         ensure!(
-            driver.largest.is_none() || size(wanted) <= driver.largest,
-            rpc("OutOfRange", "no disk is that large")
+            driver.max_size.is_none() || storage_size(requested) <= driver.max_size,
+            rpc_error("OutOfRange", "no disk is that large")
         );
-        let free = driver.expand == Expand::Online || player.holders(volume.name()).is_empty();
-        ensure!(free, rpc("FailedPrecondition", "volume is in use"));
-        player.call_latency().await;
+        let can_expand = driver.expansion == ExpansionSupport::Online || fakes.attached_machines(volume.name()).is_empty();
+        ensure!(can_expand, rpc_error("FailedPrecondition", "volume is in use"));
+        fakes.call_latency().await;
     }
     Ok(())
 }
 
 /// Returns the status patch that completes the expansion of a PVC.
-pub(super) fn finished(capacity: &Value) -> Value {
+pub(super) fn resize_finished_patch(capacity: &Value) -> Value {
     json!({"status": {"capacity": capacity, "conditions": null, "allocatedResourceStatuses": null}})
 }
 

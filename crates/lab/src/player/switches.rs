@@ -1,8 +1,8 @@
 //! Fault injection. Every fault is controlled by an annotation, so it can be set with `kubectl`
 //! alone.
 
-use super::{Player, rpc};
-use crate::api::{Json, Kind};
+use super::{Fakes, rpc_error};
+use crate::api::{JsonExt, Kind};
 use crate::cache::Object;
 use anyhow::Result;
 
@@ -24,8 +24,8 @@ pub enum Power {
 }
 
 impl Power {
-    pub(super) fn named(word: &str) -> Option<Power> {
-        match word {
+    pub(super) fn parse(value: &str) -> Option<Power> {
+        match value {
             "on" => Some(Power::On),
             "off" => Some(Power::Off),
             "disconnected" => Some(Power::Disconnected),
@@ -64,34 +64,34 @@ impl Call {
     }
 }
 
-impl Player {
+impl Fakes {
     /// Returns the error that an annotation injects into `call` for this PVC or PV, if any.
-    pub(super) fn fault(&self, call: Call, about: &Object, node: &str) -> Result<()> {
-        let reference = &about.spec["claimRef"];
-        let namespace = reference["namespace"].as_str().unwrap_or(&about.key.namespace);
-        let claim = Kind::Claim.within(namespace, reference["name"].text());
-        let places = [about.key.clone(), claim, Kind::Node.named(node), Kind::Namespace.named(namespace)];
+    pub(super) fn check_fault(&self, call: Call, object: &Object, node: &str) -> Result<()> {
+        let reference = &object.spec["claimRef"];
+        let namespace = reference["namespace"].as_str().unwrap_or(&object.key.namespace);
+        let claim = Kind::Claim.namespaced(namespace, reference["name"].text());
+        let keys = [object.key.clone(), claim, Kind::Node.named(node), Kind::Namespace.named(namespace)];
         let annotation = call.annotation();
-        let ordered = places.iter().find_map(|key| self.cache.get(key)?.annotation(&annotation).map(answer));
-        ordered.map_or(Ok(()), Err)
+        let injected = keys.iter().find_map(|key| self.cache.get(key)?.annotation(&annotation).map(parse_error));
+        injected.map_or(Ok(()), Err)
     }
 }
 
 /// Parses `Code: description`, or a bare description, which gets the code `Internal`.
-fn answer(ordered: &str) -> anyhow::Error {
-    let is_code = |word: &str| word.starts_with(char::is_uppercase) && word.chars().all(char::is_alphabetic);
-    let coded = ordered.split_once(": ").filter(|(code, _)| is_code(code));
-    let (code, description) = coded.unwrap_or(("Internal", ordered));
-    rpc(code, description)
+fn parse_error(annotation: &str) -> anyhow::Error {
+    let is_code = |value: &str| value.starts_with(char::is_uppercase) && value.chars().all(char::is_alphabetic);
+    let coded = annotation.split_once(": ").filter(|(code, _)| is_code(code));
+    let (code, description) = coded.unwrap_or(("Internal", annotation));
+    rpc_error(code, description)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::answer;
+    use super::parse_error;
 
     #[test]
-    fn a_colon_does_not_make_a_code() {
-        assert_eq!(answer("NotFound: gone").to_string(), "rpc error: code = NotFound desc = gone");
-        assert_eq!(answer("mount: busy").to_string(), "rpc error: code = Internal desc = mount: busy");
+    fn only_a_camel_case_prefix_is_a_grpc_code() {
+        assert_eq!(parse_error("NotFound: gone").to_string(), "rpc error: code = NotFound desc = gone");
+        assert_eq!(parse_error("mount: busy").to_string(), "rpc error: code = Internal desc = mount: busy");
     }
 }

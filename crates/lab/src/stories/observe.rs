@@ -1,8 +1,8 @@
 //! Converts a story's objects in the API server to the facts of `docs/story-format.md`.
 
-use super::names::{Names, WORKLOAD};
+use super::names::{Names, WORKLOAD_LABEL};
 use super::recording::Facts;
-use crate::api::{Json, Kind};
+use crate::api::{JsonExt, Kind};
 use crate::cache::{Cache, Object};
 use crate::player::SELECTED_NODE;
 use serde_json::Value;
@@ -31,16 +31,16 @@ pub(super) fn fields(path: &str) -> &'static [&'static str] {
 const REASONS: [(&str, Rule); 16] = [
     ("untolerated taint", Rule::NodeUnavailable),
     ("were unschedulable", Rule::NodeUnavailable),
-    ("Pod's node affinity/selector", Rule::SelectorMismatch),
-    ("Insufficient cpu", Rule::NoRoom),
-    ("anti-affinity", Rule::PodsApart),
-    ("ReadWriteOncePod", Rule::SinglePodOnly),
-    ("max volume count", Rule::TooManyVolumes),
-    ("PersistentVolume's node affinity", Rule::VolumeAffinity),
-    ("volume node affinity conflict", Rule::VolumeAffinity),
+    ("Pod's node affinity/selector", Rule::NodeAffinityMismatch),
+    ("Insufficient cpu", Rule::InsufficientResources),
+    ("anti-affinity", Rule::PodAntiAffinity),
+    ("ReadWriteOncePod", Rule::ReadWriteOncePodConflict),
+    ("max volume count", Rule::MaxVolumeCount),
+    ("PersistentVolume's node affinity", Rule::VolumeNodeAffinityConflict),
+    ("volume node affinity conflict", Rule::VolumeNodeAffinityConflict),
     ("persistent volumes to bind", Rule::NoVolumeToBind),
-    ("no available volume zone", Rule::VolumeZone),
-    ("unbound immediate", Rule::UnboundImmediate),
+    ("no available volume zone", Rule::VolumeZoneConflict),
+    ("unbound immediate", Rule::UnboundImmediateClaim),
     ("is being deleted", Rule::ClaimTerminating),
     ("non-existent", Rule::VolumeLost),
     ("persistentvolume \"", Rule::VolumeLost),
@@ -49,30 +49,30 @@ const REASONS: [(&str, Rule); 16] = [
 
 pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
     use Kind::{Claim, Deployment, Event, Node, Pod, StatefulSet, Volume};
-    let ours = |object: &Arc<Object>| {
-        let marked = match object.key.kind {
+    let in_story = |object: &Arc<Object>| {
+        let prefixed = match object.key.kind {
             Node => object.name(),
             Volume => object.spec["csi"]["driver"].text(),
             _ => &object.key.namespace,
         };
-        names.own(marked).is_some()
+        names.strip_prefix(prefixed).is_some()
     };
     let kinds = [Node, Pod, Claim, Volume, Deployment, StatefulSet, Event];
-    let mut objects: Vec<_> = kinds.into_iter().flat_map(|kind| cache.all(kind)).filter(ours).collect();
+    let mut objects: Vec<_> = kinds.into_iter().flat_map(|kind| cache.all(kind)).filter(in_story).collect();
     objects.sort_by_key(|object| object.first_seen);
-    objects.iter().for_each(|object| names.meet(object));
-    let (sight, mut facts) = (Sight { cache, names, objects: &objects }, Facts::new());
+    objects.iter().for_each(|object| names.register(object));
+    let (view, mut facts) = (View { cache, names, objects: &objects }, Facts::new());
     for object in &objects {
         let (kind, values) = match object.key.kind {
-            Node => ("nodes", sight.node(object)),
-            Pod => ("pods", sight.pod(object)),
-            Claim => ("claims", sight.claim(object)),
-            Volume => ("volumes", sight.volume(object)),
-            Deployment | StatefulSet => ("workloads", sight.workload(object)),
+            Node => ("nodes", view.node(object)),
+            Pod => ("pods", view.pod(object)),
+            Claim => ("claims", view.claim(object)),
+            Volume => ("volumes", view.volume(object)),
+            Deployment | StatefulSet => ("workloads", view.workload(object)),
             _ => continue,
         };
         for (field, value) in fields(kind).iter().zip(values) {
-            let path = format!("{kind}.{}.{field}", sight.names.of(&object.key));
+            let path = format!("{kind}.{}.{field}", view.names.story_name(&object.key));
             // If two objects have the same name, the later one wins, even for fields that it lacks.
             if value.is_empty() {
                 facts.remove(&path)
@@ -86,30 +86,30 @@ pub(super) fn facts(cache: &Cache, names: &mut Names) -> Facts {
 
 /// Extracts the values of an object in the order of [`fields`]. An empty string means that the
 /// field is absent.
-struct Sight<'s> {
+struct View<'s> {
     cache: &'s Cache,
     names: &'s Names,
     objects: &'s [Arc<Object>],
 }
 
-impl Sight<'_> {
+impl View<'_> {
     fn all(&self, kind: Kind) -> impl Iterator<Item = &Arc<Object>> {
         self.objects.iter().filter(move |object| object.key.kind == kind)
     }
 
-    fn name(&self, kind: Kind, real: &str) -> String {
-        self.names.of(&kind.named(real)).to_owned()
+    fn name(&self, kind: Kind, cluster_name: &str) -> String {
+        self.names.story_name(&kind.named(cluster_name)).to_owned()
     }
 
     fn node(&self, node: &Object) -> Vec<String> {
         let taints = |key| node.spec["taints"].items().filter(move |taint| taint["key"] == key);
-        let volume = |unique: &Value| self.names.of_disk(unique.text()).to_owned();
+        let volume = |unique_name: &Value| self.names.story_name_of_disk(unique_name.text()).to_owned();
         vec![
-            node.is("Ready").to_string(),
+            node.has_condition("Ready").to_string(),
             taints("node.kubernetes.io/unreachable").any(|taint| taint["effect"] == "NoExecute").to_string(),
             taints(OUT_OF_SERVICE).next().is_some().to_string(),
             list(node.status["volumesInUse"].items().map(volume)),
-            list(node.status["volumesAttached"].items().map(|one| volume(&one["name"]))),
+            list(node.status["volumesAttached"].items().map(|attached| volume(&attached["name"]))),
         ]
     }
 
@@ -129,12 +129,12 @@ impl Sight<'_> {
             event["involvedObject"]["uid"] == pod.uid
                 && ["Multi-Attach", "Waiting for detach"]
                     .iter()
-                    .any(|words| event["message"].text().starts_with(words))
+                    .any(|prefix| event["message"].text().starts_with(prefix))
         });
         vec![
             status.to_owned(),
             self.name(Kind::Node, node),
-            pod.is("Ready").to_string(),
+            pod.has_condition("Ready").to_string(),
             unschedulable(pod.condition("PodScheduled")["message"].text(), self.all(Kind::Node).count()),
             events.filter_map(|event| event["count"].as_u64()).sum::<u64>().to_string(),
         ]
@@ -146,18 +146,18 @@ impl Sight<'_> {
         vec![
             if claim.terminating() { "Terminating" } else { phase }.to_owned(),
             self.name(Kind::Volume, if phase == "Pending" { "" } else { claim.spec["volumeName"].text() }),
-            self.name(Kind::Class, claim.spec["storageClassName"].text()),
+            self.name(Kind::StorageClass, claim.spec["storageClassName"].text()),
             claim.spec["resources"]["requests"]["storage"].text().to_owned(),
             claim.status["capacity"]["storage"].text().to_owned(),
-            conditions.into_iter().find(|condition| claim.is(condition)).unwrap_or_default().to_owned(),
+            conditions.into_iter().find(|condition| claim.has_condition(condition)).unwrap_or_default().to_owned(),
             self.name(Kind::Node, claim.annotation(SELECTED_NODE).unwrap_or_default()),
         ]
     }
 
     fn volume(&self, volume: &Object) -> Vec<String> {
         let terms = volume.spec["nodeAffinity"]["required"]["nodeSelectorTerms"].items();
-        let places =
-            terms.flat_map(|term| term["matchExpressions"].items()).flat_map(|one| one["values"].items());
+        let topology_values =
+            terms.flat_map(|term| term["matchExpressions"].items()).flat_map(|item| item["values"].items());
         vec![
             volume.status["phase"].text().to_owned(),
             volume.spec["capacity"]["storage"].text().to_owned(),
@@ -166,18 +166,18 @@ impl Sight<'_> {
             list(
                 self.cache
                     .attachments_of(volume.name())
-                    .map(|one| self.name(Kind::Node, one.spec["nodeName"].text())),
+                    .map(|item| self.name(Kind::Node, item.spec["nodeName"].text())),
             ),
-            list(places.map(|place| place.text().to_owned())),
+            list(topology_values.map(|value| value.text().to_owned())),
         ]
     }
 
     fn workload(&self, workload: &Object) -> Vec<String> {
-        let its = |pod: &&Arc<Object>| {
-            pod.key.namespace == workload.key.namespace && pod.label(WORKLOAD) == Some(workload.name())
+        let is_owned = |pod: &&Arc<Object>| {
+            pod.key.namespace == workload.key.namespace && pod.label(WORKLOAD_LABEL) == Some(workload.name())
         };
-        let pods = || self.all(Kind::Pod).filter(its).filter(|pod| !pod.terminating());
-        vec![pods().count().to_string(), pods().filter(|pod| pod.is("Ready")).count().to_string()]
+        let pods = || self.all(Kind::Pod).filter(is_owned).filter(|pod| !pod.terminating());
+        vec![pods().count().to_string(), pods().filter(|pod| pod.has_condition("Ready")).count().to_string()]
     }
 }
 
@@ -191,10 +191,10 @@ fn list(members: impl Iterator<Item = String>) -> String {
 fn unschedulable(message: &str, nodes: usize) -> String {
     let reasons = message.split_once("nodes are available: ").and_then(|(_, rest)| rest.split(". ").next());
     // Skip the nodes of other stories, and insufficient memory, which duplicates insufficient CPU.
-    let counts =
+    let is_relevant =
         |reason: &&str| !reason.contains("satisfy plugin(s)") && !reason.contains("Insufficient memory");
     let mut excluded: BTreeMap<&str, usize> = BTreeMap::new();
-    for reason in reasons.iter().flat_map(|reasons| reasons.split(", ")).filter(counts) {
+    for reason in reasons.iter().flat_map(|reasons| reasons.split(", ")).filter(is_relevant) {
         let rule =
             REASONS.iter().find(|(part, _)| reason.contains(part)).map_or(reason, |(_, rule)| rule.as_str());
         *excluded.entry(rule).or_default() +=
@@ -208,11 +208,11 @@ mod tests {
     use super::unschedulable;
 
     #[test]
-    fn only_the_nodes_of_the_story_are_counted() {
+    fn counts_only_nodes_of_the_story() {
         let filtered = "0/9 nodes are available: 1 Insufficient cpu, 1 Insufficient memory, 1 node(s) sulk, \
             7 node(s) didn't satisfy plugin(s) [NodeAffinity]. preemption: 0/9 nodes are available: 9 No victims.";
         assert_eq!(unschedulable(filtered, 2), "[1 node(s) sulk: 1, no-room: 1]");
-        let at_once = "0/9 nodes are available: persistentvolumeclaim \"data\" not found. not found";
-        assert_eq!(unschedulable(at_once, 2), "[claim-missing: 2]");
+        let prefiltered = "0/9 nodes are available: persistentvolumeclaim \"data\" not found. not found";
+        assert_eq!(unschedulable(prefiltered, 2), "[claim-missing: 2]");
     }
 }

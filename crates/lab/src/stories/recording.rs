@@ -22,7 +22,7 @@ pub struct Recording {
 pub(super) struct Trace(pub(super) BTreeMap<String, Vec<(u64, String)>>);
 
 impl Trace {
-    pub(super) fn note(&mut self, now: u64, mut facts: Facts) {
+    pub(super) fn record(&mut self, now: u64, mut facts: Facts) {
         for (path, changes) in &mut self.0 {
             let value = facts.remove(path).unwrap_or_else(|| ABSENT.to_owned());
             if changes.last().is_none_or(|(_, last)| *last != value) {
@@ -38,16 +38,16 @@ impl Trace {
 
     /// Returns the value of `path` just before `instant`, together with the time at which it was
     /// set.
-    pub(super) fn before(&self, path: &str, moment: u64) -> (u64, &str) {
-        self.changes(path).rfind(|(since, _)| *since < moment).unwrap_or((0, ABSENT))
+    pub(super) fn before(&self, path: &str, instant: u64) -> (u64, &str) {
+        self.changes(path).rfind(|(since, _)| *since < instant).unwrap_or((0, ABSENT))
     }
 
     /// Returns the time of the last change. Ignores a selected node that is set and cleared
     /// indefinitely, and events that expire.
     pub(super) fn last_change(&self) -> u64 {
-        let moving =
+        let relevant =
             self.0.iter().filter(|(path, _)| !matches!(field(path), "selectedNode" | "multiAttachShown"));
-        moving.filter_map(|(_, changes)| Some(changes.last()?.0)).max().unwrap_or(0)
+        relevant.filter_map(|(_, changes)| Some(changes.last()?.0)).max().unwrap_or(0)
     }
 }
 

@@ -1,14 +1,14 @@
 //! Combines the results of the three models into one report.
 
-use super::advice::{self, Step};
-use super::layout::{Layout, Part, Work};
-use super::service::Served;
-use super::sessions::{Standing, standing};
-use super::simulation::{Course, Run, play};
-use super::world::Question;
+use super::advice::{self, RunbookStep};
+use super::layout::{Layout, MachineRole, AppSpec};
+use super::service::Availability;
+use super::sessions::{SessionStatus, session_status};
+use super::simulation::{TimeSeries, SimulationResult, simulate};
+use super::world::Outage;
 use alloc::vec::Vec;
 use strum::VariantNames;
-use tsunagu_model::cluster::{self, Damage, Link, VolumeId, WorkloadId};
+use tsunagu_model::cluster::{self, Damage, Blocker, VolumeId, WorkloadId};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::quorum::{self, Domains};
 use tsunagu_model::sandbox;
@@ -17,94 +17,94 @@ use tsunagu_model::time::{Millis, Pace};
 /// The result of simulating one outage. Times are relative to the start of the outage. Values that
 /// are not ranges use typical timing.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Answer {
+pub struct OutageReport {
     /// The outage that was simulated.
-    pub question: Question,
+    pub outage: Outage,
     /// When the API becomes writable again.
-    pub writes: Back,
+    pub write_recovery: Recovery,
     /// Whether each API server is serving, in machine order.
-    pub controls: Vec<Since<bool>>,
+    pub api_servers: Vec<AtCheckpoints<bool>>,
     /// The result for each load balancer, in machine order.
-    pub balancers: Vec<Balancer>,
+    pub balancers: Vec<LoadBalancerReport>,
     /// The result for each workload, in layout order.
-    pub apps: Vec<App>,
+    pub apps: Vec<WorkloadReport>,
     /// The result for each volume of the workloads.
-    pub volumes: Vec<Volume>,
+    pub volumes: Vec<VolumeReport>,
     /// The result for each session.
-    pub sessions: Vec<Session>,
+    pub sessions: Vec<SessionReport>,
     /// The recommended actions as of the end of the outage.
-    pub steps: Vec<Step>,
+    pub steps: Vec<RunbookStep>,
     /// The events of all models, in chronological order.
-    pub moments: Vec<Moment>,
+    pub events: Vec<TimedEvent>,
     /// The healthy state just before the outage.
-    pub before: Picture,
+    pub before: Checkpoint,
     /// The state at the end of the outage.
-    pub dark: Picture,
+    pub during_outage: Checkpoint,
     /// The state an hour after the outage ends, or a day after it starts if it is permanent.
-    pub end: Picture,
+    pub end: Checkpoint,
 }
 
 /// A value sampled at the end of the outage and at the end of the simulation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Since<T> {
+pub struct AtCheckpoints<T> {
     /// The value just before anything is restored.
-    pub dark: T,
+    pub during_outage: T,
     /// The value at the end of the simulation.
     pub end: T,
 }
 
 /// When something returns to normal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Back {
+pub enum Recovery {
     /// It was never interrupted.
-    Kept,
+    Unaffected,
     /// It recovers between these earliest and latest times.
     Between(Millis, Millis),
     /// It recovers at this time at the earliest, but never with unfavorable timing.
-    Perhaps(Millis),
+    Uncertain(Millis),
     /// It will not recover without action.
     Never,
 }
 
 /// The effect of an outage on a load balancer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Balancer {
+pub struct LoadBalancerReport {
     /// The index of the load balancer among the machines.
     pub machine: usize,
     /// The availability of each workload over time.
-    pub served: Vec<Course<Served>>,
+    pub served: Vec<TimeSeries<Availability>>,
 }
 
 /// The effect of an outage on a workload.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct App {
+pub struct WorkloadReport {
     /// The workload's ID in the cluster model of the checkpoints.
     pub workload: WorkloadId,
     /// The number of working pods over time.
-    pub working: Course<u32>,
+    pub working: TimeSeries<u32>,
     /// When at least one pod is working again.
-    pub first: Back,
+    pub first_pod_recovery: Recovery,
     /// When all pods are working again.
-    pub full: Back,
+    pub all_pods_recovery: Recovery,
     /// When all pods are working and all requests are served again.
-    pub whole: Back,
+    pub service_recovery: Recovery,
     /// The nodes on which the pods run.
-    pub on: Since<Vec<NodeId>>,
+    pub nodes: AtCheckpoints<Vec<NodeId>>,
     /// Why the workload does not have all of its pods.
-    pub why: Since<Vec<Link>>,
+    pub blockers: AtCheckpoints<Vec<Blocker>>,
 }
 
 /// The effect of an outage on a volume.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Volume {
+pub struct VolumeReport {
     /// The volume's ID in the cluster model of the checkpoints.
     pub volume: VolumeId,
     /// The index of the storage backend that holds the volume.
     pub store: Option<usize>,
     /// The nodes to which the cluster considers the volume attached.
-    pub attached: Since<Vec<NodeId>>,
+    pub attached: AtCheckpoints<Vec<NodeId>>,
     /// The risk to the volume's data.
-    pub risk: Since<Risk>,
+    pub risk: AtCheckpoints<Risk>,
 }
 
 /// The risk to a volume's data, from least to most severe.
@@ -115,16 +115,16 @@ pub enum Risk {
     None,
     /// The volume is attached to an unreachable node. A force detach may interrupt a writer.
     #[strum(serialize = "held")]
-    Held,
+    OnUnreachableNode,
     /// The storage backend is down, so the volume cannot be read or written.
     #[strum(serialize = "store-down")]
-    StoreDown,
+    StorageDown,
     /// The volume was detached from a writer, and unflushed writes are lost.
     #[strum(serialize = "cut")]
-    Cut,
+    UnflushedWritesLost,
     /// Two writers wrote to the volume at the same time.
     #[strum(serialize = "two-writers")]
-    TwoWriters,
+    ConcurrentWriters,
 }
 
 impl Risk {
@@ -137,7 +137,7 @@ impl Risk {
 
 /// The effect of an outage on a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Session {
+pub struct SessionReport {
     /// The session's claim in the sandbox model of the checkpoints.
     pub claim: sandbox::ClaimId,
     /// The session's volume in the same model.
@@ -145,12 +145,12 @@ pub struct Session {
     /// The node on which the session ran when the outage started.
     pub node: Option<NodeId>,
     /// The status of the session.
-    pub standing: Since<Standing>,
+    pub status: AtCheckpoints<SessionStatus>,
 }
 
 /// An event and the time at which it occurred.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Moment {
+pub struct TimedEvent {
     /// The time since the start of the outage.
     pub at: Millis,
     /// The event.
@@ -168,7 +168,7 @@ pub enum ModelEvent {
 
 /// The state of the three models at one instant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Picture {
+pub struct Checkpoint {
     /// The time since the start of the outage.
     pub at: Millis,
     /// The failure domains that are down at that time.
@@ -181,158 +181,158 @@ pub struct Picture {
     pub sandbox: sandbox::World,
 }
 
-impl Back {
+impl Recovery {
     /// Returns `true` if it was never interrupted or is certain to recover without action.
     #[must_use]
-    pub const fn comes(self) -> bool {
-        matches!(self, Back::Kept | Back::Between(..))
+    pub const fn is_guaranteed(self) -> bool {
+        matches!(self, Recovery::Unaffected | Recovery::Between(..))
     }
 }
 
 /// Returns the time from which `holds` stays true until the end of the series, if there is one.
-fn since<T>(course: &Course<T>, holds: impl Fn(&T) -> bool) -> Option<Millis> {
-    let from = course.iter().rposition(|(_, one)| !holds(one)).map_or(0, |at| at + 1);
-    course.get(from).map(|(at, _)| *at)
+fn holds_since<T>(series: &TimeSeries<T>, holds: impl Fn(&T) -> bool) -> Option<Millis> {
+    let from = series.iter().rposition(|(_, value)| !holds(value)).map_or(0, |index| index + 1);
+    series.get(from).map(|(index, _)| *index)
 }
 
 /// Returns the time from which all pods of a workload stay working.
-fn full(run: &Run, at: usize, work: &Work) -> Option<Millis> {
-    since(&run.working[at], |&working| working >= work.replicas)
+fn all_pods_working_since(run: &SimulationResult, index: usize, workload_spec: &AppSpec) -> Option<Millis> {
+    holds_since(&run.working[index], |&working| working >= workload_spec.replicas)
 }
 
 /// Returns the time from which all requests are served, using the best load balancer at each
 /// instant.
-fn served(run: &Run, at: usize) -> Option<Millis> {
-    let courses = || run.served.iter().map(|works| &works[at]);
-    let mut times: Vec<Millis> = courses().flatten().map(|(from, _)| *from).collect();
+fn served(run: &SimulationResult, index: usize) -> Option<Millis> {
+    let all_series = || run.served.iter().map(|workloads| &workloads[index]);
+    let mut times: Vec<Millis> = all_series().flatten().map(|(from, _)| *from).collect();
     times.sort_unstable();
-    let best = |from: Millis| courses().filter_map(|course| last(course, from)).min();
-    let best: Course<Served> = times.into_iter().filter_map(|from| Some((from, best(from)?))).collect();
+    let best = |from: Millis| all_series().filter_map(|series| value_at(series, from)).min();
+    let best: TimeSeries<Availability> = times.into_iter().filter_map(|from| Some((from, best(from)?))).collect();
     // Without load balancers, there are no requests to fail.
-    if best.is_empty() { Some(Millis::ZERO) } else { since(&best, |&served| served == Served::All) }
+    if best.is_empty() { Some(Millis::ZERO) } else { holds_since(&best, |&served| served == Availability::All) }
 }
 
 /// Returns the value of a time series at the given time.
-pub(super) fn last<T: Copy>(course: &Course<T>, at: Millis) -> Option<T> {
-    course.iter().rfind(|(from, _)| *from <= at).map(|(_, one)| *one)
+pub(super) fn value_at<T: Copy>(series: &TimeSeries<T>, time: Millis) -> Option<T> {
+    series.iter().rfind(|(from, _)| *from <= time).map(|(_, value)| *value)
 }
 
 /// Combines the recovery times of the runs with different timings.
-fn back(runs: &[Run], at: impl Fn(&Run) -> Option<Millis>) -> Back {
-    let all: Vec<Option<Millis>> = runs.iter().map(at).collect();
-    let some = || all.iter().flatten().copied();
-    match (some().min(), some().max()) {
-        (Some(first), _) if some().count() < all.len() => Back::Perhaps(first),
-        (Some(_), Some(Millis::ZERO)) => Back::Kept,
-        (Some(first), Some(last)) => Back::Between(first, last),
-        _ => Back::Never,
+fn recovery_range(runs: &[SimulationResult], recovery_time: impl Fn(&SimulationResult) -> Option<Millis>) -> Recovery {
+    let all: Vec<Option<Millis>> = runs.iter().map(recovery_time).collect();
+    let recovery_times = || all.iter().flatten().copied();
+    match (recovery_times().min(), recovery_times().max()) {
+        (Some(earliest), _) if recovery_times().count() < all.len() => Recovery::Uncertain(earliest),
+        (Some(_), Some(Millis::ZERO)) => Recovery::Unaffected,
+        (Some(earliest), Some(latest)) => Recovery::Between(earliest, latest),
+        _ => Recovery::Never,
     }
 }
 
 /// Simulates the outage in all three models with early, typical and late timing.
-pub(super) fn answer(layout: &Layout, question: Question) -> Answer {
-    let runs = [Pace::Usual, Pace::Earliest, Pace::Latest].map(|pace| play(layout, &question, pace));
-    let works = layout.works().iter().enumerate();
-    let apps = works.filter_map(|(at, work)| {
-        let workload = runs[0].pictures[1].cluster.workloads().nth(at)?.0;
-        Some(App {
+pub(super) fn build_report(layout: &Layout, outage: Outage) -> OutageReport {
+    let runs = [Pace::Typical, Pace::Earliest, Pace::Latest].map(|pace| simulate(layout, &outage, pace));
+    let workloads = layout.workloads().iter().enumerate();
+    let apps = workloads.filter_map(|(index, workload_spec)| {
+        let workload = runs[0].checkpoints[1].cluster.workloads().nth(index)?.0;
+        Some(WorkloadReport {
             workload,
-            working: runs[0].working[at].clone(),
-            first: back(&runs, |run| since(&run.working[at], |&working| working > 0)),
-            full: back(&runs, |run| full(run, at, work)),
-            whole: back(&runs, |run| {
-                full(run, at, work).zip(served(run, at)).map(|(full, served)| full.max(served))
+            working: runs[0].working[index].clone(),
+            first_pod_recovery: recovery_range(&runs, |run| holds_since(&run.working[index], |&working| working > 0)),
+            all_pods_recovery: recovery_range(&runs, |run| all_pods_working_since(run, index, workload_spec)),
+            service_recovery: recovery_range(&runs, |run| {
+                all_pods_working_since(run, index, workload_spec).zip(served(run, index)).map(|(all_pods_time, served)| all_pods_time.max(served))
             }),
-            on: both(&runs[0], |picture| picture.on(workload)),
-            why: both(&runs[0], |picture| why(&picture.cluster, workload)),
+            nodes: at_checkpoints(&runs[0], |picture| picture.running_nodes(workload)),
+            blockers: at_checkpoints(&runs[0], |picture| why(&picture.cluster, workload)),
         })
     });
-    let balancers = layout.of(Part::Balancer).zip(&runs[0].served);
-    let balancers = balancers.map(|(machine, served)| Balancer { machine, served: served.clone() }).collect();
-    let controls = (0..layout.of(Part::Control).count())
-        .map(|at| both(&runs[0], |picture| picture.quorum.api(at).serves));
-    let volumes = runs[0].pictures[2].cluster.volumes().map(|(id, volume)| {
-        let store = layout.store_of(&runs[0].pictures[1].cluster, &volume.spec);
-        Volume {
+    let balancers = layout.machines_with_role(MachineRole::LoadBalancer).zip(&runs[0].served);
+    let balancers = balancers.map(|(machine, served)| LoadBalancerReport { machine, served: served.clone() }).collect();
+    let api_servers = (0..layout.machines_with_role(MachineRole::ControlPlane).count())
+        .map(|index| at_checkpoints(&runs[0], |picture| picture.quorum.api_server_status(index).serving));
+    let volumes = runs[0].checkpoints[2].cluster.volumes().map(|(id, volume)| {
+        let store = layout.storage_of(&runs[0].checkpoints[1].cluster, &volume.spec);
+        VolumeReport {
             volume: id,
             store,
-            attached: both(&runs[0], |picture| picture.attached(id)),
-            risk: both(&runs[0], |picture| picture.risk(layout, id, store)),
+            attached: at_checkpoints(&runs[0], |picture| picture.attached(id)),
+            risk: at_checkpoints(&runs[0], |picture| picture.risk(layout, id, store)),
         }
     });
-    let sandbox = &runs[0].pictures[1].sandbox;
+    let sandbox = &runs[0].checkpoints[1].sandbox;
     let sessions = sandbox.claim_ids().zip(sandbox.volume_ids()).take(layout.sessions());
-    let sessions = sessions.map(|(claim, volume)| Session {
+    let sessions = sessions.map(|(claim, volume)| SessionReport {
         claim,
         volume,
         node: sandbox.pod_of(claim).and_then(|pod| sandbox.pods()[pod.index()].node),
-        standing: both(&runs[0], |picture| {
-            match standing(&picture.sandbox, claim, volume, picture.quorum.leader().is_some()) {
+        status: at_checkpoints(&runs[0], |picture| {
+            match session_status(&picture.sandbox, claim, volume, picture.quorum.leader().is_some()) {
                 // The sandbox model has a single file server and does not model the network path to
                 // it.
-                Standing::Works if !picture.reads(layout, claim) => Standing::Hangs,
+                SessionStatus::Working if !picture.reaches_storage(layout, claim) => SessionStatus::Hung,
                 standing => standing,
             }
         }),
     });
-    let (apps, controls) = (apps.collect(), controls.collect());
+    let (apps, api_servers) = (apps.collect(), api_servers.collect());
     let (volumes, sessions) = (volumes.collect(), sessions.collect());
-    let writes = back(&runs, |run| since(&run.writes, |&writes| writes));
-    let [mut usual, ..] = runs;
-    usual.moments.sort_by_key(|moment| moment.at);
-    let [before, dark, end] = usual.pictures;
-    let mut answer = Answer {
-        question,
-        writes,
-        controls,
+    let writes = recovery_range(&runs, |run| holds_since(&run.writable, |&writes| writes));
+    let [mut typical, ..] = runs;
+    typical.events.sort_by_key(|moment| moment.at);
+    let [before, dark, end] = typical.checkpoints;
+    let mut report = OutageReport {
+        outage,
+        write_recovery: writes,
+        api_servers,
         balancers,
         apps,
         volumes,
         sessions,
         steps: Vec::new(),
-        moments: usual.moments,
+        events: typical.events,
         before,
-        dark,
+        during_outage: dark,
         end,
     };
-    answer.steps = advice::steps(layout, &answer);
-    answer
+    report.steps = advice::runbook_steps(layout, &report);
+    report
 }
 
-fn both<T>(run: &Run, look: impl Fn(&Picture) -> T) -> Since<T> {
-    let [_, dark, end] = &run.pictures;
-    Since { dark: look(dark), end: look(end) }
+fn at_checkpoints<T>(run: &SimulationResult, observe: impl Fn(&Checkpoint) -> T) -> AtCheckpoints<T> {
+    let [_, dark, end] = &run.checkpoints;
+    AtCheckpoints { during_outage: observe(dark), end: observe(end) }
 }
 
 /// Returns why a workload lacks some of its pods. While the API is not writable, it still lists all
 /// of them.
-fn why(world: &cluster::World, workload: WorkloadId) -> Vec<Link> {
-    let why = world.why_workload(workload);
-    let own = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
-    let mut dead = world.pods().filter(|(_, pod)| own(pod) && !pod.alive && !pod.gone);
+fn why(world: &cluster::World, workload: WorkloadId) -> Vec<Blocker> {
+    let why = world.workload_blockers(workload);
+    let is_owned = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
+    let mut dead = world.pods().filter(|(_, pod)| is_owned(pod) && !pod.process_running && !pod.removed);
     match dead.next() {
-        Some((pod, _)) if why.is_empty() => world.why(pod),
+        Some((pod, _)) if why.is_empty() => world.pod_blockers(pod),
         _ => why,
     }
 }
 
-impl Picture {
+impl Checkpoint {
     /// Returns the nodes of the workload's pods whose processes are running.
     #[must_use]
-    pub fn on(&self, workload: WorkloadId) -> Vec<NodeId> {
-        let own = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
-        let pods = self.cluster.pods().filter(|(_, pod)| pod.alive && own(pod));
-        pods.filter_map(|(_, pod)| pod.on()).collect()
+    pub fn running_nodes(&self, workload: WorkloadId) -> Vec<NodeId> {
+        let is_owned = |pod: &cluster::Pod| pod.owner.is_some_and(|owner| owner.workload == workload);
+        let pods = self.cluster.pods().filter(|(_, pod)| pod.process_running && is_owned(pod));
+        pods.filter_map(|(_, pod)| pod.node_id()).collect()
     }
 
     /// Returns `true` if the session's node can reach the file server.
-    fn reads(&self, layout: &Layout, claim: sandbox::ClaimId) -> bool {
+    fn reaches_storage(&self, layout: &Layout, claim: sandbox::ClaimId) -> bool {
         let pod = self.sandbox.pod_of(claim);
         let node = pod.and_then(|pod| self.sandbox.pods()[pod.index()].node);
-        let machine = node.and_then(|node| layout.of(Part::Node).nth(node.index()));
-        let store = layout.of(Part::Store).next();
-        let ways = machine.zip(store);
-        ways.is_none_or(|(machine, store)| layout.reach(self.failed).joins(machine, store))
+        let machine = node.and_then(|node| layout.machines_with_role(MachineRole::Node).nth(node.index()));
+        let store = layout.machines_with_role(MachineRole::Storage).next();
+        let endpoints = machine.zip(store);
+        endpoints.is_none_or(|(machine, store)| layout.connectivity(self.failed).can_reach(machine, store))
     }
 
     fn attached(&self, volume: VolumeId) -> Vec<NodeId> {
@@ -342,13 +342,13 @@ impl Picture {
 
     fn risk(&self, layout: &Layout, id: VolumeId, store: Option<usize>) -> Risk {
         let volume = self.cluster.volume(id);
-        let silent =
+        let is_unreachable =
             |node: &NodeId| self.cluster.node(*node).is_some_and(|node| !(node.powered && node.connected));
         match volume.and_then(cluster::Volume::damage) {
-            Some(Damage::TwoWriters) => Risk::TwoWriters,
-            Some(Damage::Cut) => Risk::Cut,
-            None if store.is_some_and(|store| !layout.reach(self.failed).lives(store)) => Risk::StoreDown,
-            None if self.attached(id).iter().any(silent) => Risk::Held,
+            Some(Damage::ConcurrentWriters) => Risk::ConcurrentWriters,
+            Some(Damage::DetachedWhileMounted) => Risk::UnflushedWritesLost,
+            None if store.is_some_and(|store| !layout.connectivity(self.failed).is_up(store)) => Risk::StorageDown,
+            None if self.attached(id).iter().any(is_unreachable) => Risk::OnUnreachableNode,
             None => Risk::None,
         }
     }

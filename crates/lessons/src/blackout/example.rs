@@ -1,11 +1,11 @@
 //! Two small example clusters with similar machines and different placements of the etcd members.
 
-use super::layout::{Layout, Machine, Part, Work};
+use super::layout::{Layout, Machine, MachineRole, AppSpec};
 use super::world::World;
 use serde::{Deserialize, Serialize};
 use strum::{VariantArray, VariantNames};
 use tsunagu_model::place::Name;
-use tsunagu_model::quorum::{Domain, DomainId, Domains, Ends, Kind, Link, Needs, Numbered};
+use tsunagu_model::quorum::{Domain, DomainId, Domains, LinkEnds, DomainKind, Link, Dependencies, Numbered};
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
@@ -34,65 +34,65 @@ pub enum Example {
     ThreeSites,
 }
 
-type Lines = &'static [(&'static str, Part, &'static [&'static [&'static str]])];
+type MachineTable = &'static [(&'static str, MachineRole, &'static [&'static [&'static str]])];
 
 /// The racks and power feeds belong to site A. Machines in `rack-a2` have redundant power.
-const TWO: Lines = &[
-    ("cp-1", Part::Control, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
-    ("cp-2", Part::Control, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
-    ("cp-3", Part::Control, &[&["site-b"]]),
-    ("node-a1", Part::Node, &[&["site-a"], &["rack-a1"], &["power-a"]]),
-    ("node-a2", Part::Node, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
-    ("node-b1", Part::Node, &[&["site-b"]]),
-    ("lb-a", Part::Balancer, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
-    ("store-a", Part::Store, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
-    ("store-b", Part::Store, &[&["site-b"]]),
+const TWO_SITE_MACHINES: MachineTable = &[
+    ("cp-1", MachineRole::ControlPlane, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
+    ("cp-2", MachineRole::ControlPlane, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
+    ("cp-3", MachineRole::ControlPlane, &[&["site-b"]]),
+    ("node-a1", MachineRole::Node, &[&["site-a"], &["rack-a1"], &["power-a"]]),
+    ("node-a2", MachineRole::Node, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    ("node-b1", MachineRole::Node, &[&["site-b"]]),
+    ("lb-a", MachineRole::LoadBalancer, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    ("store-a", MachineRole::Storage, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    ("store-b", MachineRole::Storage, &[&["site-b"]]),
 ];
 
-const THREE: Lines = &[
-    ("cp-1", Part::Control, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
-    ("cp-2", Part::Control, &[&["site-b"]]),
-    ("cp-3", Part::Control, &[&["site-c"]]),
-    ("node-a1", Part::Node, &[&["site-a"], &["rack-a1"], &["power-a"]]),
-    ("node-a2", Part::Node, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
-    ("node-b1", Part::Node, &[&["site-b"]]),
-    ("lb-a", Part::Balancer, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
-    ("lb-b", Part::Balancer, &[&["site-b"]]),
-    ("store-a", Part::Store, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
-    ("store-b", Part::Store, &[&["site-b"]]),
+const THREE_SITE_MACHINES: MachineTable = &[
+    ("cp-1", MachineRole::ControlPlane, &[&["site-a"], &["rack-a1"], &["power-a"], &["hv-a"]]),
+    ("cp-2", MachineRole::ControlPlane, &[&["site-b"]]),
+    ("cp-3", MachineRole::ControlPlane, &[&["site-c"]]),
+    ("node-a1", MachineRole::Node, &[&["site-a"], &["rack-a1"], &["power-a"]]),
+    ("node-a2", MachineRole::Node, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    ("node-b1", MachineRole::Node, &[&["site-b"]]),
+    ("lb-a", MachineRole::LoadBalancer, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    ("lb-b", MachineRole::LoadBalancer, &[&["site-b"]]),
+    ("store-a", MachineRole::Storage, &[&["site-a"], &["rack-a2"], &["power-a", "power-b"]]),
+    ("store-b", MachineRole::Storage, &[&["site-b"]]),
 ];
 
-type Named = &'static [(&'static str, Kind)];
+type DomainTable = &'static [(&'static str, DomainKind)];
 
-const TWO_DOMAINS: Named = &[
-    ("site-a", Kind::Site),
-    ("site-b", Kind::Site),
-    ("rack-a1", Kind::Rack),
-    ("rack-a2", Kind::Rack),
-    ("power-a", Kind::Power),
-    ("power-b", Kind::Power),
-    ("hv-a", Kind::Host),
-    ("vpn", Kind::Link),
+const TWO_SITE_DOMAINS: DomainTable = &[
+    ("site-a", DomainKind::Site),
+    ("site-b", DomainKind::Site),
+    ("rack-a1", DomainKind::Rack),
+    ("rack-a2", DomainKind::Rack),
+    ("power-a", DomainKind::Power),
+    ("power-b", DomainKind::Power),
+    ("hv-a", DomainKind::Host),
+    ("vpn", DomainKind::Link),
 ];
 
-const THREE_DOMAINS: Named = &[
-    ("site-a", Kind::Site),
-    ("site-b", Kind::Site),
-    ("site-c", Kind::Site),
-    ("rack-a1", Kind::Rack),
-    ("rack-a2", Kind::Rack),
-    ("power-a", Kind::Power),
-    ("power-b", Kind::Power),
-    ("hv-a", Kind::Host),
-    ("vpn", Kind::Link),
-    ("vpn-ac", Kind::Link),
-    ("vpn-bc", Kind::Link),
+const THREE_SITE_DOMAINS: DomainTable = &[
+    ("site-a", DomainKind::Site),
+    ("site-b", DomainKind::Site),
+    ("site-c", DomainKind::Site),
+    ("rack-a1", DomainKind::Rack),
+    ("rack-a2", DomainKind::Rack),
+    ("power-a", DomainKind::Power),
+    ("power-b", DomainKind::Power),
+    ("hv-a", DomainKind::Host),
+    ("vpn", DomainKind::Link),
+    ("vpn-ac", DomainKind::Link),
+    ("vpn-bc", DomainKind::Link),
 ];
 
-type Lines2 = &'static [(&'static str, &'static str, &'static str)];
+type LinkTable = &'static [(&'static str, &'static str, &'static str)];
 
-const TWO_LINKS: Lines2 = &[("site-a", "site-b", "vpn")];
-const THREE_LINKS: Lines2 =
+const TWO_SITE_LINKS: LinkTable = &[("site-a", "site-b", "vpn")];
+const THREE_SITE_LINKS: LinkTable =
     &[("site-a", "site-b", "vpn"), ("site-a", "site-c", "vpn-ac"), ("site-b", "site-c", "vpn-bc")];
 
 impl Example {
@@ -107,14 +107,14 @@ impl Example {
 
     /// Returns the names of the failure domains in order. The machines come last.
     pub fn domains(self) -> impl Iterator<Item = &'static str> {
-        let (lines, named, _) = self.tables();
-        named.iter().map(|domain| domain.0).chain(lines.iter().map(|line| line.0))
+        let (machines, domain_table, _) = self.tables();
+        domain_table.iter().map(|domain| domain.0).chain(machines.iter().map(|row| row.0))
     }
 
-    const fn tables(self) -> (Lines, Named, Lines2) {
+    const fn tables(self) -> (MachineTable, DomainTable, LinkTable) {
         match self {
-            Example::TwoSites => (TWO, TWO_DOMAINS, TWO_LINKS),
-            Example::ThreeSites => (THREE, THREE_DOMAINS, THREE_LINKS),
+            Example::TwoSites => (TWO_SITE_MACHINES, TWO_SITE_DOMAINS, TWO_SITE_LINKS),
+            Example::ThreeSites => (THREE_SITE_MACHINES, THREE_SITE_DOMAINS, THREE_SITE_LINKS),
         }
     }
 
@@ -123,35 +123,35 @@ impl Example {
     /// volume, in sites B and A respectively. Three sessions are active.
     #[must_use]
     pub fn layout(self) -> Layout {
-        let (lines, named, links) = self.tables();
+        let (machines, domain_table, links) = self.tables();
         let id = |name: &str| {
-            let at = named.iter().position(|domain| domain.0 == name).unwrap_or_default();
-            DomainId::numbered(at as u8)
+            let index = domain_table.iter().position(|domain| domain.0 == name).unwrap_or_default();
+            DomainId::numbered(index as u8)
         };
         let group = |group: &&[&str]| group.iter().map(|name| id(name)).collect::<Domains>();
-        let machine = |&(name, part, needs): &(&str, Part, &[&[&str]])| Machine {
-            name: Name::made(name),
-            part,
-            needs: Needs(needs.iter().map(group).collect()),
+        let machine = |&(name, role, needs): &(&str, MachineRole, &[&[&str]])| Machine {
+            name: Name::new_unchecked(name),
+            role,
+            dependencies: Dependencies(needs.iter().map(group).collect()),
         };
         let link = |&(a, b, via): &(&str, &str, &str)| Link {
-            ends: Ends::Domains(id(a), id(b)),
-            needs: Needs::all([id(via)]),
+            ends: LinkEnds::Domains(id(a), id(b)),
+            dependencies: Dependencies::all([id(via)]),
             round_trip: Millis(20),
         };
-        let work =
-            |(name, stateful, replicas, disk)| Work { name: Name::made(name), stateful, replicas, disk };
-        let works = [
+        let workload =
+            |(name, stateful, replicas, disk)| AppSpec { name: Name::new_unchecked(name), stateful, replicas, has_volume: disk };
+        let workloads = [
             ("web", false, 3, false),
             ("db", true, 2, true),
             ("shop", false, 1, true),
             ("wiki", false, 1, true),
         ];
         let layout = Layout::new(
-            named.iter().map(|&(name, kind)| Domain { name: name.into(), kind }).collect(),
-            lines.iter().map(machine).collect(),
+            domain_table.iter().map(|&(name, kind)| Domain { name: name.into(), kind }).collect(),
+            machines.iter().map(machine).collect(),
             links.iter().map(link).collect(),
-            works.map(work).into(),
+            workloads.map(workload).into(),
             3,
         );
         // The tables above have no duplicate or unknown names.
@@ -171,10 +171,10 @@ mod tests {
     use alloc::vec::Vec;
 
     #[test]
-    fn every_name_leads_somewhere() {
-        for (lines, named, links) in [(TWO, TWO_DOMAINS, TWO_LINKS), (THREE, THREE_DOMAINS, THREE_LINKS)] {
-            let known = |name: &str| named.iter().any(|domain| domain.0 == name);
-            assert!(lines.iter().flat_map(|line| line.2).flat_map(|group| *group).all(|name| known(name)));
+    fn all_domain_names_resolve() {
+        for (machines, domain_table, links) in [(TWO_SITE_MACHINES, TWO_SITE_DOMAINS, TWO_SITE_LINKS), (THREE_SITE_MACHINES, THREE_SITE_DOMAINS, THREE_SITE_LINKS)] {
+            let known = |name: &str| domain_table.iter().any(|domain| domain.0 == name);
+            assert!(machines.iter().flat_map(|row| row.2).flat_map(|group| *group).all(|name| known(name)));
             assert!(links.iter().all(|&(a, b, via)| known(a) && known(b) && known(via)));
         }
         let all: Vec<Layout> = Example::ALL.map(Example::layout).into();

@@ -2,7 +2,7 @@
 
 use super::layout::Layout;
 use alloc::vec::Vec;
-use tsunagu_model::quorum::{DomainId, Domains, Kind};
+use tsunagu_model::quorum::{DomainId, Domains, DomainKind};
 
 impl Layout {
     /// Returns the index of the machine if `domain` is a machine's own failure domain.
@@ -14,60 +14,60 @@ impl Layout {
     /// Returns the direct children of a domain, or the top-level domains for `None`. Larger domains
     /// come first, and network links and power feeds last.
     #[must_use]
-    pub fn inside(&self, outer: Option<DomainId>) -> Vec<DomainId> {
-        let mut inside: Vec<DomainId> =
-            self.domain_ids().iter().filter(|&id| self.outer(id) == outer).collect();
-        inside.sort_by_key(|&id| (self.is_cable(id), self.depth(id)));
-        inside
+    pub fn children(&self, parent: Option<DomainId>) -> Vec<DomainId> {
+        let mut children: Vec<DomainId> =
+            self.domain_ids().iter().filter(|&id| self.parent(id) == parent).collect();
+        children.sort_by_key(|&id| (self.is_power_or_link(id), self.depth(id)));
+        children
     }
 
     /// Returns `true` if every machine that depends on `inner` also depends on `parent`, alone or
     /// as one of several alternatives.
     #[must_use]
-    pub fn holds(&self, outer: DomainId, inner: DomainId) -> bool {
-        let needs = |domain: DomainId, machine: usize| {
-            self.machines()[machine].needs.0.iter().any(|group| group.has(domain))
+    pub fn contains(&self, parent: DomainId, inner: DomainId) -> bool {
+        let depends_on = |domain: DomainId, machine: usize| {
+            self.machines()[machine].dependencies.0.iter().any(|group| group.contains(domain))
         };
-        (0..self.machines().len()).all(|machine| !needs(inner, machine) || needs(outer, machine))
+        (0..self.machines().len()).all(|machine| !depends_on(inner, machine) || depends_on(parent, machine))
     }
 
     /// Returns the failed domains, their descendants, and the machines that cannot run without
     /// them.
     #[must_use]
-    pub fn off(&self, lost: Domains) -> Domains {
-        let gone = |&id: &DomainId| {
-            let mut around = core::iter::successors(Some(id), |&id| self.outer(id));
+    pub fn affected_by(&self, failed: Domains) -> Domains {
+        let is_affected = |&id: &DomainId| {
+            let mut ancestors = core::iter::successors(Some(id), |&id| self.parent(id));
             let machine = self.machine_of(id);
-            around.any(|id| lost.has(id)) || machine.is_some_and(|at| !self.machines()[at].needs.met(lost))
+            ancestors.any(|id| failed.contains(id)) || machine.is_some_and(|index| !self.machines()[index].dependencies.is_satisfied(failed))
         };
-        self.domain_ids().iter().filter(gone).collect()
+        self.domain_ids().iter().filter(is_affected).collect()
     }
 
-    fn kind(&self, id: DomainId) -> Kind {
+    fn kind(&self, id: DomainId) -> DomainKind {
         self.domains()[id.index()].kind
     }
 
     /// Power feeds and network links never contain other domains.
-    fn is_cable(&self, id: DomainId) -> bool {
-        matches!(self.kind(id), Kind::Power | Kind::Link)
+    fn is_power_or_link(&self, id: DomainId) -> bool {
+        matches!(self.kind(id), DomainKind::Power | DomainKind::Link)
     }
 
     /// Returns the nesting depth for the kind of this domain.
     fn depth(&self, id: DomainId) -> usize {
         match self.kind(id) {
-            Kind::Site | Kind::Link => 0,
-            Kind::Power => 1,
-            Kind::Rack => 2,
+            DomainKind::Site | DomainKind::Link => 0,
+            DomainKind::Power => 1,
+            DomainKind::Rack => 2,
             _ if self.machine_of(id).is_none() => 3,
             _ => 4,
         }
     }
 
-    fn outer(&self, id: DomainId) -> Option<DomainId> {
-        let around = |&other: &DomainId| {
-            !self.is_cable(other) && self.depth(other) < self.depth(id) && self.holds(other, id)
+    fn parent(&self, id: DomainId) -> Option<DomainId> {
+        let encloses = |&other: &DomainId| {
+            !self.is_power_or_link(other) && self.depth(other) < self.depth(id) && self.contains(other, id)
         };
-        self.domain_ids().iter().filter(around).max_by_key(|&other| self.depth(other))
+        self.domain_ids().iter().filter(encloses).max_by_key(|&other| self.depth(other))
     }
 }
 
@@ -81,10 +81,10 @@ mod tests {
     }
 
     #[test]
-    fn each_stands_in_the_smallest_that_it_needs() {
+    fn parent_is_the_smallest_enclosing_domain() {
         let layout = Example::TwoSites.layout();
-        let inside = |name| names(&layout, layout.inside(layout.domain_named(name)));
-        assert_eq!(names(&layout, layout.inside(None)), ["site-a", "site-b", "vpn"]);
+        let inside = |name| names(&layout, layout.children(layout.domain_named(name)));
+        assert_eq!(names(&layout, layout.children(None)), ["site-a", "site-b", "vpn"]);
         assert_eq!(inside("site-a"), ["rack-a1", "rack-a2", "power-a", "power-b"]);
         assert_eq!(inside("rack-a1"), ["hv-a", "node-a1"]);
         assert_eq!(inside("hv-a"), ["cp-1", "cp-2"]);
@@ -92,11 +92,11 @@ mod tests {
     }
 
     #[test]
-    fn a_second_cord_saves_what_has_one() {
+    fn redundant_power_survives_one_feed_failure() {
         let layout = Example::TwoSites.layout();
-        let off = |name| names(&layout, layout.off(layout.domain_named(name).into_iter().collect()).iter());
-        assert_eq!(off("power-a"), ["power-a", "cp-1", "cp-2", "node-a1"]);
-        assert_eq!(off("power-b"), ["power-b"]);
-        assert_eq!(off("hv-a"), ["hv-a", "cp-1", "cp-2"]);
+        let affected_by = |name| names(&layout, layout.affected_by(layout.domain_named(name).into_iter().collect()).iter());
+        assert_eq!(affected_by("power-a"), ["power-a", "cp-1", "cp-2", "node-a1"]);
+        assert_eq!(affected_by("power-b"), ["power-b"]);
+        assert_eq!(affected_by("hv-a"), ["hv-a", "cp-1", "cp-2"]);
     }
 }

@@ -1,8 +1,8 @@
 //! The state of the model: a layout and the report of the last simulated outage.
 
-use super::answer::{Answer, Moment, Picture, answer};
+use super::answer::{OutageReport, TimedEvent, Checkpoint, build_report};
 use super::layout::Layout;
-use super::rule::Refusal;
+use super::rule::Rejection;
 use super::simulation::Simulation;
 use alloc::boxed::Box;
 use alloc::vec::Vec;
@@ -12,32 +12,32 @@ use tsunagu_model::time::{Millis, Pace};
 
 /// A set of failure domains that fail at the same time, and for how long.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Question {
+pub struct Outage {
     /// The domains that fail.
-    pub lost: Domains,
+    pub failed: Domains,
     /// The duration of the outage, or `None` if it is permanent.
-    pub lasts: Option<Millis>,
+    pub duration: Option<Millis>,
 }
 
 /// A command of the outage model.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
     /// Simulates an outage, always starting from the healthy cluster.
-    Lose(Question),
+    SimulateOutage(Outage),
 }
 
 /// A layout and the report of the last simulated outage.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     layout: Layout,
-    answer: Option<Box<Answer>>,
+    report: Option<Box<OutageReport>>,
 }
 
 impl World {
     /// Creates a state in which no outage has been simulated.
     #[must_use]
     pub const fn new(layout: Layout) -> World {
-        World { layout, answer: None }
+        World { layout, report: None }
     }
 
     /// Returns the layout of the cluster.
@@ -48,66 +48,66 @@ impl World {
 
     /// Returns the report of the last simulated outage.
     #[must_use]
-    pub fn answer(&self) -> Option<&Answer> {
-        self.answer.as_deref()
+    pub fn report(&self) -> Option<&OutageReport> {
+        self.report.as_deref()
     }
 
     /// Returns the state of the three models while the cluster is healthy.
     #[must_use]
-    pub fn at_work(&self) -> Picture {
-        Simulation::new(&self.layout, Pace::Usual).picture()
+    pub fn healthy_checkpoint(&self) -> Checkpoint {
+        Simulation::new(&self.layout, Pace::Typical).checkpoint()
     }
 
     /// Returns the failure domain with the given name.
     ///
     /// # Errors
     /// Returns [`Refusal::UnknownDomain`] if there is no such domain.
-    pub fn domain_named(&self, name: &str) -> Result<DomainId, Refusal> {
-        let missing = || Refusal::UnknownDomain { name: Some(name.into()) };
+    pub fn domain_named(&self, name: &str) -> Result<DomainId, Rejection> {
+        let missing = || Rejection::UnknownDomain { name: Some(name.into()) };
         self.layout.domain_named(name).ok_or_else(missing)
     }
 
-    fn ask(&self, Command::Lose(question): &Command) -> Result<Answer, Refusal> {
-        if !question.lost.inside(self.layout.domain_ids()) {
-            return Err(Refusal::UnknownDomain { name: None });
+    fn simulate(&self, Command::SimulateOutage(outage): &Command) -> Result<OutageReport, Rejection> {
+        if !outage.failed.is_subset(self.layout.domain_ids()) {
+            return Err(Rejection::UnknownDomain { name: None });
         }
-        if question.lost.is_empty() {
-            return Err(Refusal::NothingLost);
+        if outage.failed.is_empty() {
+            return Err(Rejection::NoFailedDomains);
         }
-        Ok(answer(&self.layout, *question))
+        Ok(build_report(&self.layout, *outage))
     }
 }
 
 impl Model for World {
     type Command = Command;
-    type Event = Moment;
-    type Refusal = Refusal;
+    type Event = TimedEvent;
+    type Rejection = Rejection;
 
-    fn decide(&self, command: &Command) -> Result<Vec<Moment>, Refusal> {
-        self.ask(command).map(|answer| answer.moments)
+    fn decide(&self, command: &Command) -> Result<Vec<TimedEvent>, Rejection> {
+        self.simulate(command).map(|report| report.events)
     }
 
-    fn apply(&mut self, command: &Command) -> Result<Vec<Moment>, Refusal> {
-        let answer = self.ask(command)?;
-        let moments = answer.moments.clone();
-        self.answer = Some(Box::new(answer));
-        Ok(moments)
+    fn apply(&mut self, command: &Command) -> Result<Vec<TimedEvent>, Rejection> {
+        let report = self.simulate(command)?;
+        let events = report.events.clone();
+        self.report = Some(Box::new(report));
+        Ok(events)
     }
 
-    fn broken(&self) -> Option<&'static str> {
-        let answer = self.answer()?;
-        let pictures = [&answer.dark, &answer.end];
-        let fault = |picture: &Picture| {
-            picture.quorum.broken().or_else(|| picture.cluster.broken()).or_else(|| picture.sandbox.broken())
+    fn violated_invariant(&self) -> Option<&'static str> {
+        let report = self.report()?;
+        let checkpoints = [&report.during_outage, &report.end];
+        let violation = |checkpoint: &Checkpoint| {
+            checkpoint.quorum.violated_invariant().or_else(|| checkpoint.cluster.violated_invariant()).or_else(|| checkpoint.sandbox.violated_invariant())
         };
-        let returned = answer.question.lasts.is_some();
-        match pictures.into_iter().find_map(fault) {
-            None if returned && !answer.end.failed.is_empty() => Some("a domain is still down after a temporary outage"),
-            fault => fault,
+        let is_temporary = report.outage.duration.is_some();
+        match checkpoints.into_iter().find_map(violation) {
+            None if is_temporary && !report.end.failed.is_empty() => Some("a domain is still down after a temporary outage"),
+            violation => violation,
         }
     }
 
-    fn slug(refusal: &Refusal) -> &'static str {
-        refusal.rule().as_str()
+    fn slug(rejection: &Rejection) -> &'static str {
+        rejection.rule().as_str()
     }
 }

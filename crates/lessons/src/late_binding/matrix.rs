@@ -5,14 +5,14 @@ use strum::VariantArray;
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::{
-    Belongs, Cascade, ClaimId, ClaimSpec, Command, Containers, Mark, Mode, PodId, Rule, Shutdown, Target,
+    SandboxOwner, Cascade, ClaimId, ClaimSpec, Command, ContainerState, ReadyLocation, MountMode, PodId, Rule, ShutdownPolicy, MountTarget,
     VolumeId, VolumeSpec, Wiped, World, board,
 };
 use tsunagu_model::variants;
 
 /// A way in which a pod can be terminated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
-pub enum Route {
+pub enum TerminationPath {
     /// The claim is deleted in the background, which is the default.
     DeleteClaim,
     /// The claim expires and is deleted.
@@ -36,33 +36,33 @@ pub enum Route {
     /// The kubelet evicts the pod under node pressure, or its process exits and is not restarted.
     Evict,
     /// The node fails and is fenced.
-    NodeDeath,
+    NodeFailure,
     /// The container crashes and restarts.
     Restart,
 }
 
 /// The effect of a finalizer on a termination path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Help {
+pub enum FinalizerEffect {
     /// The pod keeps running.
-    Yes,
+    KeepsRunning,
     /// The pod still stops, but its object remains and records where the mount was.
-    ObjectOnly,
+    KeepsObject,
     /// The finalizer has no effect.
-    No,
+    NoEffect,
     /// The finalizer is not needed, because the pod does not stop on this path.
     NotNeeded,
 }
 
 /// A row of the table.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Row {
+pub struct MatrixRow {
     /// The termination path.
-    pub route: Route,
+    pub path: TerminationPath,
     /// The effect of the claim's finalizer.
-    pub claim: Help,
+    pub claim: FinalizerEffect,
     /// The effect of the pod's finalizer, given that the claim has one.
-    pub pod: Help,
+    pub pod: FinalizerEffect,
     /// Whether the files are wiped with both finalizers in place and the volume mounted.
     pub wiped: bool,
     /// Whether the files are wiped if the volume was unmounted first.
@@ -71,111 +71,111 @@ pub struct Row {
 
 /// The state of a session after a termination path.
 #[derive(Clone, Copy)]
-struct After {
-    runs: bool,
-    object: bool,
+struct SessionState {
+    running: bool,
+    object_exists: bool,
     wiped: bool,
 }
 
-impl Route {
+impl TerminationPath {
     /// All paths, in table order.
-    pub const ALL: [Route; 13] = variants();
+    pub const ALL: [TerminationPath; 13] = variants();
 
     /// Computes the table row for this path.
     #[must_use]
-    pub fn row(self) -> Row {
-        let none = self.play(false, false, false);
-        let claim = self.play(true, false, false);
-        let both = self.play(true, true, false);
+    pub fn row(self) -> MatrixRow {
+        let no_finalizer = self.simulate(false, false, false);
+        let claim = self.simulate(true, false, false);
+        let both = self.simulate(true, true, false);
         // A remaining mount blocks the kubelet, which also keeps the Pod object, so compare
         // unmounted runs.
-        let [bare, held] = [false, true].map(|finalizer| self.play(true, finalizer, true));
-        Row {
-            route: self,
+        let [unprotected, protected] = [false, true].map(|finalizer| self.simulate(true, finalizer, true));
+        MatrixRow {
+            path: self,
             claim: match () {
-                () if none.runs => Help::NotNeeded,
-                () if claim.runs => Help::Yes,
-                () => Help::No,
+                () if no_finalizer.running => FinalizerEffect::NotNeeded,
+                () if claim.running => FinalizerEffect::KeepsRunning,
+                () => FinalizerEffect::NoEffect,
             },
             pod: match () {
-                () if claim.runs => Help::NotNeeded,
-                () if both.runs => Help::Yes,
-                () if held.object && !bare.object => Help::ObjectOnly,
-                () => Help::No,
+                () if claim.running => FinalizerEffect::NotNeeded,
+                () if both.running => FinalizerEffect::KeepsRunning,
+                () if protected.object_exists && !unprotected.object_exists => FinalizerEffect::KeepsObject,
+                () => FinalizerEffect::NoEffect,
             },
             wiped: both.wiped,
-            wiped_unmounted: held.wiped,
+            wiped_unmounted: protected.wiped,
         }
     }
 
     /// Starts a session on a volume with three files, and then follows this path.
-    fn play(self, claim_finalizer: bool, pod_finalizer: bool, unmounted: bool) -> After {
-        let mut world = board::board();
+    fn simulate(self, claim_finalizer: bool, pod_finalizer: bool, unmounted: bool) -> SessionState {
+        let mut world = board::warm_world();
         for guard in Rule::GUARDS {
-            let _ = world.apply(&Command::Pass { guard: *guard, past: true });
+            let _ = world.apply(&Command::BypassGuard { guard: *guard, bypass: true });
         }
         let shutdown = match self {
-            Route::ExpireDelete => Shutdown::Delete,
-            Route::ExpireForeground => Shutdown::DeleteForeground,
-            _ => Shutdown::Retain,
+            TerminationPath::ExpireDelete => ShutdownPolicy::Delete,
+            TerminationPath::ExpireForeground => ShutdownPolicy::DeleteForeground,
+            _ => ShutdownPolicy::Retain,
         };
-        let (claim, volume) = (ClaimId::nth(0), VolumeId::nth(0));
-        let name = Name::made("session-1");
+        let (claim, volume) = (ClaimId::from_index(0), VolumeId::from_index(0));
+        let name = Name::new_unchecked("session-1");
         let spec = ClaimSpec { finalizer: claim_finalizer, shutdown, ..ClaimSpec::new(name) };
-        let mut ask = |command| {
+        let mut apply = |command| {
             // Nothing is rejected here, because all guards are bypassed.
             let _ = world.apply(&command);
         };
-        ask(Command::Claim { spec });
-        ask(Command::Provision { spec: VolumeSpec { files: 3, ..VolumeSpec::new(Name::made("data-1")) } });
-        ask(Command::Select { claim, volume });
-        ask(Command::Settle);
-        let pod = PodId::nth(0);
+        apply(Command::CreateClaim { spec });
+        apply(Command::CreateVolume { spec: VolumeSpec { files: 3, ..VolumeSpec::new(Name::new_unchecked("data-1")) } });
+        apply(Command::SelectVolume { claim, volume });
+        apply(Command::Settle);
+        let pod = PodId::from_index(0);
         if pod_finalizer {
-            ask(Command::Protect { pod });
+            apply(Command::AddFinalizer { pod });
         }
-        ask(Command::Bind { pod, volume, mode: Mode::ReadWrite, target: Target::Subdirectory });
-        ask(Command::Signal { pod, mark: Mark::Directory });
-        ask(Command::Settle);
+        apply(Command::BindMount { pod, volume, mode: MountMode::ReadWrite, target: MountTarget::Subdirectory });
+        apply(Command::SignalReady { pod, mark: ReadyLocation::Directory });
+        apply(Command::Settle);
         if unmounted {
-            ask(Command::StopAgent { pod });
-            ask(Command::Unbind { pod, lazy: false });
+            apply(Command::StopAgent { pod });
+            apply(Command::Unmount { pod, lazy: false });
         }
         for command in self.commands(&world, claim, pod).into_iter().flatten() {
             let _ = world.apply(&command);
         }
-        world.settled();
-        let known = world.pod(pod);
-        After {
-            runs: known.containers == Containers::Running,
-            object: !known.gone,
-            wiped: world.vol(volume).wiped != Wiped::No,
+        world.run_until_stable();
+        let pod_object = world.pod(pod);
+        SessionState {
+            running: pod_object.containers == ContainerState::Running,
+            object_exists: !pod_object.removed,
+            wiped: world.volume(volume).wiped != Wiped::No,
         }
     }
 
     fn commands(self, world: &World, claim: ClaimId, pod: PodId) -> [Option<Command>; 2] {
         let sandbox = world.pod(pod).sandbox;
         debug_assert!(
-            world.sandbox(sandbox).owner == Belongs::Claim(claim),
+            world.sandbox(sandbox).owner == SandboxOwner::Claim(claim),
             "the example's session owns the pod"
         );
-        let node = world.pod(pod).node.unwrap_or(NodeId::nth(0));
-        let one = match self {
-            Route::DeleteClaim => Command::DeleteClaim { claim, cascade: Cascade::Background },
-            Route::DeleteForeground => Command::DeleteClaim { claim, cascade: Cascade::Foreground },
-            Route::ExpireDelete | Route::ExpireForeground | Route::ExpireRetain => {
+        let node = world.pod(pod).node.unwrap_or(NodeId::from_index(0));
+        let command = match self {
+            TerminationPath::DeleteClaim => Command::DeleteClaim { claim, cascade: Cascade::Background },
+            TerminationPath::DeleteForeground => Command::DeleteClaim { claim, cascade: Cascade::Foreground },
+            TerminationPath::ExpireDelete | TerminationPath::ExpireForeground | TerminationPath::ExpireRetain => {
                 Command::ExpireClaim { claim }
             }
-            Route::ExpireSandbox => Command::ExpireSandbox { sandbox },
-            Route::Suspend => Command::Suspend { sandbox },
-            Route::DeleteSandbox => Command::DeleteSandbox { sandbox },
-            Route::DeletePod => Command::DeletePod { pod, force: false },
-            Route::Drain => Command::Drain { node },
-            Route::Evict => Command::Evict { pod },
-            Route::NodeDeath => return [Some(Command::Kill { node }), Some(Command::Fence { node })],
-            Route::Restart => Command::Restart { pod },
+            TerminationPath::ExpireSandbox => Command::ExpireSandbox { sandbox },
+            TerminationPath::Suspend => Command::Suspend { sandbox },
+            TerminationPath::DeleteSandbox => Command::DeleteSandbox { sandbox },
+            TerminationPath::DeletePod => Command::DeletePod { pod, force: false },
+            TerminationPath::Drain => Command::Drain { node },
+            TerminationPath::Evict => Command::Evict { pod },
+            TerminationPath::NodeFailure => return [Some(Command::PowerOff { node }), Some(Command::Fence { node })],
+            TerminationPath::Restart => Command::RestartContainer { pod },
         };
-        [Some(one), None]
+        [Some(command), None]
     }
 }
 
@@ -184,23 +184,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_table_of_routes_and_finalizers_is_that_of_the_facts() {
-        use Help::{No, NotNeeded, ObjectOnly, Yes};
-        let facts = |route| match route {
-            Route::DeleteClaim | Route::ExpireDelete => (Yes, NotNeeded, false),
-            Route::DeleteForeground | Route::ExpireForeground => (No, ObjectOnly, true),
-            Route::ExpireRetain | Route::ExpireSandbox | Route::Suspend | Route::DeleteSandbox => {
-                (No, ObjectOnly, true)
+    fn finalizer_matrix_matches_expected_behavior() {
+        use FinalizerEffect::{NoEffect, NotNeeded, KeepsObject, KeepsRunning};
+        let expected = |route| match route {
+            TerminationPath::DeleteClaim | TerminationPath::ExpireDelete => (KeepsRunning, NotNeeded, false),
+            TerminationPath::DeleteForeground | TerminationPath::ExpireForeground => (NoEffect, KeepsObject, true),
+            TerminationPath::ExpireRetain | TerminationPath::ExpireSandbox | TerminationPath::Suspend | TerminationPath::DeleteSandbox => {
+                (NoEffect, KeepsObject, true)
             }
-            Route::DeletePod | Route::Drain => (No, ObjectOnly, true),
-            Route::Evict => (No, No, true),
+            TerminationPath::DeletePod | TerminationPath::Drain => (NoEffect, KeepsObject, true),
+            TerminationPath::Evict => (NoEffect, NoEffect, true),
             // The mount disappears with the node, so nothing is wiped.
-            Route::NodeDeath => (No, ObjectOnly, false),
-            Route::Restart => (NotNeeded, NotNeeded, false),
+            TerminationPath::NodeFailure => (NoEffect, KeepsObject, false),
+            TerminationPath::Restart => (NotNeeded, NotNeeded, false),
         };
-        for route in Route::ALL {
+        for route in TerminationPath::ALL {
             let row = route.row();
-            assert_eq!((row.claim, row.pod, row.wiped), facts(route), "{route:?}");
+            assert_eq!((row.claim, row.pod, row.wiped), expected(route), "{route:?}");
             assert!(!row.wiped_unmounted, "{route:?}: an unmounted volume is never wiped");
         }
     }

@@ -24,14 +24,14 @@
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::quorum::{
-    Domain, DomainId, Ends, Kind, Link, Member, Needs, Numbered, Placement, Settings, World,
+    Domain, DomainId, LinkEnds, DomainKind, Link, Member, Dependencies, Numbered, Placement, Settings, World,
 };
 use tsunagu_model::time::Millis;
 use tsunagu_model::variants;
 
 /// A placement that the article illustrates or discusses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr, VariantArray)]
-pub enum Text {
+pub enum Preset {
     /// Two members in site A behind one switch and one UPS, and one in site B, connected by a VPN.
     #[strum(serialize = "two-sites")]
     TwoSites,
@@ -52,9 +52,9 @@ pub enum Text {
     FourVoters,
 }
 
-impl Text {
+impl Preset {
     /// All presets, starting with the article's main example.
-    pub const ALL: [Text; 6] = variants();
+    pub const ALL: [Preset; 6] = variants();
 
     /// Returns the stable slug.
     #[must_use]
@@ -66,12 +66,12 @@ impl Text {
     /// by index, so new domains must be appended.
     #[must_use]
     pub fn placement(self) -> Placement {
-        use Kind::{Host, Link as Line, Power, Site, Switch};
+        use DomainKind::{Host, Link as Line, Power, Site, Switch};
         // The dependencies of each member and of each link between sites, as domain indices.
         type Links = &'static [(u8, u8, &'static [u8])];
-        type Plan = (&'static [(&'static str, Kind)], &'static [&'static [u8]], Links);
-        let (domains, voters, ways): Plan = match self {
-            Text::TwoSites => (
+        type Table = (&'static [(&'static str, DomainKind)], &'static [&'static [u8]], Links);
+        let (domains, voters, paths): Table = match self {
+            Preset::TwoSites => (
                 &[
                     ("site-a", Site),
                     ("site-b", Site),
@@ -85,17 +85,17 @@ impl Text {
                 &[&[3, 0, 6, 7], &[4, 0, 6, 7], &[5, 1]],
                 &[(0, 1, &[2])],
             ),
-            Text::SharedHypervisor => (
+            Preset::SharedHypervisor => (
                 &[("site-a", Site), ("site-b", Site), ("vpn", Line), ("host-1", Host), ("host-2", Host)],
                 &[&[3, 0], &[3, 0], &[4, 1]],
                 &[(0, 1, &[2])],
             ),
-            Text::OneHypervisor => (
+            Preset::OneHypervisor => (
                 &[("host-1", Host), ("switch-1", Switch), ("vm-1", Host), ("vm-2", Host), ("vm-3", Host)],
                 &[&[2, 0, 1], &[3, 0, 1], &[4, 0, 1]],
                 &[],
             ),
-            Text::ThreeSites => (
+            Preset::ThreeSites => (
                 &[
                     ("site-a", Site),
                     ("site-b", Site),
@@ -110,12 +110,12 @@ impl Text {
                 &[&[6, 0], &[7, 1], &[8, 2]],
                 &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[5])],
             ),
-            Text::HubAndSpoke => (
+            Preset::HubAndSpoke => (
                 &[("site-a", Site), ("site-b", Site), ("site-c", Site), ("vpn-b", Line), ("vpn-c", Line)],
                 &[&[0], &[1], &[2]],
                 &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[3, 0, 4])],
             ),
-            Text::FourVoters => (
+            Preset::FourVoters => (
                 &[
                     ("site-a", Site),
                     ("site-b", Site),
@@ -132,17 +132,17 @@ impl Text {
                 &[(0, 1, &[3]), (0, 2, &[4]), (1, 2, &[5])],
             ),
         };
-        let needs = |of: &[u8]| Needs::all(of.iter().map(|&number| DomainId::numbered(number)));
-        let domain = |&(name, kind): &(&str, Kind)| Domain { name: name.into(), kind };
-        let member = |(name, of): (&str, &[u8])| Member::voter(name, needs(of));
+        let needs = |domain_indices: &[u8]| Dependencies::all(domain_indices.iter().map(|&number| DomainId::numbered(number)));
+        let domain = |&(name, kind): &(&str, DomainKind)| Domain { name: name.into(), kind };
+        let member = |(name, domain_indices): (&str, &[u8])| Member::voter(name, needs(domain_indices));
         let link = |&(a, b, via): &(u8, u8, &[u8])| Link {
-            ends: Ends::Domains(DomainId::numbered(a), DomainId::numbered(b)),
-            needs: needs(via),
+            ends: LinkEnds::Domains(DomainId::numbered(a), DomainId::numbered(b)),
+            dependencies: needs(via),
             round_trip: Millis(20),
         };
         let domains = domains.iter().map(domain).collect();
         let members = ["m1", "m2", "m3", "m4"].into_iter().zip(voters.iter().copied()).map(member).collect();
-        Placement::new(domains, members, ways.iter().map(link).collect())
+        Placement::new(domains, members, paths.iter().map(link).collect())
             .unwrap_or_else(|_| unreachable!("the example placements are valid"))
     }
 

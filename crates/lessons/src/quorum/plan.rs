@@ -1,11 +1,11 @@
 //! The initial state of the `quorum` lesson, and its permalink.
 
-use super::examples::Text;
+use super::examples::Preset;
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-use tsunagu_model::quorum::{Command, Domain, Link, Member, MemberId, Placement, Refusal, Settings, World};
+use tsunagu_model::quorum::{Command, Domain, Link, Member, MemberId, Placement, Rejection, Settings, World};
 use tsunagu_model::{Start, Timeline};
 
 /// The lesson's name in links.
@@ -15,7 +15,7 @@ pub const LESSON: &str = "quorum";
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "EncodedPlan", into = "EncodedPlan")]
 pub struct Plan {
-    picture: Option<Text>,
+    picture: Option<Preset>,
     placement: Placement,
     settings: Settings,
     leader: Option<MemberId>,
@@ -24,7 +24,7 @@ pub struct Plan {
 impl Plan {
     /// A picture of the article, as it is.
     #[must_use]
-    pub fn text(text: Text) -> Plan {
+    pub fn text(text: Preset) -> Plan {
         let (placement, settings) = (text.placement(), Settings::default());
         Plan { picture: Some(text), placement, settings, leader: None }
     }
@@ -33,7 +33,7 @@ impl Plan {
     ///
     /// # Errors
     /// As [`World::new`].
-    pub fn new(placement: Placement, settings: Settings, leader: Option<MemberId>) -> Result<Plan, Refusal> {
+    pub fn new(placement: Placement, settings: Settings, leader: Option<MemberId>) -> Result<Plan, Rejection> {
         World::new(placement.clone(), settings, leader)?;
         let picture = pictured(&placement);
         Ok(Plan { picture, placement, settings, leader })
@@ -41,7 +41,7 @@ impl Plan {
 
     /// The picture, if it is one.
     #[must_use]
-    pub fn picture(&self) -> Option<Text> {
+    pub fn picture(&self) -> Option<Preset> {
         self.picture
     }
 
@@ -82,7 +82,7 @@ impl Plan {
     /// The history of what was done.
     #[must_use]
     pub fn replay(self, done: impl IntoIterator<Item = Command>) -> Timeline<World, Plan> {
-        let mut timeline = Timeline::of(self);
+        let mut timeline = Timeline::from_start(self);
         for command in done {
             timeline.apply(command);
         }
@@ -91,15 +91,15 @@ impl Plan {
 }
 
 impl Start<World> for Plan {
-    fn afresh(&self) -> World {
+    fn initial_state(&self) -> World {
         World::new(self.placement.clone(), self.settings, self.leader)
             .unwrap_or_else(|_| unreachable!("`Plan::new` validated the leader"))
     }
 }
 
 /// The picture that a placement is, if it is one.
-fn pictured(placement: &Placement) -> Option<Text> {
-    Text::ALL.into_iter().find(|text| text.placement() == *placement)
+fn pictured(placement: &Placement) -> Option<Preset> {
+    Preset::ALL.into_iter().find(|text| text.placement() == *placement)
 }
 
 /// The serialized form of a [`Plan`], before validation.
@@ -113,7 +113,7 @@ struct EncodedPlan {
 /// An example is stored by its ID, which keeps most links short.
 #[derive(Serialize, Deserialize)]
 enum EncodedPlacement {
-    Example(Text),
+    Example(Preset),
     Custom { domains: Vec<Domain>, members: Vec<Member>, links: Vec<Link> },
 }
 
@@ -141,7 +141,7 @@ impl TryFrom<EncodedPlan> for Plan {
                 Placement::new(domains, members, links).map_err(|_| "invalid placement")?
             }
         };
-        encoded.settings.timers.check().map_err(|_| "invalid timers")?;
+        encoded.settings.timers.validate().map_err(|_| "invalid timers")?;
         Plan::new(placement, encoded.settings, encoded.leader).map_err(|_| "invalid leader")
     }
 }
@@ -149,49 +149,49 @@ impl TryFrom<EncodedPlan> for Plan {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use tsunagu_model::quorum::{DomainId, Domains, Ends, Kind, Members, Needs, Numbered, Timers};
+    use tsunagu_model::quorum::{DomainId, Domains, LinkEnds, DomainKind, Members, Dependencies, Numbered, Timers};
     use tsunagu_model::time::Millis;
 
     #[test]
     fn a_custom_placement_and_every_command_round_trip() {
         let domain = |name: &str, kind| Domain { name: name.into(), kind };
-        let domains = [domain("192.0.2.12", Kind::Host), domain("東京 A—B", Kind::Site)].into();
+        let domains = [domain("192.0.2.12", DomainKind::Host), domain("東京 A—B", DomainKind::Site)].into();
         let (host, site) = (DomainId::numbered(0), DomainId::numbered(1));
-        let group = Domains::one(host).with(site);
+        let group = Domains::singleton(host).with(site);
         let members = [
-            Member::voter("node-two.example", Needs([Domains::one(site), group].into())),
-            Member::learner("学習者", Needs::default()),
+            Member::voter("node-two.example", Dependencies([Domains::singleton(site), group].into())),
+            Member::learner("学習者", Dependencies::default()),
         ];
         let link = Link {
-            ends: Ends::Members(MemberId::numbered(0), MemberId::numbered(1)),
-            needs: Needs::all([host]),
+            ends: LinkEnds::Members(MemberId::numbered(0), MemberId::numbered(1)),
+            dependencies: Dependencies::all([host]),
             round_trip: Millis(20),
         };
         let placement = Placement::new(domains, members.into(), [link].into()).expect("sound");
-        let settings = Settings { pre_vote: false, traffic: true, ..Settings::default() };
+        let settings = Settings { pre_vote: false, continuous_writes: true, ..Settings::default() };
         let plan = Plan::new(placement, settings, Some(MemberId::numbered(0))).expect("it leads");
-        let add = |learner| Command::Add {
+        let add = |learner| Command::AddMember {
             name: "m.3".into(),
-            needs: Needs::all([site, host]),
+            dependencies: Dependencies::all([site, host]),
             learner,
-            links: [(MemberId::numbered(1), Needs::all([host]), Millis(5))].into(),
+            links: [(MemberId::numbered(1), Dependencies::all([host]), Millis(5))].into(),
         };
         let all = [
             Command::Fail(group),
-            Command::Repair(Domains::one(host)),
+            Command::Repair(Domains::singleton(host)),
             Command::LoseDisk(MemberId::numbered(1)),
-            Command::Write { via: MemberId::numbered(0), reaches: None },
-            Command::Write { via: MemberId::numbered(0), reaches: Some(Members::EMPTY) },
-            Command::Write { via: MemberId::numbered(0), reaches: Some(Members::first(2)) },
+            Command::Write { via: MemberId::numbered(0), replicate_to: None },
+            Command::Write { via: MemberId::numbered(0), replicate_to: Some(Members::EMPTY) },
+            Command::Write { via: MemberId::numbered(0), replicate_to: Some(Members::first_n(2)) },
             add(true),
             add(false),
-            Command::Start(MemberId::numbered(2)),
-            Command::Promote(MemberId::numbered(2)),
-            Command::Remove(MemberId::numbered(2)),
+            Command::StartMember(MemberId::numbered(2)),
+            Command::PromoteMember(MemberId::numbered(2)),
+            Command::RemoveMember(MemberId::numbered(2)),
             Command::MoveLeader(MemberId::numbered(0)),
-            Command::Snapshot(MemberId::numbered(0)),
+            Command::SaveSnapshot(MemberId::numbered(0)),
             Command::ForceNewCluster(MemberId::numbered(0)),
-            Command::Restore,
+            Command::RestoreSnapshot,
         ];
         let link = plan.link(&all);
         assert!(link.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.".contains(&byte)), "{link}");
@@ -205,7 +205,7 @@ mod tests {
         let read = |plan: EncodedPlan, commands: &[Command]| {
             Plan::read(permalink::body(&permalink::create(LESSON, &(plan, commands)))).err()
         };
-        let valid = || EncodedPlan::from(Plan::text(Text::TwoSites));
+        let valid = || EncodedPlan::from(Plan::text(Preset::TwoSites));
         let invalid = Some(LinkError::InvalidState);
         assert_eq!(read(valid(), &[]), None);
 
@@ -216,10 +216,10 @@ mod tests {
         let leader = Some(MemberId::numbered(9));
         assert_eq!(read(EncodedPlan { leader, ..valid() }, &[]), invalid, "unknown leader");
 
-        let members = [Member::voter("m1", Needs::all([DomainId::numbered(9)]))].into();
+        let members = [Member::voter("m1", Dependencies::all([DomainId::numbered(9)]))].into();
         let placement = EncodedPlacement::Custom { domains: Vec::new(), members, links: Vec::new() };
         assert_eq!(read(EncodedPlan { placement, ..valid() }, &[]), invalid, "unknown domain");
 
-        assert_eq!(read(valid(), &[Command::Start(MemberId::numbered(64))]), invalid, "ID out of range");
+        assert_eq!(read(valid(), &[Command::StartMember(MemberId::numbered(64))]), invalid, "ID out of range");
     }
 }

@@ -8,12 +8,12 @@ use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::Source;
 use tsunagu_model::cluster::{
-    BadQuantity, ClaimId, ClaimName, ClaimSpec, Class, Driver, Given, HOSTNAME, Label, Modes, NodeSpec,
-    PodSpec, Quantity, Requirement, Rule, Seeker, Volume, VolumeId, VolumeSpec, World, one_of,
+    ParseQuantityError, ClaimId, ClaimRef, ClaimSpec, StorageClass, CsiDriver, InitialState, HOSTNAME, Label, AccessModes, NodeSpec,
+    PodSpec, Quantity, Requirement, Rule, ClaimMatcher, Volume, VolumeId, VolumeSpec, World, terms_for_any_label,
 };
 use tsunagu_model::place::Name;
 use tsunagu_model::variants;
-use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
 
 /// The manifest of a statically provisioned PV.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub struct StaticVolume {
     pub claim: &'static str,
 }
 
-const FREE: StaticVolume = StaticVolume {
+const DEFAULT_VOLUME: StaticVolume = StaticVolume {
     name: "",
     size: "",
     class: "manual",
@@ -46,16 +46,16 @@ const FREE: StaticVolume = StaticVolume {
 
 /// The PVs of the lesson, smallest first.
 pub const VOLUMES: [StaticVolume; 5] = [
-    StaticVolume { name: "pv-1", size: "10G", node: "node-a", ..FREE },
-    StaticVolume { name: "pv-2", size: "12Gi", class: "", ..FREE },
+    StaticVolume { name: "pv-1", size: "10G", node: "node-a", ..DEFAULT_VOLUME },
+    StaticVolume { name: "pv-2", size: "12Gi", class: "", ..DEFAULT_VOLUME },
     StaticVolume {
         name: "pv-3",
         size: "15Gi",
         modes: &[AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany],
-        ..FREE
+        ..DEFAULT_VOLUME
     },
-    StaticVolume { name: "pv-4", size: "20Gi", disk: "ssd", ..FREE },
-    StaticVolume { name: "pv-5", size: "30Gi", claim: "db", ..FREE },
+    StaticVolume { name: "pv-4", size: "20Gi", disk: "ssd", ..DEFAULT_VOLUME },
+    StaticVolume { name: "pv-5", size: "30Gi", claim: "db", ..DEFAULT_VOLUME },
 ];
 
 /// A field that the reader can set, other than the size and access modes.
@@ -112,9 +112,9 @@ pub struct Request {
     /// `resources.requests.storage`, exactly as typed.
     pub size: String,
     /// `accessModes`
-    pub modes: Modes,
+    pub modes: AccessModes,
     /// The index of the selected option for each [`Field`].
-    pub chosen: [usize; Field::ALL.len()],
+    pub selected_options: [usize; Field::ALL.len()],
 }
 
 impl Default for Request {
@@ -122,18 +122,18 @@ impl Default for Request {
         Request {
             size: "10Gi".into(),
             modes: AccessMode::ReadWriteOnce.into(),
-            chosen: [0; Field::ALL.len()],
+            selected_options: [0; Field::ALL.len()],
         }
     }
 }
 
 /// The result of evaluating a [`Request`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Answer {
+pub struct MatchResult {
     /// What happens to the PVC.
     pub outcome: Outcome,
     /// The result for each PV in [`VOLUMES`].
-    pub fits: [Fit; VOLUMES.len()],
+    pub matches: [VolumeMatch; VOLUMES.len()],
     /// Whether the pod can start on its node, or the rule that prevents it.
     pub pod: Result<(), Rule>,
 }
@@ -142,7 +142,7 @@ pub struct Answer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// The API server cannot parse the size.
-    Unreadable(BadQuantity),
+    InvalidQuantity(ParseQuantityError),
     /// The PVC fails validation in the API server.
     Invalid(Rule),
     /// The PVC binds to the PV with this index in [`VOLUMES`].
@@ -155,15 +155,15 @@ pub enum Outcome {
 
 /// The result of matching one PV against the PVC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fit {
+pub enum VolumeMatch {
     /// The PV was not checked.
-    Unseen,
+    NotChecked,
     /// The PVC binds to this PV.
     Chosen,
     /// The PV does not match.
     Mismatch(Rule),
     /// The PV matches, but another one is preferred.
-    After(Preference),
+    Outranked(Preference),
 }
 
 /// The criterion by which one matching PV is preferred over another.
@@ -199,169 +199,169 @@ impl Preference {
             }
             _ => "component-helpers storage/volume/pv_helpers.go, FindMatchingVolume",
         };
-        Source { document: "kubernetes", place }
+        Source { document: "kubernetes", location: place }
     }
 }
 
 /// The rules that can apply in this lesson: first those about the PVC, then those about a PV.
 pub const RULES: [Rule; 15] = [
-    Rule::InvalidModes,
+    Rule::InvalidAccessModes,
     Rule::InvalidSize,
     Rule::NoVolumeToBind,
-    Rule::NoClass,
+    Rule::NoStorageClass,
     Rule::NoProvisioner,
     Rule::SelectorUnsupported,
-    Rule::ManyNodesUnsupported,
-    Rule::EmptyReadOnly,
-    Rule::VolumeTaken,
+    Rule::MultiNodeUnsupported,
+    Rule::ReadOnlyWithoutSource,
+    Rule::VolumeAlreadyBound,
     Rule::VolumeTooSmall,
-    Rule::ClassMismatch,
+    Rule::StorageClassMismatch,
     Rule::VolumeModeMismatch,
     Rule::AccessModesMismatch,
     Rule::LabelsMismatch,
-    Rule::VolumeAffinity,
+    Rule::VolumeNodeAffinityConflict,
 ];
 
-const CLAIM: ClaimId = ClaimId::nth(0);
+const CLAIM: ClaimId = ClaimId::from_index(0);
 /// The `provisioner` of a StorageClass whose PVs are created by an administrator.
-const BY_HAND: &str = "kubernetes.io/no-provisioner";
+const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 impl Request {
     /// Returns the selected value of a field.
     #[must_use]
-    pub fn written(&self, field: Field) -> &'static str {
-        field.options()[self.chosen[field as usize]]
+    pub fn value_of(&self, field: Field) -> &'static str {
+        field.options()[self.selected_options[field as usize]]
     }
 
     /// Returns what happens to the PVC and the pod, and the result for each PV.
     #[must_use]
-    pub fn answer(&self) -> Answer {
-        let unseen = [Fit::Unseen; VOLUMES.len()];
+    pub fn evaluate(&self) -> MatchResult {
+        let not_checked = [VolumeMatch::NotChecked; VOLUMES.len()];
         let size = match self.quantity() {
             Ok(size) => size,
-            Err(bad) => {
-                return Answer {
-                    outcome: Outcome::Unreadable(bad),
-                    fits: unseen,
+            Err(error) => {
+                return MatchResult {
+                    outcome: Outcome::InvalidQuantity(error),
+                    matches: not_checked,
                     pod: Err(Rule::InvalidSize),
                 };
             }
         };
         let spec = self.claim(size);
-        if let Err(rule) = spec.valid() {
-            return Answer { outcome: Outcome::Invalid(rule), fits: unseen, pod: Err(rule) };
+        if let Err(rule) = spec.validate() {
+            return MatchResult { outcome: Outcome::Invalid(rule), matches: not_checked, pod: Err(rule) };
         }
-        let seeker = Seeker { id: CLAIM, spec: &spec };
+        let matcher = ClaimMatcher { id: CLAIM, spec: &spec };
         let volumes: Vec<Volume> = VOLUMES.iter().map(|volume| Volume::new(volume.spec())).collect();
-        let all = || (0..).map(VolumeId::nth).zip(&volumes);
-        let node = [Label::new(HOSTNAME, self.written(Field::Node))];
-        let waits = self.waits();
-        let mut found = seeker.immediate(all(), waits);
-        let looks_at = (waits && found.is_none()).then_some(&node[..]);
-        if let Some(node) = looks_at {
-            found = seeker.on_node(all().filter(|(_, volume)| volume.spec.class == spec.class), node);
+        let all_volumes = || (0..).map(VolumeId::from_index).zip(&volumes);
+        let node = [Label::new(HOSTNAME, self.value_of(Field::Node))];
+        let delayed = self.waits_for_consumer();
+        let mut found = matcher.find_best_match(all_volumes(), delayed);
+        let node_labels = (delayed && found.is_none()).then_some(&node[..]);
+        if let Some(node) = node_labels {
+            found = matcher.find_match_on_node(all_volumes().filter(|(_, volume)| volume.spec.class == spec.class), node);
         }
-        let chosen = found.map(|id| &volumes[id.index()]);
-        let fits = core::array::from_fn(|at| match (seeker.by_search(&volumes[at], looks_at), chosen) {
-            (Err(rule), _) => Fit::Mismatch(rule),
-            (Ok(()), Some(chosen)) if chosen.spec.name == volumes[at].spec.name => Fit::Chosen,
-            (Ok(()), Some(chosen)) if chosen.reserved_for(seeker) => Fit::After(Preference::Reserved),
-            (Ok(()), Some(chosen)) if chosen.spec.size > volumes[at].spec.size => {
-                Fit::After(Preference::FewerModes)
+        let selected_options = found.map(|id| &volumes[id.index()]);
+        let matches = core::array::from_fn(|index| match (matcher.check_match(&volumes[index], node_labels), selected_options) {
+            (Err(rule), _) => VolumeMatch::Mismatch(rule),
+            (Ok(()), Some(selected_options)) if selected_options.spec.name == volumes[index].spec.name => VolumeMatch::Chosen,
+            (Ok(()), Some(selected_options)) if selected_options.is_reserved_for(matcher) => VolumeMatch::Outranked(Preference::Reserved),
+            (Ok(()), Some(selected_options)) if selected_options.spec.size > volumes[index].spec.size => {
+                VolumeMatch::Outranked(Preference::FewerModes)
             }
-            (Ok(()), _) => Fit::After(Preference::Smaller),
+            (Ok(()), _) => VolumeMatch::Outranked(Preference::Smaller),
         });
-        let outcome = match (found, self.written(Field::Class)) {
+        let outcome = match (found, self.value_of(Field::Class)) {
             (Some(id), _) => Outcome::Bound(id.index()),
-            (None, "manual") if waits => Outcome::Pending(Rule::NoVolumeToBind),
+            (None, "manual") if delayed => Outcome::Pending(Rule::NoVolumeToBind),
             (None, "manual") => Outcome::Pending(Rule::NoProvisioner),
-            (None, "\"\"") => Outcome::Pending(Rule::NoClass),
+            (None, "\"\"") => Outcome::Pending(Rule::NoStorageClass),
             _ if !spec.selector.is_empty() => Outcome::Pending(Rule::SelectorUnsupported),
             _ => {
-                Driver::disk(Name::made("disk")).refuses(&spec).map_or(Outcome::Provisioned, Outcome::Pending)
+                CsiDriver::disk(Name::new_unchecked("disk")).provisioning_error(&spec).map_or(Outcome::Provisioned, Outcome::Pending)
             }
         };
-        let pod = match (outcome, chosen) {
+        let pod = match (outcome, selected_options) {
             (Outcome::Pending(rule), _) => Err(rule),
-            (_, Some(chosen)) if !chosen.spec.reaches(&node) => Err(Rule::VolumeAffinity),
+            (_, Some(selected_options)) if !selected_options.spec.is_accessible_from(&node) => Err(Rule::VolumeNodeAffinityConflict),
             _ => Ok(()),
         };
-        Answer { outcome, fits, pod }
+        MatchResult { outcome, matches, pod }
     }
 
     /// Returns `true` if the PVC waits for its first consumer. A PVC without a StorageClass has no
     /// binding mode and never waits.
     #[must_use]
-    pub fn waits(&self) -> bool {
-        self.chosen[Field::Binding as usize] == 1 && self.written(Field::Class) != "\"\""
+    pub fn waits_for_consumer(&self) -> bool {
+        self.selected_options[Field::Binding as usize] == 1 && self.value_of(Field::Class) != "\"\""
     }
 
     /// Parses the size. Surrounding whitespace is trimmed, as when an object's field is decoded.
     ///
     /// # Errors
     /// Fails if the size is not a valid quantity.
-    pub fn quantity(&self) -> Result<Quantity, BadQuantity> {
+    pub fn quantity(&self) -> Result<Quantity, ParseQuantityError> {
         Quantity::parse(self.size.trim())
     }
 
     /// Returns a two-node cluster with the [`VOLUMES`], before the PVC is created.
     #[must_use]
     pub fn cluster(&self) -> World {
-        let class = |name, driver| Class {
-            name: Name::made(name),
-            driver: Name::made(driver),
-            binding: Binding::ALL[self.chosen[Field::Binding as usize]],
-            reclaim: Reclaim::Retain,
-            expand: false,
-            default: name == "standard",
-            allowed: Vec::new(),
+        let class = |name, driver| StorageClass {
+            name: Name::new_unchecked(name),
+            driver: Name::new_unchecked(driver),
+            binding_mode: VolumeBindingMode::ALL[self.selected_options[Field::Binding as usize]],
+            reclaim_policy: ReclaimPolicy::Retain,
+            allow_volume_expansion: false,
+            is_default: name == "standard",
+            allowed_topologies: Vec::new(),
         };
-        let node = |name| NodeSpec { room: 100, ..NodeSpec::new(Name::made(name)) };
+        let node = |name| NodeSpec { capacity: 100, ..NodeSpec::new(Name::new_unchecked(name)) };
         // Provisioned volumes are accessible from every node.
-        let disk = Driver { topology: None, ..Driver::disk(Name::made("disk")) };
-        let none = Driver { provisions: false, ..Driver::disk(Name::made(BY_HAND)) };
-        let given = Given {
-            drivers: [disk, none].into(),
-            classes: [class("manual", BY_HAND), class("standard", "disk")].into(),
+        let disk = CsiDriver { topology_key: None, ..CsiDriver::disk(Name::new_unchecked("disk")) };
+        let no_provisioner = CsiDriver { has_provisioner: false, ..CsiDriver::disk(Name::new_unchecked(NO_PROVISIONER)) };
+        let initial_state = InitialState {
+            drivers: [disk, no_provisioner].into(),
+            classes: [class("manual", NO_PROVISIONER), class("standard", "disk")].into(),
             nodes: Field::Node.options().iter().map(|name| node(name)).collect(),
             volumes: VOLUMES.iter().map(StaticVolume::spec).collect(),
-            ..Given::default()
+            ..InitialState::default()
         };
         // This cannot fail, because there are no duplicate or unknown names.
-        World::new(given).unwrap_or_else(|_| unreachable!())
+        World::new(initial_state).unwrap_or_else(|_| unreachable!())
     }
 
     /// Returns the pod that uses the PVC.
     #[must_use]
     pub fn pod(&self) -> PodSpec {
-        let selector = [Label::new(HOSTNAME, self.written(Field::Node))].into();
+        let selector = [Label::new(HOSTNAME, self.value_of(Field::Node))].into();
         PodSpec {
-            selector,
-            ..PodSpec::new(Name::made("web"), [Name::made(self.written(Field::Name))].into())
+            node_selector: selector,
+            ..PodSpec::new(Name::new_unchecked("web"), [Name::new_unchecked(self.value_of(Field::Name))].into())
         }
     }
 
     /// Returns the PVC, with the default StorageClass if the field is omitted.
     #[must_use]
     pub fn claim(&self, size: Quantity) -> ClaimSpec {
-        let class = match self.written(Field::Class) {
+        let class = match self.value_of(Field::Class) {
             "\"\"" => None,
             "manual" => Some("manual"),
             _ => Some("standard"),
         };
-        let labelled = self.chosen[Field::Selector as usize] == 1;
+        let labeled = self.selected_options[Field::Selector as usize] == 1;
         ClaimSpec {
-            namespace: Name::made("default"),
-            name: Name::made(self.written(Field::Name)),
-            class: class.map(Name::made),
-            classless: class.is_none(),
+            namespace: Name::new_unchecked("default"),
+            name: Name::new_unchecked(self.value_of(Field::Name)),
+            class: class.map(Name::new_unchecked),
+            explicitly_no_class: class.is_none(),
             size,
-            modes: self.modes,
-            block: self.chosen[Field::VolumeMode as usize] == 1,
-            source: None,
-            attributes: None,
-            selector: labelled.then(|| Requirement::is(Label::new("disk", "ssd"))).into_iter().collect(),
-            volume: None,
+            access_modes: self.modes,
+            block: self.selected_options[Field::VolumeMode as usize] == 1,
+            data_source: None,
+            attributes_class: None,
+            selector: labeled.then(|| Requirement::from_label(Label::new("disk", "ssd"))).into_iter().collect(),
+            volume_name: None,
         }
     }
 }
@@ -370,22 +370,22 @@ impl StaticVolume {
     /// Returns the spec of the PV.
     #[must_use]
     pub fn spec(&self) -> VolumeSpec {
-        let named = |text: &str| (!text.is_empty()).then(|| Name::made(text));
-        let labelled =
+        let optional_name = |text: &str| (!text.is_empty()).then(|| Name::new_unchecked(text));
+        let labeled =
             |key, text: &str| (!text.is_empty()).then(|| Label::new(key, text)).into_iter().collect();
         VolumeSpec {
-            name: Name::made(self.name),
-            driver: Name::made("disk"),
+            name: Name::new_unchecked(self.name),
+            driver: Name::new_unchecked("disk"),
             handle: self.name.into(),
-            class: named(self.class),
+            class: optional_name(self.class),
             size: self.quantity(),
-            modes: Modes::of(self.modes),
+            access_modes: AccessModes::from_slice(self.modes),
             block: false,
-            attributes: None,
-            claim_ref: named(self.claim).map(|name| ClaimName { namespace: Name::made("default"), name }),
-            affinity: one_of(labelled(HOSTNAME, self.node)),
-            labels: labelled("disk", self.disk),
-            reclaim: Reclaim::Retain,
+            attributes_class: None,
+            claim_ref: optional_name(self.claim).map(|name| ClaimRef { namespace: Name::new_unchecked("default"), name }),
+            node_affinity: terms_for_any_label(labeled(HOSTNAME, self.node)),
+            labels: labeled("disk", self.disk),
+            reclaim_policy: ReclaimPolicy::Retain,
             read_only: false,
         }
     }
@@ -393,6 +393,6 @@ impl StaticVolume {
     /// Returns the capacity of the PV.
     #[must_use]
     pub fn quantity(&self) -> Quantity {
-        Quantity::parse(self.size).unwrap_or(Quantity::bytes(0))
+        Quantity::parse(self.size).unwrap_or(Quantity::from_bytes(0))
     }
 }

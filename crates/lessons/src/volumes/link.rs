@@ -1,6 +1,6 @@
 //! Permalinks of the `volumes` lesson.
 
-use super::demo::{Press, Settings};
+use super::demo::{UserAction, Settings};
 use super::script::Script;
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
@@ -14,7 +14,7 @@ pub const LESSON: &str = "volumes";
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LinkState {
     /// The two-node demo: its settings and the reader's actions.
-    Demo(Settings, Vec<Press>),
+    Demo(Settings, Vec<UserAction>),
     /// A story with its own nodes, classes and claims.
     Story(Script),
 }
@@ -26,7 +26,7 @@ impl LinkState {
     /// [`LinkError::InvalidState`] if the body is malformed or describes an invalid demo or story.
     pub fn read(body: &str) -> Result<LinkState, LinkError> {
         match permalink::read(body)? {
-            LinkState::Demo(_, actions) if actions.iter().any(|action| !Press::ALL.contains(action)) => {
+            LinkState::Demo(_, actions) if actions.iter().any(|action| !UserAction::ALL.contains(action)) => {
                 Err(LinkError::InvalidState)
             }
             state => Ok(state),
@@ -37,7 +37,7 @@ impl LinkState {
 impl Settings {
     /// Returns a link to the demo with these settings, after `actions`.
     #[must_use]
-    pub fn link(self, actions: impl IntoIterator<Item = Press>) -> String {
+    pub fn permalink(self, actions: impl IntoIterator<Item = UserAction>) -> String {
         permalink::create(LESSON, &LinkState::Demo(self, actions.into_iter().collect()))
     }
 
@@ -45,7 +45,7 @@ impl Settings {
     ///
     /// # Errors
     /// [`LinkError::InvalidState`] if the body is invalid or holds a story.
-    pub fn read(body: &str) -> Result<(Settings, Vec<Press>), LinkError> {
+    pub fn parse_permalink(body: &str) -> Result<(Settings, Vec<UserAction>), LinkError> {
         match LinkState::read(body)? {
             LinkState::Demo(settings, actions) => Ok((settings, actions)),
             LinkState::Story(_) => Err(LinkError::InvalidState),
@@ -58,7 +58,7 @@ impl Script {
     ///
     /// The limits [`Script::MAX_OBJECTS`] and [`permalink::MAX_LEN`] are checked when it is read.
     #[must_use]
-    pub fn link(&self) -> String {
+    pub fn permalink(&self) -> String {
         permalink::create(LESSON, &LinkState::Story(self.clone()))
     }
 

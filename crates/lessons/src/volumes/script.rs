@@ -3,7 +3,7 @@
 use alloc::string::String;
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
-use tsunagu_model::volume::{Class, Command, Given, Node};
+use tsunagu_model::volume::{StorageClass, Command, InitialState, Node};
 
 /// A story of `volume`.
 ///
@@ -31,7 +31,7 @@ pub struct Script {
     /// The story's title.
     pub title: Title,
     /// The initial state.
-    pub given: Given,
+    pub initial_state: InitialState,
     /// The commands, in order. Rejected commands are steps too.
     pub steps: Vec<Command>,
     /// The expected results.
@@ -58,7 +58,7 @@ pub struct Expectation {
 }
 
 /// The prefix of an expectation about a step's outcome.
-const OUTCOME: &str = "outcome: ";
+const OUTCOME_PREFIX: &str = "outcome: ";
 
 impl Script {
     /// The maximum number of nodes, and of classes, in a link. The page draws a card per node.
@@ -76,8 +76,8 @@ impl Expectation {
     /// Returns whether `outcome` is the expected one, or `None` if this expectation is not about an
     /// outcome.
     #[must_use]
-    pub fn holds(&self, outcome: &str) -> Option<bool> {
-        self.text.strip_prefix(OUTCOME).map(|expected| expected == outcome)
+    pub fn matches_outcome(&self, outcome: &str) -> Option<bool> {
+        self.text.strip_prefix(OUTCOME_PREFIX).map(|expected| expected == outcome)
     }
 }
 
@@ -87,7 +87,7 @@ struct EncodedScript {
     title_ja: String,
     /// `None` if it is the same as the Japanese title.
     title_en: Option<String>,
-    classes: Vec<Class>,
+    classes: Vec<StorageClass>,
     nodes: Vec<Node>,
     setup: Vec<Command>,
     steps: Vec<Command>,
@@ -95,13 +95,13 @@ struct EncodedScript {
 }
 
 impl From<Script> for EncodedScript {
-    fn from(Script { title, given, steps, expectations }: Script) -> EncodedScript {
+    fn from(Script { title, initial_state, steps, expectations }: Script) -> EncodedScript {
         EncodedScript {
             title_en: (title.en != title.ja).then_some(title.en),
             title_ja: title.ja,
-            classes: given.classes().to_vec(),
-            nodes: given.nodes().to_vec(),
-            setup: given.commands().to_vec(),
+            classes: initial_state.classes().to_vec(),
+            nodes: initial_state.nodes().to_vec(),
+            setup: initial_state.commands().to_vec(),
             steps,
             expectations,
         }
@@ -116,8 +116,8 @@ impl TryFrom<EncodedScript> for Script {
         if classes.len().max(nodes.len()) > Script::MAX_OBJECTS {
             return Err("too many classes or nodes");
         }
-        let given = Given::new(classes, nodes, setup).map_err(|_| "duplicate class or node name")?;
+        let initial_state = InitialState::new(classes, nodes, setup).map_err(|_| "duplicate class or node name")?;
         let title = Title { en: title_en.unwrap_or_else(|| title_ja.clone()), ja: title_ja };
-        Ok(Script { title, given, steps, expectations })
+        Ok(Script { title, initial_state, steps, expectations })
     }
 }

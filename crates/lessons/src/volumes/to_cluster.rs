@@ -7,8 +7,8 @@
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
 use tsunagu_model::cluster::{
-    ClaimId, ClaimName, ClaimSpec, Class, Command, Driver, Event, Given, HOSTNAME, Label, ManyNodes,
-    NodeSpec, PodId, PodSpec, Quantity, VolumeSpec, World, ZONE, one_of,
+    ClaimId, ClaimRef, ClaimSpec, StorageClass, Command, CsiDriver, Event, InitialState, HOSTNAME, Label, MultiNodeSupport,
+    NodeSpec, PodId, PodSpec, Quantity, VolumeSpec, World, ZONE, terms_for_any_label,
 };
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
@@ -16,25 +16,25 @@ use tsunagu_model::volume::{self, ClaimPhase, VolumePhase};
 use tsunagu_model::{Model, Timeline};
 
 /// Long enough for the cluster to become stable.
-const SOON: Millis = Millis::minutes(5);
+const SETTLE_TIME: Millis = Millis::minutes(5);
 /// Long enough for the scheduler and the attach/detach controller to report what they wait for, but
 /// too short for an attach to complete.
-const AT_ONCE: Millis = Millis::secs(1);
+const FIRST_EVENTS_TIME: Millis = Millis::secs(1);
 
 /// Returns the cluster and all events that occurred in it.
 #[must_use]
-pub fn cluster(lesson: &Timeline<volume::World, volume::Given>) -> (World, Vec<Event>) {
-    let (start, now) = (lesson.start(), lesson.now());
-    let mut played = Played { world: empty(start), events: Vec::new() };
-    for id in now.claim_ids() {
-        if let Some(claim) = now.claim(id) {
-            played.claim(now, id, claim);
+pub fn cluster(lesson: &Timeline<volume::World, volume::InitialState>) -> (World, Vec<Event>) {
+    let (start, current) = (lesson.start(), lesson.now());
+    let mut builder = ClusterBuilder { world: empty_cluster(start), events: Vec::new() };
+    for id in current.claim_ids() {
+        if let Some(claim) = current.claim(id) {
+            builder.add_claim(current, id, claim);
         }
     }
     let mut pods: BTreeMap<(NodeId, &Name), Vec<Name>> = BTreeMap::new();
-    for volume in now.volumes() {
+    for volume in current.volumes() {
         let VolumePhase::Bound { claim } = volume.phase else { continue };
-        let Some(claim) = now.claim(claim) else { continue };
+        let Some(claim) = current.claim(claim) else { continue };
         for attachment in &volume.attachments {
             for pod in &attachment.pods {
                 pods.entry((attachment.node, pod)).or_default().push(claim.spec.name.clone());
@@ -42,150 +42,150 @@ pub fn cluster(lesson: &Timeline<volume::World, volume::Given>) -> (World, Vec<E
         }
     }
     for ((node, pod), claims) in pods {
-        played.pod(now, node, pod, claims);
+        builder.add_pod(current, node, pod, claims);
     }
-    played.then(&Command::Settle(SOON));
-    let terminating: Vec<ClaimId> = now
+    builder.apply(&Command::Settle(SETTLE_TIME));
+    let terminating: Vec<ClaimId> = current
         .claim_ids()
-        .filter_map(|id| now.claim(id).filter(|claim| matches!(claim.phase, ClaimPhase::Terminating { .. })))
-        .filter_map(|claim| played.world.claim_named(&Name::made("default"), &claim.spec.name))
+        .filter_map(|id| current.claim(id).filter(|claim| matches!(claim.phase, ClaimPhase::Terminating { .. })))
+        .filter_map(|claim| builder.world.claim_named(&Name::new_unchecked("default"), &claim.spec.name))
         .collect();
     for claim in terminating {
-        played.then(&Command::DeleteClaim(claim));
+        builder.apply(&Command::DeleteClaim(claim));
     }
-    let refused = lesson.last().filter(|step| step.refusal().is_some());
-    let mount = match refused.map(|step| &step.command) {
-        Some(volume::Command::Attach { claim, node }) => Some(now.next_mount(*claim, *node)),
+    let rejected = lesson.last().filter(|step| step.rejection().is_some());
+    let mount = match rejected.map(|step| &step.command) {
+        Some(volume::Command::Attach { claim, node }) => Some(current.next_mount(*claim, *node)),
         Some(mount @ volume::Command::Mount { .. }) => Some(mount.clone()),
         _ => None,
     };
     if let Some(volume::Command::Mount { claim, node, pod }) = mount
-        && let Some(found) = now.claim(claim)
+        && let Some(lesson_claim) = current.claim(claim)
     {
-        let claims = || [found.spec.name.clone()].into();
+        let claims = || [lesson_claim.spec.name.clone()].into();
         // A node with an attached but unused volume must have had a pod until just now.
-        let held = now.volume_of(claim).ok().and_then(|volume| volume.attachments.first());
-        let left = held.filter(|held| held.pods.is_empty() && held.node != node);
-        if let Some(held) = left
-            && let Some(last) = played.pod(now, held.node, &pod, claims())
+        let attachment = current.volume_of(claim).ok().and_then(|volume| volume.attachments.first());
+        let stale = attachment.filter(|attachment| attachment.pods.is_empty() && attachment.node != node);
+        if let Some(attachment) = stale
+            && let Some(last) = builder.add_pod(current, attachment.node, &pod, claims())
         {
-            played.then(&Command::Settle(SOON));
-            played.then(&Command::DeletePod(last));
+            builder.apply(&Command::Settle(SETTLE_TIME));
+            builder.apply(&Command::DeletePod(last));
         }
-        played.pod(now, node, &pod, claims());
+        builder.add_pod(current, node, &pod, claims());
     }
-    played.then(&Command::Advance(AT_ONCE));
-    (played.world, played.events)
+    builder.apply(&Command::Advance(FIRST_EVENTS_TIME));
+    (builder.world, builder.events)
 }
 
-fn empty(given: &volume::Given) -> World {
-    let zones = given.nodes().iter().any(|node| node.zone.is_some());
-    let driver = Driver {
-        topology: zones.then(|| ZONE.into()),
-        many_nodes: ManyNodes::Always,
-        ..Driver::disk(Name::made("disk"))
+fn empty_cluster(initial_state: &volume::InitialState) -> World {
+    let has_zones = initial_state.nodes().iter().any(|node| node.zone.is_some());
+    let driver = CsiDriver {
+        topology_key: has_zones.then(|| ZONE.into()),
+        multi_node: MultiNodeSupport::Always,
+        ..CsiDriver::disk(Name::new_unchecked("disk"))
     };
-    let class = |class: &volume::Class| Class {
+    let class = |class: &volume::StorageClass| StorageClass {
         name: class.name.clone(),
         driver: driver.name.clone(),
-        binding: class.binding,
-        reclaim: class.reclaim,
-        expand: false,
-        default: false,
-        allowed: Vec::new(),
+        binding_mode: class.binding_mode,
+        reclaim_policy: class.reclaim_policy,
+        allow_volume_expansion: false,
+        is_default: false,
+        allowed_topologies: Vec::new(),
     };
     let node = |node: &volume::Node| NodeSpec {
         zone: node.zone.clone(),
-        room: 1000,
+        capacity: 1000,
         ..NodeSpec::new(node.name.clone())
     };
-    let given = Given {
-        classes: given.classes().iter().map(class).collect(),
-        nodes: given.nodes().iter().map(node).collect(),
+    let initial_state = InitialState {
+        classes: initial_state.classes().iter().map(class).collect(),
+        nodes: initial_state.nodes().iter().map(node).collect(),
         drivers: [driver].into(),
-        ..Given::default()
+        ..InitialState::default()
     };
     // The lesson has already checked for duplicate names.
-    World::new(given).unwrap_or_else(|_| unreachable!())
+    World::new(initial_state).unwrap_or_else(|_| unreachable!())
 }
 
-struct Played {
+struct ClusterBuilder {
     world: World,
     events: Vec<Event>,
 }
 
-impl Played {
-    fn then(&mut self, command: &Command) {
+impl ClusterBuilder {
+    fn apply(&mut self, command: &Command) {
         // A rejected command changes nothing.
         self.events.extend(self.world.apply(command).unwrap_or_default());
     }
 
     /// Creates a PVC and its PV. If the lesson has deleted the PVC and retained the PV, deletes the
     /// PVC again.
-    fn claim(&mut self, now: &volume::World, id: volume::ClaimId, claim: &volume::Claim) {
-        let of = |volume: &&volume::Volume| match volume.phase {
-            VolumePhase::Bound { claim } => claim == id,
+    fn add_claim(&mut self, current: &volume::World, id: volume::ClaimId, add_claim: &volume::Claim) {
+        let belongs_to_claim = |volume: &&volume::Volume| match volume.phase {
+            VolumePhase::Bound { claim: add_claim } => add_claim == id,
             VolumePhase::Released { from } | VolumePhase::Available { from } => from == id,
             VolumePhase::Deleted => false,
         };
-        let found = now.volumes().find(of);
-        if !claim.phase.lives() && found.is_none() {
+        let lesson_volume = current.volumes().find(belongs_to_claim);
+        if !add_claim.phase.exists() && lesson_volume.is_none() {
             return;
         }
-        let spec = &claim.spec;
-        let (namespace, size) = (Name::made("default"), Quantity::gi(spec.size_gib));
-        if let Some(volume) = found {
+        let spec = &add_claim.spec;
+        let (namespace, size) = (Name::new_unchecked("default"), Quantity::from_gib(spec.size_gib));
+        if let Some(volume) = lesson_volume {
             let zone = volume.zone.iter().map(|zone| Label::new(ZONE, zone.as_str())).collect();
-            self.then(&Command::CreateVolume(VolumeSpec {
+            self.apply(&Command::CreateVolume(VolumeSpec {
                 name: volume.name.clone(),
-                driver: Name::made("disk"),
+                driver: Name::new_unchecked("disk"),
                 handle: volume.name.as_str().into(),
                 class: Some(spec.class.clone()),
                 size: size.clone(),
-                modes: volume.mode.into(),
+                access_modes: volume.mode.into(),
                 block: false,
-                attributes: None,
-                claim_ref: Some(ClaimName { namespace: namespace.clone(), name: spec.name.clone() }),
-                affinity: one_of(zone),
+                attributes_class: None,
+                claim_ref: Some(ClaimRef { namespace: namespace.clone(), name: spec.name.clone() }),
+                node_affinity: terms_for_any_label(zone),
                 labels: Vec::new(),
-                reclaim: volume.reclaim,
+                reclaim_policy: volume.reclaim,
                 read_only: false,
             }));
         }
-        self.then(&Command::CreateClaim(ClaimSpec {
+        self.apply(&Command::CreateClaim(ClaimSpec {
             namespace: namespace.clone(),
             name: spec.name.clone(),
             class: Some(spec.class.clone()),
             size,
-            modes: spec.mode.into(),
+            access_modes: spec.mode.into(),
             block: false,
-            source: None,
-            classless: false,
-            attributes: None,
+            data_source: None,
+            explicitly_no_class: false,
+            attributes_class: None,
             selector: Vec::new(),
-            volume: found.map(|volume| volume.name.clone()),
+            volume_name: lesson_volume.map(|volume| volume.name.clone()),
         }));
-        self.then(&Command::Settle(SOON));
-        if let Some(id) = self.world.claim_named(&namespace, &spec.name).filter(|_| !claim.phase.lives()) {
-            self.then(&Command::DeleteClaim(id));
-            self.then(&Command::Settle(SOON));
-            let free = found.filter(|volume| matches!(volume.phase, VolumePhase::Available { .. }));
-            let here = |name: &Name| self.world.volumes().find(|(_, one)| one.spec.name == *name);
-            if let Some((id, _)) = free.and_then(|volume| here(&volume.name)) {
-                self.then(&Command::ClearClaimRef(id, false));
+        self.apply(&Command::Settle(SETTLE_TIME));
+        if let Some(id) = self.world.claim_named(&namespace, &spec.name).filter(|_| !add_claim.phase.exists()) {
+            self.apply(&Command::DeleteClaim(id));
+            self.apply(&Command::Settle(SETTLE_TIME));
+            let available = lesson_volume.filter(|volume| matches!(volume.phase, VolumePhase::Available { .. }));
+            let find_volume = |name: &Name| self.world.volumes().find(|(_, pv)| pv.spec.name == *name);
+            if let Some((id, _)) = available.and_then(|volume| find_volume(&volume.name)) {
+                self.apply(&Command::ClearClaimRef(id, false));
             }
         }
     }
 
     /// Creates a pod that is pinned to one node. It is renamed if necessary, because pod names are
     /// unique in a cluster.
-    fn pod(&mut self, now: &volume::World, node: NodeId, pod: &Name, claims: Vec<Name>) -> Option<PodId> {
-        let taken = |name: &Name| self.world.pods().any(|(_, pod)| pod.name == *name);
-        let kind = pod.as_str().trim_end_matches(|letter: char| letter.is_ascii_digit());
-        let name = if taken(pod) { Name::free(kind, 1, taken) } else { pod.clone() };
-        let node = now.node(node).map_or("", |node| node.name.as_str());
+    fn add_pod(&mut self, current: &volume::World, node: NodeId, add_pod: &Name, claims: Vec<Name>) -> Option<PodId> {
+        let is_taken = |name: &Name| self.world.pods().any(|(_, add_pod)| add_pod.name == *name);
+        let prefix = add_pod.as_str().trim_end_matches(|c: char| c.is_ascii_digit());
+        let name = if is_taken(add_pod) { Name::first_unused(prefix, 1, is_taken) } else { add_pod.clone() };
+        let node = current.node(node).map_or("", |node| node.name.as_str());
         let selector = [Label::new(HOSTNAME, node)].into();
-        self.then(&Command::CreatePod(PodSpec { selector, ..PodSpec::new(name, claims) }));
+        self.apply(&Command::CreatePod(PodSpec { node_selector: selector, ..PodSpec::new(name, claims) }));
         self.world.pods().last().map(|(id, _)| id)
     }
 }

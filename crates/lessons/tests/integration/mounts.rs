@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 const ROWS: &str = include_str!("../../../../tests/vectors/mounts.jsonl");
 
 /// The ID prefixes of the rows that the model does not cover, with the reason.
-const LEFT_OUT: [(&str, &str); 14] = [
+const SKIPPED: [(&str, &str); 14] = [
     ("RM-nested2", "a mount inside the volume: the daemon has only one mount point"),
     ("PROP-out", "the agent mounts nothing; what it could unmount is modeled"),
     ("BUSY-cwd-host", "no host process uses a volume"),
@@ -32,31 +32,31 @@ const LEFT_OUT: [(&str, &str); 14] = [
 ];
 
 /// The one row that is replayed although its prefix is skipped.
-const PLAYED: &str = "TIME-bind-0ctr";
+const NOT_SKIPPED: &str = "TIME-bind-0ctr";
 
 #[test]
-fn every_row_is_answered_as_measured_or_left_out_for_a_reason() {
-    let (mut played, mut compared, mut left, mut faults) = (0, 0, BTreeMap::new(), Vec::new());
+fn every_row_matches_or_is_skipped_with_a_reason() {
+    let (mut replayed, mut compared, mut skipped, mut mismatches) = (0, 0, BTreeMap::new(), Vec::new());
     for line in ROWS.lines() {
         let row: Value = serde_json::from_str(line).unwrap();
         let id = row["id"].as_str().unwrap();
-        let out = LEFT_OUT.iter().find(|(start, _)| id.starts_with(start) && id != PLAYED);
-        if let Some((_, reason)) = out {
-            *left.entry(*reason).or_insert(0) += 1;
+        let skip = SKIPPED.iter().find(|(prefix, _)| id.starts_with(prefix) && id != NOT_SKIPPED);
+        if let Some((_, reason)) = skip {
+            *skipped.entry(*reason).or_insert(0) += 1;
             continue;
         }
-        let said = rows::play(id, &row["result"]);
-        assert!(!said.is_empty(), "{id}: the row is neither checked nor skipped");
-        played += 1;
-        compared += said.len();
-        for (what, measured, seen) in said {
-            if measured != seen {
-                faults.push(format!("{id}: {what}: measured {measured}, modeled {seen}"));
+        let comparisons = rows::replay(id, &row["result"]);
+        assert!(!comparisons.is_empty(), "{id}: the row is neither checked nor skipped");
+        replayed += 1;
+        compared += comparisons.len();
+        for (label, measured, modeled) in comparisons {
+            if measured != modeled {
+                mismatches.push(format!("{id}: {label}: measured {measured}, modeled {modeled}"));
             }
         }
     }
-    println!("{played} rows, {compared} values compared; skipped: {left:#?}");
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-    let unused = LEFT_OUT.iter().filter(|(_, reason)| !left.contains_key(reason)).count();
-    assert_eq!((played, left.values().sum::<i32>(), unused), (172, 30, 0), "replayed rows, skipped rows, unused reasons");
+    println!("{replayed} rows, {compared} values compared; skipped: {skipped:#?}");
+    assert!(mismatches.is_empty(), "{}", mismatches.join("\n"));
+    let unused = SKIPPED.iter().filter(|(_, reason)| !skipped.contains_key(reason)).count();
+    assert_eq!((replayed, skipped.values().sum::<i32>(), unused), (172, 30, 0), "replayed rows, skipped rows, unused reasons");
 }

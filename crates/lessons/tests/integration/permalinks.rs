@@ -7,23 +7,23 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
-use tsunagu_lessons::volumes::{LESSON, NODE_A, NODE_B, Press, Settings};
+use tsunagu_lessons::volumes::{LESSON, NODE_A, NODE_B, UserAction, Settings};
 use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::quorum::{DomainId, Domains, Numbered};
 use tsunagu_model::volume::{
-    AccessMode, Binding, ClaimId, ClaimSpec, Class, Command, Given, Node, Reclaim, World,
+    AccessMode, VolumeBindingMode, ClaimId, ClaimSpec, StorageClass, Command, InitialState, Node, ReclaimPolicy, World,
 };
 use tsunagu_model::{Model, Timeline};
 
 fn settings() -> impl Strategy<Value = Settings> {
     let choices =
-        (select(&AccessMode::ALL[..]), select(&Binding::ALL[..]), any::<bool>(), select(&Reclaim::ALL[..]));
+        (select(&AccessMode::ALL[..]), select(&VolumeBindingMode::ALL[..]), any::<bool>(), select(&ReclaimPolicy::ALL[..]));
     choices.prop_map(|(mode, binding, zones, reclaim)| Settings { mode, binding, zones, reclaim })
 }
 
-fn presses() -> impl Strategy<Value = Vec<Press>> {
-    vec(select(&Press::ALL[..]), 0..60)
+fn presses() -> impl Strategy<Value = Vec<UserAction>> {
+    vec(select(&UserAction::ALL[..]), 0..60)
 }
 
 /// Replaces `count` bytes of a link's payload at `at` and returns the new body. This simulates a
@@ -43,10 +43,10 @@ fn bytes() -> impl Strategy<Value = Vec<u8>> {
 }
 
 /// Decodes a link to the `volumes` demo.
-fn read(link: &str) -> Result<(Settings, Vec<Press>), LinkError> {
+fn read(link: &str) -> Result<(Settings, Vec<UserAction>), LinkError> {
     let (lesson, body) = permalink::decode(link)?;
     assert_eq!(lesson, LESSON);
-    Settings::read(body)
+    Settings::parse_permalink(body)
 }
 
 proptest! {
@@ -55,7 +55,7 @@ proptest! {
 
     #[test]
     fn settings_and_actions_round_trip(settings in settings(), presses in presses()) {
-        let link = settings.link(presses.iter().copied());
+        let link = settings.permalink(presses.iter().copied());
         prop_assert_eq!(read(&link), Ok((settings, presses)));
         let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
         prop_assert!(link.chars().all(plain), "{link}");
@@ -63,16 +63,16 @@ proptest! {
 
     #[test]
     fn a_timeline_round_trips(settings in settings(), presses in presses()) {
-        let timeline = Press::replay(settings, presses.iter().copied());
-        let made = timeline.past().iter().filter_map(|step| Press::of(&step.command));
-        let (again, moves) = read(&settings.link(made)).expect("a valid link");
+        let timeline = UserAction::replay(settings, presses.iter().copied());
+        let made = timeline.past().iter().filter_map(|step| UserAction::from_command(&step.command));
+        let (again, moves) = read(&settings.permalink(made)).expect("a valid link");
         prop_assert_eq!(&moves, &presses, "each step maps back to its action");
-        prop_assert_eq!(Press::replay(again, moves), timeline);
+        prop_assert_eq!(UserAction::replay(again, moves), timeline);
     }
 
     #[test]
     fn a_truncated_link_is_rejected(settings in settings(), presses in presses(), cut in any::<Index>()) {
-        let link = settings.link(presses);
+        let link = settings.permalink(presses);
         prop_assert!(read(&link[..cut.index(link.len())]).is_err());
     }
 
@@ -81,7 +81,7 @@ proptest! {
         settings in settings(), presses in presses(),
         at in any::<Index>(), letter in "[0-9A-Za-z.]",
     ) {
-        let link = settings.link(presses);
+        let link = settings.permalink(presses);
         let at = at.index(link.len());
         prop_assume!(!link[at..=at].eq_ignore_ascii_case(&letter));
         let other = format!("{}{letter}{}", &link[..at], &link[at + 1..]);
@@ -92,14 +92,14 @@ proptest! {
     fn arbitrary_input_does_not_panic(text in any::<String>(), payload in vec(0_u8..12, 0..24)) {
         let _ = permalink::decode(&text);
         for body in [&text, &URL_SAFE_NO_PAD.encode(payload)] {
-            let _ = Settings::read(body);
+            let _ = Settings::parse_permalink(body);
             let _ = Script::read(body);
             let _ = blackout::state::Saved::read(body);
-            let _ = late_binding::Change::read(body);
+            let _ = late_binding::Variation::parse(body);
             let _ = node_death::Saved::read(body);
             let _ = quorum::Plan::read(body);
-            let _ = reclaim::read(body);
-            let _ = rule_book::read(body).map(|actions| rule_book::static_provisioning::Request::after(&actions).answer());
+            let _ = reclaim::parse_permalink(body);
+            let _ = rule_book::parse_permalink(body).map(|actions| rule_book::static_provisioning::Request::from_actions(&actions).evaluate());
         }
     }
 
@@ -107,12 +107,12 @@ proptest! {
     fn a_tampered_demo_is_rejected_or_replays(
         settings in settings(), presses in presses(), at in any::<Index>(), count in 0_usize..4, replacement in bytes(),
     ) {
-        let link = permalink::encode(LESSON, &tamper(&settings.link(presses), at, count, replacement));
+        let link = permalink::encode(LESSON, &tamper(&settings.permalink(presses), at, count, replacement));
         match read(&link) {
             Ok((settings, presses)) => {
-                prop_assert_eq!(settings.link(presses.iter().copied()), link, "each state has one link");
-                let timeline = Press::replay(settings, presses);
-                prop_assert_eq!(timeline.now().broken(), None);
+                prop_assert_eq!(settings.permalink(presses.iter().copied()), link, "each state has one link");
+                let timeline = UserAction::replay(settings, presses);
+                prop_assert_eq!(timeline.now().violated_invariant(), None);
             }
             Err(error) => prop_assert_eq!(error, LinkError::InvalidState, "{}", link),
         }
@@ -121,14 +121,14 @@ proptest! {
 
 #[test]
 fn an_action_on_an_unknown_node_is_rejected() {
-    let link = Settings::default().link([Press::Attach(NodeId::nth(2))]);
+    let link = Settings::default().permalink([UserAction::Attach(NodeId::from_index(2))]);
     assert_eq!(read(&link), Err(LinkError::InvalidState));
 }
 
 #[test]
 fn an_overlong_link_is_rejected_before_decoding() {
-    let presses = vec![Press::Attach(NODE_A); permalink::MAX_LEN];
-    assert_eq!(read(&Settings::default().link(presses)), Err(LinkError::TooLong));
+    let presses = vec![UserAction::Attach(NODE_A); permalink::MAX_LEN];
+    assert_eq!(read(&Settings::default().permalink(presses)), Err(LinkError::TooLong));
 }
 
 fn name() -> impl Strategy<Value = Name> {
@@ -152,14 +152,14 @@ fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
     for at in 0..3 {
         let name = Name::new(&format!("data-{at}")).expect("a valid name");
         let spec = ClaimSpec::new(name, class("disk").name, 1, AccessMode::ReadWriteOnce);
-        world.apply(&Command::Request(spec)).expect("accepted");
+        world.apply(&Command::CreateClaim(spec)).expect("accepted");
     }
     let claim = select(world.claim_ids().collect::<Vec<_>>());
     let volume = select(world.volume_ids().collect::<Vec<_>>());
     let node = select(world.node_ids().collect::<Vec<_>>());
     let every = proptest::option::of(node.clone());
     let command = prop_oneof![
-        spec().prop_map(Command::Request),
+        spec().prop_map(Command::CreateClaim),
         (claim.clone(), node.clone()).prop_map(|(claim, node)| Command::Attach { claim, node }),
         (claim.clone(), node.clone(), name()).prop_map(|(claim, node, pod)| Command::Mount {
             claim,
@@ -176,9 +176,9 @@ fn commands(nodes: usize) -> impl Strategy<Value = Vec<Command>> {
     vec(command, 0..20)
 }
 
-fn class(name: &str) -> Class {
+fn class(name: &str) -> StorageClass {
     let name = Name::new(name).expect("a valid name");
-    Class { name, binding: Binding::Immediate, reclaim: Reclaim::Delete }
+    StorageClass { name, binding_mode: VolumeBindingMode::Immediate, reclaim_policy: ReclaimPolicy::Delete }
 }
 
 fn node(name: &str, zone: Option<Zone>) -> Node {
@@ -199,19 +199,19 @@ fn unique<T, K: PartialEq>(all: Vec<T>, key: impl Fn(&T) -> K) -> Vec<T> {
 prop_compose! {
     fn script()(
         ja in any::<String>(), en in any::<Option<String>>(),
-        classes in vec((name(), select(&Binding::ALL[..]), select(&Reclaim::ALL[..])), 0..4),
+        classes in vec((name(), select(&VolumeBindingMode::ALL[..]), select(&ReclaimPolicy::ALL[..])), 0..4),
         nodes in vec((name(), zone()), 0..=Script::MAX_OBJECTS),
         given in commands(3), steps in commands(5),
         expectations in vec((0_usize..30, any::<String>()), 0..5),
     ) -> Script {
-        let classes = classes.into_iter().map(|(name, binding, reclaim)| Class { name, binding, reclaim });
+        let classes = classes.into_iter().map(|(name, binding, reclaim)| StorageClass { name, binding_mode: binding, reclaim_policy: reclaim });
         let nodes = nodes.into_iter().map(|(name, zone)| Node { name, zone });
         let classes = unique(classes.collect(), |class| class.name.clone());
         let nodes = unique(nodes.collect(), |node| node.name.clone());
         let en = en.unwrap_or_else(|| ja.clone());
         Script {
             title: Title { ja, en },
-            given: Given::new(classes, nodes, given).expect("unique names"),
+            initial_state: InitialState::new(classes, nodes, given).expect("unique names"),
             steps,
             expectations: expectations.into_iter().map(|(step, text)| Expectation { step, text }).collect(),
         }
@@ -230,7 +230,7 @@ proptest! {
 
     #[test]
     fn a_story_round_trips(script in script()) {
-        let link = script.link();
+        let link = script.permalink();
         let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_.".contains(letter);
         prop_assert!(link.chars().all(plain), "{link}");
         if link.len() <= permalink::MAX_LEN {
@@ -244,15 +244,15 @@ proptest! {
     fn a_tampered_story_is_rejected_or_replays(
         script in script(), at in any::<Index>(), count in 0_usize..4, replacement in bytes(),
     ) {
-        let body = tamper(&script.link(), at, count, replacement);
+        let body = tamper(&script.permalink(), at, count, replacement);
         match Script::read(&body) {
             Ok(script) => {
-                let mut timeline = Timeline::of(script.given.clone());
+                let mut timeline = Timeline::from_start(script.initial_state.clone());
                 for command in &script.steps {
                     timeline.apply(command.clone());
                 }
-                prop_assert_eq!(timeline.now().broken(), None);
-                let again = script.link();
+                prop_assert_eq!(timeline.now().violated_invariant(), None);
+                let again = script.permalink();
                 prop_assert!(again.len() > permalink::MAX_LEN || read_script(&again) == Ok(script), "{}", again);
             }
             Err(error) => prop_assert_eq!(error, LinkError::InvalidState, "{}", body),
@@ -263,7 +263,7 @@ proptest! {
     fn demo_and_story_links_are_distinct(
         settings in settings(), presses in presses(), script in script(),
     ) {
-        let (chapter, story) = (settings.link(presses), script.link());
+        let (chapter, story) = (settings.permalink(presses), script.permalink());
         prop_assert_eq!(read_script(&chapter), Err(LinkError::InvalidState));
         prop_assume!(story.len() <= permalink::MAX_LEN);
         prop_assert_eq!(read(&story), Err(LinkError::InvalidState));
@@ -275,8 +275,8 @@ fn example_story() -> Script {
     let name = |text: &str| Name::new(text).expect("a valid name");
     let spec = ClaimSpec::new(name("data"), name("disk"), 20, AccessMode::ReadWriteOnce);
     let nodes = vec![node("node-a", Zone::new("zone-a").ok()), node("node-b", None)];
-    let given = Given::new(vec![class("disk")], nodes, vec![Command::Request(spec)]).expect("unique names");
-    let claim = Timeline::of(given.clone()).now().claim_named(&name("data")).expect("given");
+    let given = InitialState::new(vec![class("disk")], nodes, vec![Command::CreateClaim(spec)]).expect("unique names");
+    let claim = Timeline::from_start(given.clone()).now().claim_named(&name("data")).expect("given");
     let steps = vec![
         Command::Attach { claim, node: NODE_A },
         Command::Mount { claim, node: NODE_A, pod: name("web-1") },
@@ -288,7 +288,7 @@ fn example_story() -> Script {
         title: Title {
             ja: "二台目は断られる。".into(), en: "A second node is refused: pv-1 is held".into()
         },
-        given,
+        initial_state: given,
         steps,
         expectations: vec![
             expected(3, "outcome: attached-elsewhere"),
@@ -309,8 +309,8 @@ fn a_truncated_story_body_is_rejected() {
 fn a_story_with_too_many_nodes_is_rejected() {
     let with_nodes = |count: usize| {
         let nodes = (0..count).map(|index| node(&format!("n{index}"), None)).collect();
-        let given = Given::new(vec![], nodes, vec![]).expect("unique names");
-        read_script(&Script { given, ..Script::default() }.link())
+        let given = InitialState::new(vec![], nodes, vec![]).expect("unique names");
+        read_script(&Script { initial_state: given, ..Script::default() }.permalink())
     };
     assert!(with_nodes(12).is_ok());
     assert_eq!(with_nodes(13), Err(LinkError::InvalidState));
@@ -335,20 +335,20 @@ fn a_story_with_invalid_or_duplicate_names_is_rejected() {
 fn expectations_after_the_reader_diverged_are_dropped() {
     let story = example_story();
     let mut edited = story.clone();
-    edited.steps[3] = Command::Attach { claim: ClaimId::nth(0), node: NODE_B };
-    let link = edited.diverged_after(3).link();
+    edited.steps[3] = Command::Attach { claim: ClaimId::from_index(0), node: NODE_B };
+    let link = edited.diverged_after(3).permalink();
     let again = read_script(&link).expect("a valid link");
     assert_eq!((again.steps.len(), &again.steps[..3]), (4, &story.steps[..3]));
     assert_eq!(again.expectations, story.expectations[..1], "step 4 was replaced");
-    assert_eq!(story.expectations[0].holds("attached-elsewhere"), Some(true));
-    assert_eq!(story.expectations[0].holds("ok"), Some(false));
-    assert_eq!(story.expectations[1].holds("ok"), None);
+    assert_eq!(story.expectations[0].matches_outcome("attached-elsewhere"), Some(true));
+    assert_eq!(story.expectations[0].matches_outcome("ok"), Some(false));
+    assert_eq!(story.expectations[1].matches_outcome("ok"), None);
 }
 
 /// Fails if a change to a serialized type would break existing links.
 #[test]
 fn the_story_encoding_is_stable() {
-    assert_eq!(example_story().link(), STORY);
+    assert_eq!(example_story().permalink(), STORY);
     assert_eq!(read_script(STORY), Ok(example_story()));
 }
 
@@ -362,15 +362,15 @@ const STORY: &str = "\
 /// link in a browser, too.
 #[test]
 fn the_encoding_of_each_lesson_is_stable() {
-    let vpn = Domains::one(DomainId::numbered(2));
+    let vpn = Domains::singleton(DomainId::numbered(2));
     let outage = vec![blackout::state::Press::Lose("hv-a")];
     let links = [
-        Settings::default().link([Press::Attach(NODE_A), Press::Mount(NODE_A)]),
+        Settings::default().permalink([UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)]),
         node_death::Saved::default().link(),
-        rule_book::link(&[rule_book::Press::Size("20G".into()), rule_book::Press::Mode(2)]),
-        reclaim::link(Reclaim::Retain, &[reclaim::Press::Claim, reclaim::Press::Pod]),
-        late_binding::Change::LeftOut(late_binding::Step::Unmount).link(),
-        quorum::Plan::text(quorum::Text::TwoSites).link(&[tsunagu_model::quorum::Command::Fail(vpn)]),
+        rule_book::permalink_for(&[rule_book::UserAction::SetSize("20G".into()), rule_book::UserAction::SetAccessMode(2)]),
+        reclaim::permalink_for(ReclaimPolicy::Retain, &[reclaim::UserAction::ToggleClaim, reclaim::UserAction::TogglePod]),
+        late_binding::Variation::Skipped(late_binding::GuideStep::Unmount).permalink(),
+        quorum::Plan::text(quorum::Preset::TwoSites).link(&[tsunagu_model::quorum::Command::Fail(vpn)]),
         blackout::state::Saved { example: blackout::Example::ThreeSites, presses: outage }.link(1),
     ];
     let expected = [

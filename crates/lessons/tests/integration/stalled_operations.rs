@@ -5,25 +5,25 @@ use tsunagu_model::Model;
 use tsunagu_model::cluster::seen::ClaimPhase;
 use tsunagu_model::cluster::small::{self, Workload};
 use tsunagu_model::cluster::{
-    ClaimId, ClassId, Command, Forecast, Goal, Operation, PodId, Quantity, Rule, VolumeId, When, World,
+    ClaimId, ClassId, Command, Forecast, Goal, Operation, PodId, Quantity, Rule, VolumeId, Eta, World,
 };
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 
-const POD: PodId = PodId::nth(0);
-const CLAIM: ClaimId = ClaimId::nth(0);
-const VOLUME: VolumeId = VolumeId::nth(0);
+const POD: PodId = PodId::from_index(0);
+const CLAIM: ClaimId = ClaimId::from_index(0);
+const VOLUME: VolumeId = VolumeId::from_index(0);
 
 #[test]
-fn each_operation_holds_its_goal_up_until_it_is_repaired() {
-    let running = reclaim::world(Reclaim::Delete);
-    let written = small::written(Workload::Pod, Pace::Usual, false);
-    let (end, delete) = (Command::DeletePod(POD), Command::DeleteClaim(CLAIM));
-    let again = Command::CreatePod((*running.pod(POD).unwrap().spec).clone());
-    let grow = vec![
-        Command::AllowExpansion(ClassId::nth(0), true),
-        Command::ResizeClaim(CLAIM, Quantity::bytes(20 << 30)),
+fn stalled_operation_blocks_its_goal_until_repaired() {
+    let running = reclaim::world(ReclaimPolicy::Delete);
+    let written = small::unsettled_world(Workload::Pod, Pace::Typical, false);
+    let (delete_pod, delete_claim) = (Command::DeletePod(POD), Command::DeleteClaim(CLAIM));
+    let recreate_pod = Command::CreatePod((*running.pod(POD).unwrap().spec).clone());
+    let expand = vec![
+        Command::SetAllowVolumeExpansion(ClassId::from_index(0), true),
+        Command::ResizeClaim(CLAIM, Quantity::from_bytes(20 << 30)),
     ];
     let hour = Command::Advance(Millis::hours(1));
     let cases = [
@@ -33,55 +33,55 @@ fn each_operation_holds_its_goal_up_until_it_is_repaired() {
         (&written, vec![], Operation::Start(POD), Goal::Pod(POD), 300),
         (
             &running,
-            vec![end.clone(), hour.clone(), again],
-            Operation::Attach(VOLUME, NodeId::nth(0)),
-            Goal::Pod(PodId::nth(1)),
+            vec![delete_pod.clone(), hour.clone(), recreate_pod],
+            Operation::Attach(VOLUME, NodeId::from_index(0)),
+            Goal::Pod(PodId::from_index(1)),
             300,
         ),
-        (&running, grow, Operation::Expand(CLAIM), Goal::Claim(CLAIM), 300),
-        (&running, vec![end.clone()], Operation::Unmount(POD), Goal::Volume(VOLUME), 122),
-        (&running, vec![end.clone()], Operation::Detach(VOLUME), Goal::Volume(VOLUME), 300),
-        (&running, vec![end.clone()], Operation::FinalizePod(POD), Goal::Pod(POD), 30),
+        (&running, expand, Operation::Expand(CLAIM), Goal::Claim(CLAIM), 300),
+        (&running, vec![delete_pod.clone()], Operation::Unmount(POD), Goal::Volume(VOLUME), 122),
+        (&running, vec![delete_pod.clone()], Operation::Detach(VOLUME), Goal::Volume(VOLUME), 300),
+        (&running, vec![delete_pod.clone()], Operation::FinalizePod(POD), Goal::Pod(POD), 30),
         (
             &running,
-            vec![end.clone(), delete.clone()],
+            vec![delete_pod.clone(), delete_claim.clone()],
             Operation::FinalizeClaim(CLAIM),
             Goal::Claim(CLAIM),
             30,
         ),
-        (&running, vec![end, delete], Operation::FinalizeVolume(VOLUME), Goal::Volume(VOLUME), 30),
+        (&running, vec![delete_pod, delete_claim], Operation::FinalizeVolume(VOLUME), Goal::Volume(VOLUME), 30),
     ];
-    for (world, commands, operation, goal, back_off) in cases {
+    for (world, commands, operation, goal, backoff) in cases {
         let mut world = world.clone();
         for command in [&Command::Stall(operation)].into_iter().chain(&commands).chain([&hour]) {
             world.apply(command).unwrap();
         }
         let forecast = Forecast::from(&world);
-        assert_eq!(forecast.ready(goal), When::Never, "{operation:?}");
-        assert_eq!(world.why_not(goal).last().unwrap().about.operation, Some(operation));
-        let repaired = forecast.with(&Command::Repair(operation)).unwrap().ready(goal);
+        assert_eq!(forecast.eta(goal), Eta::Never, "{operation:?}");
+        assert_eq!(world.goal_blockers(goal).last().unwrap().refs.operation, Some(operation));
+        let repaired = forecast.with_command(&Command::Repair(operation)).unwrap().eta(goal);
         assert!(
-            matches!(repaired, When::Within(_, to) if (back_off..=back_off + 100).contains(&to.as_secs())),
+            matches!(repaired, Eta::Within(_, to) if (backoff..=backoff + 100).contains(&to.as_secs())),
             "{operation:?}: {repaired:?}"
         );
     }
 }
 
 #[test]
-fn what_is_not_there_cannot_stall() {
-    let refused =
-        reclaim::world(Reclaim::Delete).apply(&Command::Stall(Operation::Provision(ClaimId::nth(9))));
-    assert_eq!(refused.unwrap_err().rule, Rule::UnknownClaim);
+fn stalling_an_unknown_object_is_rejected() {
+    let result =
+        reclaim::world(ReclaimPolicy::Delete).apply(&Command::Stall(Operation::Provision(ClaimId::from_index(9))));
+    assert_eq!(result.unwrap_err().rule, Rule::ClaimNotFound);
 }
 
 #[test]
-fn a_lost_claim_takes_a_new_volume_of_the_old_name() {
-    let mut seen = reclaim::world(Reclaim::Delete).seen();
-    let mut volume = seen.volumes.remove(0).spec;
-    (volume.claim_ref, seen.claims[0].phase, seen.pods, seen.attachments) =
+fn lost_claim_rebinds_to_a_recreated_volume() {
+    let mut snapshot = reclaim::world(ReclaimPolicy::Delete).observe();
+    let mut volume = snapshot.volumes.remove(0).spec;
+    (volume.claim_ref, snapshot.claims[0].phase, snapshot.pods, snapshot.attachments) =
         (None, ClaimPhase::Lost, vec![], vec![]);
-    let forecast = Forecast::from(&World::resume(seen).unwrap());
-    assert_eq!(forecast.ready(Goal::Claim(CLAIM)), When::Never);
-    let recreated = forecast.with(&Command::CreateVolume(volume)).unwrap();
-    assert_ne!(recreated.ready(Goal::Claim(CLAIM)), When::Never);
+    let forecast = Forecast::from(&World::from_snapshot(snapshot).unwrap());
+    assert_eq!(forecast.eta(Goal::Claim(CLAIM)), Eta::Never);
+    let recreated = forecast.with_command(&Command::CreateVolume(volume)).unwrap();
+    assert_ne!(recreated.eta(Goal::Claim(CLAIM)), Eta::Never);
 }

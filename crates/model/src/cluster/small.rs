@@ -1,19 +1,19 @@
 //! A node failure scenario with two nodes, one volume and one workload.
 
 use crate::Model;
-use crate::cluster::api::access_modes::Modes;
+use crate::cluster::api::access_modes::AccessModes;
 use crate::cluster::api::command::Command;
 use crate::cluster::api::id::PodId;
-use crate::cluster::api::object::{Effect, Pod};
+use crate::cluster::api::object::{TaintEffect, Pod};
 use crate::cluster::api::quantity::Quantity;
-use crate::cluster::api::spec::{ClaimSpec, Class, Driver, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
+use crate::cluster::api::spec::{ClaimSpec, StorageClass, CsiDriver, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use crate::cluster::controllers::kubelet::writers::Damage;
-use crate::cluster::simulation::initial_state::Given;
+use crate::cluster::simulation::initial_state::InitialState;
 use crate::cluster::state::world::World;
 use crate::place::Name;
 use crate::time::{Millis, Pace};
 use crate::variants::variants;
-use crate::volume::{AccessMode, Binding, Reclaim};
+use crate::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
 use alloc::vec::Vec;
 use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
@@ -84,7 +84,7 @@ pub enum Failure {
     IntoStaticStr,
     VariantArray,
 )]
-pub enum Remedy {
+pub enum Fix {
     /// Do nothing.
     #[strum(serialize = "wait")]
     Wait,
@@ -124,9 +124,9 @@ impl Failure {
     }
 }
 
-impl Remedy {
+impl Fix {
     /// All fixes.
-    pub const ALL: [Remedy; 5] = variants();
+    pub const ALL: [Fix; 5] = variants();
 
     /// Returns the stable name.
     #[must_use]
@@ -137,7 +137,7 @@ impl Remedy {
 
 /// The default time from the failure to the fix. It is late enough that the pod is Terminating by
 /// then.
-pub const ACTS_AFTER: Millis = Millis::minutes(10);
+pub const DEFAULT_FIX_DELAY: Millis = Millis::minutes(10);
 
 /// How long to simulate. Nothing changes after this time.
 pub const HORIZON: Millis = Millis::hours(24);
@@ -159,9 +159,9 @@ pub struct Outage {
     /// How the node fails.
     pub failure: Failure,
     /// How the user responds.
-    pub remedy: Remedy,
+    pub fix: Fix,
     /// The time from the failure to the fix.
-    pub acts: Millis,
+    pub fix_delay: Millis,
 }
 
 /// The result of an outage. Times are relative to the failure.
@@ -169,9 +169,9 @@ pub struct Outage {
 pub struct Outcome {
     /// The earliest and latest time at which the pod or its replacement is Ready, or `None` if it
     /// never is.
-    pub back: Option<(Millis, Millis)>,
+    pub recovery: Option<(Millis, Millis)>,
     /// Whether the result is the same with early, typical and late timing.
-    pub sure: bool,
+    pub certain: bool,
     /// The maximum number of processes that could write to the volume at the same time.
     pub writers: usize,
     /// The possible damage to the volume's contents.
@@ -182,25 +182,25 @@ pub struct Outcome {
 /// pod with its PVC.
 #[must_use]
 pub fn world(workload: Workload, pace: Pace) -> World {
-    settled(written(workload, pace, false))
+    settle(unsettled_world(workload, pace, false))
 }
 
-fn settled(mut world: World) -> World {
+fn settle(mut world: World) -> World {
     let _ = world.apply(&Command::Settle(Millis::minutes(5)));
     world
 }
 
 /// Returns the StorageClass `disk`, which provisions single-node disks with WaitForFirstConsumer.
 #[must_use]
-pub fn class() -> Class {
-    Class {
-        name: Name::made("disk"),
-        driver: Name::made("disk"),
-        binding: Binding::WaitForFirstConsumer,
-        reclaim: Reclaim::Delete,
-        expand: false,
-        default: false,
-        allowed: Vec::new(),
+pub fn storage_class() -> StorageClass {
+    StorageClass {
+        name: Name::new_unchecked("disk"),
+        driver: Name::new_unchecked("disk"),
+        binding_mode: VolumeBindingMode::WaitForFirstConsumer,
+        reclaim_policy: ReclaimPolicy::Delete,
+        allow_volume_expansion: false,
+        is_default: false,
+        allowed_topologies: Vec::new(),
     }
 }
 
@@ -208,70 +208,70 @@ pub fn class() -> Class {
 #[must_use]
 pub fn claim(name: &str) -> ClaimSpec {
     ClaimSpec {
-        namespace: Name::made("default"),
-        name: Name::made(name),
-        class: Some(Name::made("disk")),
-        size: Quantity::gi(20),
-        modes: Modes::from(AccessMode::ReadWriteOnce),
+        namespace: Name::new_unchecked("default"),
+        name: Name::new_unchecked(name),
+        class: Some(Name::new_unchecked("disk")),
+        size: Quantity::from_gib(20),
+        access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
         block: false,
-        source: None,
-        classless: false,
-        attributes: None,
+        data_source: None,
+        explicitly_no_class: false,
+        attributes_class: None,
         selector: Vec::new(),
-        volume: None,
+        volume_name: None,
     }
 }
 
 /// Returns the same cluster as `world`, before any controller has run. `disable_force_detach` is
 /// `--disable-force-detach-on-timeout`.
 #[must_use]
-pub fn written(workload: Workload, pace: Pace, never_force: bool) -> World {
-    with(workload, false, pace, never_force)
+pub fn unsettled_world(workload: Workload, pace: Pace, disable_force_detach: bool) -> World {
+    build_world(workload, false, pace, disable_force_detach)
 }
 
-fn with(workload: Workload, shared: bool, pace: Pace, never_force: bool) -> World {
-    let driver = if shared { Driver::file } else { Driver::disk };
-    let node = |name: &str| NodeSpec { room: 10, ..NodeSpec::new(Name::made(name)) };
-    let given = Given {
-        drivers: [driver(Name::made("disk"))].into(),
-        classes: [class()].into(),
+fn build_world(workload: Workload, shared: bool, pace: Pace, disable_force_detach: bool) -> World {
+    let driver = if shared { CsiDriver::file } else { CsiDriver::disk };
+    let node = |name: &str| NodeSpec { capacity: 10, ..NodeSpec::new(Name::new_unchecked(name)) };
+    let initial_state = InitialState {
+        drivers: [driver(Name::new_unchecked("disk"))].into(),
+        classes: [storage_class()].into(),
         nodes: [node("node-a"), node("node-b")].into(),
         pace,
-        never_force,
-        ..Given::default()
+        disable_force_detach,
+        ..InitialState::default()
     };
     let mut claim = claim("data");
     if shared {
-        claim.modes = Modes::from(AccessMode::ReadWriteMany);
+        claim.access_modes = AccessModes::from(AccessMode::ReadWriteMany);
     }
-    let controller = |kind, name, own: Option<ClaimSpec>| {
-        let mounted = if own.is_none() { Vec::from([Name::made("data")]) } else { Vec::new() };
-        let template = PodSpec::new(Name::made(name), mounted);
+    let controller = |kind, name, claim_template: Option<ClaimSpec>| {
+        let mounted = if claim_template.is_none() { Vec::from([Name::new_unchecked("data")]) } else { Vec::new() };
+        let template = PodSpec::new(Name::new_unchecked(name), mounted);
         Command::CreateWorkload(WorkloadSpec {
             kind,
             replicas: 1,
             template,
-            claims: own.into_iter().collect(),
-            when_scaled: Reclaim::Retain,
-            when_deleted: Reclaim::Retain,
-            stateful: Default::default(),
+            claim_templates: claim_template.into_iter().collect(),
+            when_scaled: ReclaimPolicy::Retain,
+            when_deleted: ReclaimPolicy::Retain,
+            stateful_set_policy: Default::default(),
         })
     };
-    let (shared, made) = match workload {
+    let (shared, create_workload) = match workload {
         Workload::Deployment => {
-            let kind = WorkloadKind::RollingUpdate { surge: 1, unavailable: 0 };
+            let kind = WorkloadKind::RollingUpdate { max_surge: 1, max_unavailable: 0 };
             (Some(claim), controller(kind, "web", None))
         }
         Workload::StatefulSet => (None, controller(WorkloadKind::StatefulSet, "web", Some(claim))),
         Workload::Pod => {
-            let pod = PodSpec::new(Name::made("web"), Vec::from([Name::made("data")]));
+            let pod = PodSpec::new(Name::new_unchecked("web"), Vec::from([Name::new_unchecked("data")]));
             (Some(claim), Command::CreatePod(pod))
         }
     };
     // This cannot fail, because there are no duplicate or unknown names.
-    let mut world = World::new(given).unwrap_or_else(|_| unreachable!());
+    let mut world = World::new(initial_state).unwrap_or_else(|_| unreachable!());
     let claim = shared.map(Command::CreateClaim);
-    for command in claim.into_iter().chain([made]) {
+    for command in claim.into_iter().chain([create_workload]) {
         let _ = world.apply(&command);
     }
     world
@@ -280,67 +280,67 @@ fn with(workload: Workload, shared: bool, pace: Pace, never_force: bool) -> Worl
 impl Outage {
     /// Creates an outage with a ReadWriteOnce disk and a fix after [`DEFAULT_FIX_DELAY`].
     #[must_use]
-    pub const fn new(workload: Workload, failure: Failure, remedy: Remedy) -> Outage {
-        Outage { workload, shared: false, failure, remedy, acts: ACTS_AFTER }
+    pub const fn new(workload: Workload, failure: Failure, fix: Fix) -> Outage {
+        Outage { workload, shared: false, failure, fix, fix_delay: DEFAULT_FIX_DELAY }
     }
 
     /// Returns the cluster before the failure. The pod runs on node-a, and node-b is empty.
     #[must_use]
     pub fn world(&self, pace: Pace) -> World {
-        settled(with(self.workload, self.shared, pace, false))
+        settle(build_world(self.workload, self.shared, pace, false))
     }
 
     /// Returns the commands for the failure, the delay and the fix.
     #[must_use]
     pub fn commands(&self, world: &World) -> Vec<Command> {
-        let Some((pod, node)) = world.pods().next().and_then(|(id, pod)| Some((id, pod.on()?))) else {
+        let Some((pod, node)) = world.pods().next().and_then(|(id, pod)| Some((id, pod.node_id()?))) else {
             return Vec::new();
         };
-        let (fails, returns) = match self.failure {
+        let (fail, restore) = match self.failure {
             Failure::Power => (Command::PowerOff(node), Command::PowerOn(node)),
             Failure::Network => (Command::Disconnect(node), Command::Connect(node)),
         };
-        let done = match self.remedy {
-            Remedy::Wait => None,
-            Remedy::ForceDelete => Some(Command::ForceDeletePod(pod)),
-            Remedy::Taint => Some(Command::TaintOutOfService(node, Effect::NoExecute)),
-            Remedy::DeleteNode => Some(Command::DeleteNode(node)),
-            Remedy::Repair => Some(returns),
+        let fix_command = match self.fix {
+            Fix::Wait => None,
+            Fix::ForceDelete => Some(Command::ForceDeletePod(pod)),
+            Fix::Taint => Some(Command::TaintOutOfService(node, TaintEffect::NoExecute)),
+            Fix::DeleteNode => Some(Command::DeleteNode(node)),
+            Fix::Repair => Some(restore),
         };
-        [fails, Command::Advance(self.acts)].into_iter().chain(done).collect()
+        [fail, Command::Advance(self.fix_delay)].into_iter().chain(fix_command).collect()
     }
 
     /// Returns the result, combined over all timings.
     #[must_use]
     pub fn outcome(&self) -> Outcome {
-        let all = Pace::ALL.map(|pace| self.at(pace));
-        let backs = || all.iter().filter_map(|one| one.back);
-        let back = backs().map(|back| back.0).min().zip(backs().map(|back| back.1).max());
+        let outcomes = Pace::ALL.map(|pace| self.outcome_at(pace));
+        let recoveries = || outcomes.iter().filter_map(|run| run.recovery);
+        let recovery = recoveries().map(|recovery| recovery.0).min().zip(recoveries().map(|recovery| recovery.1).max());
         Outcome {
-            back,
-            sure: matches!(backs().count(), 0 | 3),
-            writers: all.iter().map(|one| one.writers).max().unwrap_or(0),
-            damage: all.iter().filter_map(|one| one.damage).max(),
+            recovery,
+            certain: matches!(recoveries().count(), 0 | 3),
+            writers: outcomes.iter().map(|run| run.writers).max().unwrap_or(0),
+            damage: outcomes.iter().filter_map(|run| run.damage).max(),
         }
     }
 
-    fn at(&self, pace: Pace) -> Outcome {
+    fn outcome_at(&self, pace: Pace) -> Outcome {
         let mut world = self.world(pace);
-        let failed = world.now();
+        let failed_at = world.now();
         for command in self.commands(&world) {
             let _ = world.apply(&command);
         }
         let _ = world.apply(&Command::Advance(HORIZON));
         // A pod that never stopped recovers when its node is reachable again.
-        let runs = |(_, pod): (PodId, &Pod)| {
-            let since = pod.running_since.filter(|_| pod.active() && pod.ready)?;
-            Some(if since > failed { since - failed } else { self.acts })
+        let ready_after = |(_, pod): (PodId, &Pod)| {
+            let since = pod.running_since.filter(|_| pod.is_active() && pod.ready)?;
+            Some(if since > failed_at { since - failed_at } else { self.fix_delay })
         };
-        let back = world.pods().filter_map(runs).min();
+        let recovery = world.pods().filter_map(ready_after).min();
         Outcome {
-            back: back.map(|back| (back, back)),
-            sure: true,
-            writers: world.volumes().map(|(_, volume)| volume.most_writers()).max().unwrap_or(0),
+            recovery: recovery.map(|recovery| (recovery, recovery)),
+            certain: true,
+            writers: world.volumes().map(|(_, volume)| volume.max_concurrent_writers()).max().unwrap_or(0),
             damage: world.volumes().filter_map(|(_, volume)| volume.damage()).max(),
         }
     }

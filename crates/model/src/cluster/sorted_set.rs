@@ -4,19 +4,19 @@
 use alloc::vec::Vec;
 
 /// Inserts a value in order. Returns `true` if it was not already present.
-pub(crate) fn add<T: Ord>(set: &mut Vec<T>, one: T) -> bool {
-    let at = set.binary_search(&one);
-    if let Err(at) = at {
-        set.insert(at, one);
+pub(crate) fn insert_sorted<T: Ord>(set: &mut Vec<T>, value: T) -> bool {
+    let index = set.binary_search(&value);
+    if let Err(index) = index {
+        set.insert(index, value);
     }
-    at.is_err()
+    index.is_err()
 }
 
 /// Removes a value. Returns `true` if it was present.
-pub(crate) fn take<T: Ord>(set: &mut Vec<T>, one: &T) -> bool {
-    let at = set.binary_search(one);
-    if let Ok(at) = at {
-        set.remove(at);
+pub(crate) fn remove_sorted<T: Ord>(set: &mut Vec<T>, value: &T) -> bool {
+    let index = set.binary_search(value);
+    if let Ok(index) = index {
+        set.remove(index);
     }
-    at.is_ok()
+    index.is_ok()
 }

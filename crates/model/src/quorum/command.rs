@@ -1,6 +1,6 @@
 //! The commands of the quorum model.
 
-use super::placement::{Domains, MemberId, Members, Needs};
+use super::placement::{Domains, MemberId, Members, Dependencies};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -21,42 +21,42 @@ pub enum Command {
         via: MemberId,
         /// The members that receive the entry before the next command. `None` means all that the
         /// leader can reach. With fewer than a quorum, the entry is replicated but not committed.
-        reaches: Option<Members>,
+        replicate_to: Option<Members>,
     },
     /// `etcdctl member add`, with or without `--learner`. The member counts toward the cluster size
     /// before it starts.
-    Add {
+    AddMember {
         /// The member's name.
         name: Arc<str>,
         /// The failure domains that the member depends on.
-        needs: Needs,
+        dependencies: Dependencies,
         /// Whether the member joins as a non-voting learner.
         learner: bool,
         /// Direct links to other members, in addition to the links between domains.
-        links: Vec<(MemberId, Needs, Millis)>,
+        links: Vec<(MemberId, Dependencies, Millis)>,
     },
     /// Starts the process of a newly added member.
-    Start(MemberId),
+    StartMember(MemberId),
     /// `etcdctl member promote`: turns a learner into a voting member.
-    Promote(MemberId),
+    PromoteMember(MemberId),
     /// `etcdctl member remove`.
-    Remove(MemberId),
+    RemoveMember(MemberId),
     /// `etcdctl move-leader`.
     MoveLeader(MemberId),
     /// `etcdctl snapshot save`: saves the data of this member.
-    Snapshot(MemberId),
+    SaveSnapshot(MemberId),
     /// `etcd --force-new-cluster`: starts a single-member cluster from a survivor's data.
     ForceNewCluster(MemberId),
     /// `etcdutl snapshot restore` on every voting member that can run, which creates a new cluster
     /// from the snapshot.
-    Restore,
+    RestoreSnapshot,
 }
 
 /// Who issues a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Actor {
     /// Hardware and the network.
-    Fate,
+    Environment,
     /// A client, such as an API server.
     Client,
     /// An administrator with `etcdctl`.
@@ -68,7 +68,7 @@ impl Command {
     #[must_use]
     pub const fn actor(&self) -> Actor {
         match self {
-            Command::Fail(_) | Command::LoseDisk(_) => Actor::Fate,
+            Command::Fail(_) | Command::LoseDisk(_) => Actor::Environment,
             Command::Write { .. } => Actor::Client,
             _ => Actor::Operator,
         }

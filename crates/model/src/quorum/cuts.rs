@@ -1,6 +1,6 @@
 //! Finds the sets of failures that lose quorum: single points of failure, then pairs and triples.
 
-use super::placement::{DomainId, Domains, Kind, Placement};
+use super::placement::{DomainId, Domains, DomainKind, Placement};
 use alloc::vec::Vec;
 
 impl Placement {
@@ -12,9 +12,9 @@ impl Placement {
     #[must_use]
     pub fn minimal_cuts(&self, failed: Domains, size: usize) -> Vec<Domains> {
         let mut cuts = Vec::new();
-        let used = self.used().without(failed);
+        let candidates = self.used_domains().difference(failed);
         for size in 0..=size {
-            self.cuts_of(failed, used, Domains::EMPTY, size, &mut cuts);
+            self.collect_cuts(failed, candidates, Domains::EMPTY, size, &mut cuts);
         }
         cuts
     }
@@ -29,57 +29,57 @@ impl Placement {
 
     /// Extends `cut` by `depth` more domains in ascending order, and collects the sets that lose
     /// quorum.
-    fn cuts_of(&self, failed: Domains, rest: Domains, lost: Domains, left: usize, cuts: &mut Vec<Domains>) {
-        if cuts.iter().any(|known| known.inside(lost)) {
+    fn collect_cuts(&self, failed: Domains, remaining: Domains, cut: Domains, depth: usize, cuts: &mut Vec<Domains>) {
+        if cuts.iter().any(|known| known.is_subset(cut)) {
             return;
         }
-        if left == 0 {
-            if self.possible_leaders(failed.and(lost)).is_empty() {
-                cuts.push(lost);
+        if depth == 0 {
+            if self.possible_leaders(failed.union(cut)).is_empty() {
+                cuts.push(cut);
             }
             return;
         }
-        let mut rest = rest;
-        for domain in rest.iter() {
-            rest = rest.without(Domains::one(domain));
-            self.cuts_of(failed, rest, lost.with(domain), left - 1, cuts);
+        let mut remaining = remaining;
+        for domain in remaining.iter() {
+            remaining = remaining.difference(Domains::singleton(domain));
+            self.collect_cuts(failed, remaining, cut.with(domain), depth - 1, cuts);
         }
     }
 
     /// Returns the domains that a voting member or link depends on. No other domain can be part of
     /// a cut.
-    fn used(&self) -> Domains {
+    fn used_domains(&self) -> Domains {
         let voters = self.voters();
-        let of_voters = voters.iter().map(|id| &self.members[id.index()].needs);
-        let groups = of_voters.chain(self.links.iter().map(|link| &link.needs)).flat_map(|needs| &needs.0);
-        groups.fold(Domains::EMPTY, |all, &group| all.and(group))
+        let voter_dependencies = voters.iter().map(|id| &self.members[id.index()].dependencies);
+        let groups = voter_dependencies.chain(self.links.iter().map(|link| &link.dependencies)).flat_map(|needs| &needs.0);
+        groups.fold(Domains::EMPTY, |all, &group| all.union(group))
     }
 
     /// Returns the number of running voting members that fail along with a domain.
     #[must_use]
-    pub fn weight(&self, failed: Domains, domain: DomainId) -> usize {
-        let up = |failed| self.up(failed).within(self.voters());
-        up(failed).without(up(failed.with(domain))).len()
+    pub fn voters_lost_with(&self, failed: Domains, domain: DomainId) -> usize {
+        let up = |failed| self.up(failed).intersection(self.voters());
+        up(failed).difference(up(failed.with(domain))).len()
     }
 
     /// Returns the domain of a kind whose failure takes down the most voting members, and their
     /// number. The first domain wins a tie.
     #[must_use]
-    pub fn heaviest(&self, failed: Domains, kind: Kind) -> Option<(DomainId, usize)> {
-        let mut heaviest: Option<(DomainId, usize)> = None;
-        for domain in self.of_kind(kind).without(failed).iter() {
-            let weight = self.weight(failed, domain);
-            if heaviest.is_none_or(|(_, most)| weight > most) {
-                heaviest = Some((domain, weight));
+    pub fn most_critical_domain(&self, failed: Domains, kind: DomainKind) -> Option<(DomainId, usize)> {
+        let mut best: Option<(DomainId, usize)> = None;
+        for domain in self.of_kind(kind).difference(failed).iter() {
+            let count = self.voters_lost_with(failed, domain);
+            if best.is_none_or(|(_, max)| count > max) {
+                best = Some((domain, count));
             }
         }
-        heaviest
+        best
     }
 
     /// Returns the domains of a kind that can each fail without losing quorum.
     #[must_use]
-    pub fn spared(&self, failed: Domains, kind: Kind) -> Domains {
-        let live = self.of_kind(kind).without(failed);
-        live.iter().filter(|&one| !self.possible_leaders(failed.with(one)).is_empty()).collect()
+    pub fn tolerated_domains(&self, failed: Domains, kind: DomainKind) -> Domains {
+        let live = self.of_kind(kind).difference(failed);
+        live.iter().filter(|&domain| !self.possible_leaders(failed.with(domain)).is_empty()).collect()
     }
 }

@@ -1,7 +1,7 @@
 //! The events of the quorum model.
 
-use super::election::Pause;
-use super::placement::{DomainId, MemberId, Members, Needs};
+use super::election::WritePause;
+use super::placement::{DomainId, MemberId, Members, Dependencies};
 use crate::time::Millis;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
@@ -10,36 +10,36 @@ use alloc::vec::Vec;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Event {
     /// A domain failed.
-    Failed(DomainId),
+    DomainFailed(DomainId),
     /// The domain had already failed, so nothing changed.
     AlreadyFailed(DomainId),
     /// A domain recovered.
-    Repaired(DomainId),
+    DomainRepaired(DomainId),
     /// The domain had not failed, so nothing changed.
     NotFailed(DomainId),
     /// A member went down.
-    Down(MemberId),
+    MemberDown(MemberId),
     /// A member came back up.
-    Up(MemberId),
+    MemberUp(MemberId),
     /// A member lost its data.
     DiskLost(MemberId),
     /// The leader went down.
-    LeaderDied(MemberId),
+    LeaderDown(MemberId),
     /// The leader is running but cannot reach a quorum. It steps down after
     /// [`Timers::step_down`](super::Timers::step_down).
-    LeaderCutOff(MemberId),
+    LeaderPartitioned(MemberId),
     /// Before stepping down, the leader replicated entries that will not be committed. Reported
     /// only if clients write continuously.
-    Appended {
+    UncommittedAppended {
         /// The members that have the entries.
-        holders: Members,
+        replicas: Members,
     },
     /// A leader was elected.
     Elected {
         /// The new leader.
         leader: MemberId,
         /// The kind of election, which determines how long writes were unavailable.
-        pause: Pause,
+        pause: WritePause,
     },
     /// No member can reach a quorum.
     NoQuorum {
@@ -50,13 +50,13 @@ pub enum Event {
     },
     /// Some members can reach a quorum, but each is denied votes because its log is out of date.
     /// This lasts until another member returns.
-    LogsBlock {
+    ElectionBlockedByLogs {
         /// The members that can reach a quorum.
-        possible: Members,
+        candidates: Members,
     },
     /// A member rejoined with a higher term after failed campaigns, and the leader stepped down.
     /// This never happens with pre-vote.
-    Disturbed {
+    LeaderDisrupted {
         /// The member that rejoined.
         by: MemberId,
     },
@@ -70,38 +70,38 @@ pub enum Event {
     /// A quorum has the entry, and the write was acknowledged.
     Committed {
         /// The members that have the entry.
-        holders: Members,
+        replicas: Members,
     },
     /// Fewer than a quorum have the entry, so the client does not know the outcome.
-    HandedOut {
+    ReplicatedUncommitted {
         /// The members that have the entry.
-        holders: Members,
+        replicas: Members,
     },
     /// A member was added, and counts toward the cluster size from now on.
-    Added {
+    MemberAdded {
         /// The new member.
         member: MemberId,
         /// The member's name.
         name: Arc<str>,
         /// The failure domains that the member depends on.
-        needs: Needs,
+        dependencies: Dependencies,
         /// Whether the member is a non-voting learner.
         learner: bool,
         /// The member's direct links to other members.
-        links: Vec<(MemberId, Needs, Millis)>,
+        links: Vec<(MemberId, Dependencies, Millis)>,
     },
     /// A newly added member started.
-    Started(MemberId),
+    MemberStarted(MemberId),
     /// The member had already started, so nothing changed.
     AlreadyStarted(MemberId),
     /// A learner became a voting member.
-    Promoted(MemberId),
+    MemberPromoted(MemberId),
     /// A member was removed.
-    Removed(MemberId),
+    MemberRemoved(MemberId),
     /// Leadership was transferred to this member.
-    Moved(MemberId),
+    LeaderTransferred(MemberId),
     /// The member was already the leader, so nothing changed.
-    AlreadyLeads(MemberId),
+    AlreadyLeader(MemberId),
     /// A snapshot was taken.
     SnapshotTaken {
         /// The member whose data was saved.
@@ -110,22 +110,22 @@ pub enum Event {
         writes: u32,
     },
     /// A member was restarted as a single-member cluster.
-    Forced {
+    NewClusterForced {
         /// The surviving member.
         survivor: MemberId,
         /// The number of acknowledged writes that were lost.
-        lost: u32,
+        lost_writes: u32,
     },
     /// A new cluster was restored from the snapshot.
-    Restored {
+    SnapshotRestored {
         /// The members of the new cluster.
-        onto: Members,
+        members: Members,
         /// The number of acknowledged writes that were lost.
-        lost: u32,
+        lost_writes: u32,
     },
     /// The members left behind can form their own quorum. There are now two diverging clusters with
     /// the same clients and certificates.
-    TwoHistories {
+    SplitBrain {
         /// The members that could lead the old cluster.
         leaders: Members,
     },

@@ -1,7 +1,7 @@
 //! The commands worth offering in the current state. Some of them may be rejected.
 
 use super::command::Command;
-use super::placement::{Domains, Members, Process};
+use super::placement::{Domains, Members, ProcessState};
 use super::world::World;
 use crate::testing::Explorable;
 use alloc::vec::Vec;
@@ -9,28 +9,28 @@ use alloc::vec::Vec;
 impl Explorable for World {
     /// Returns a failure or repair for each domain, a write and the administrative commands for
     /// each member, and disaster recovery if there is no leader.
-    fn offers(&self) -> Vec<Command> {
-        let mut moves = Vec::new();
+    fn candidate_commands(&self) -> Vec<Command> {
+        let mut list_candidate_commands = Vec::new();
         for domain in self.placement.domain_ids().iter() {
-            let one = Domains::one(domain);
-            let failed = self.failed.has(domain);
-            moves.push(if failed { Command::Repair(one) } else { Command::Fail(one) });
+            let single = Domains::singleton(domain);
+            let failed = self.failed.contains(domain);
+            list_candidate_commands.push(if failed { Command::Repair(single) } else { Command::Fail(single) });
         }
         let learners = self.placement.learners();
-        for id in self.placement.present().iter() {
-            if self.placement.members[id.index()].process == Process::Unstarted {
-                moves.push(Command::Start(id));
+        for id in self.placement.current_members().iter() {
+            if self.placement.members[id.index()].process == ProcessState::Unstarted {
+                list_candidate_commands.push(Command::StartMember(id));
             }
-            moves.push(Command::Write { via: id, reaches: None });
-            moves.push(if learners.has(id) { Command::Promote(id) } else { Command::MoveLeader(id) });
-            moves.push(Command::Remove(id));
-            moves.push(Command::Snapshot(id));
+            list_candidate_commands.push(Command::Write { via: id, replicate_to: None });
+            list_candidate_commands.push(if learners.contains(id) { Command::PromoteMember(id) } else { Command::MoveLeader(id) });
+            list_candidate_commands.push(Command::RemoveMember(id));
+            list_candidate_commands.push(Command::SaveSnapshot(id));
         }
         if self.leader.is_none() {
-            let voters: Members = self.placement.voters().within(self.reach().up);
-            moves.extend(voters.iter().map(Command::ForceNewCluster));
-            moves.push(Command::Restore);
+            let voters: Members = self.placement.voters().intersection(self.reachability().up);
+            list_candidate_commands.extend(voters.iter().map(Command::ForceNewCluster));
+            list_candidate_commands.push(Command::RestoreSnapshot);
         }
-        moves
+        list_candidate_commands
     }
 }

@@ -1,7 +1,7 @@
 //! The members of an etcd cluster, and the failure domains that each member and network link
 //! depends on.
 
-use super::set::{Numbered, Set};
+use super::set::{Numbered, BitSet};
 use crate::time::Millis;
 use crate::variants::variants;
 use alloc::sync::Arc;
@@ -20,10 +20,10 @@ pub struct DomainId(pub(super) u8);
 pub struct MemberId(pub(super) u8);
 
 /// A set of failure domains.
-pub type Domains = Set<DomainId>;
+pub type Domains = BitSet<DomainId>;
 
 /// A set of members.
-pub type Members = Set<MemberId>;
+pub type Members = BitSet<MemberId>;
 
 macro_rules! numbered {
     ($($id:ident)*) => {
@@ -40,7 +40,7 @@ macro_rules! numbered {
         impl<'de> Deserialize<'de> for $id {
             fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<$id, D::Error> {
                 let number = u8::deserialize(deserializer)?;
-                if usize::from(number) >= Set::<$id>::MOST {
+                if usize::from(number) >= BitSet::<$id>::CAPACITY {
                     return Err(de::Error::custom("ID out of range"));
                 }
                 Ok($id(number))
@@ -81,7 +81,7 @@ impl MemberId {
     VariantNames,
     VariantArray,
 )]
-pub enum Kind {
+pub enum DomainKind {
     /// A building, region or zone.
     #[strum(serialize = "site")]
     Site,
@@ -108,9 +108,9 @@ pub enum Kind {
     Software,
 }
 
-impl Kind {
+impl DomainKind {
     /// All kinds.
-    pub const ALL: [Kind; 8] = variants();
+    pub const ALL: [DomainKind; 8] = variants();
 
     /// Returns the stable slug.
     #[must_use]
@@ -125,39 +125,39 @@ pub struct Domain {
     /// The domain's name.
     pub name: Arc<str>,
     /// The kind of domain.
-    pub kind: Kind,
+    pub kind: DomainKind,
 }
 
 /// The failure domains that something depends on, as groups of alternatives. At least one domain in
 /// each group must be up. For example, a host with redundant power needs its site, and either PDU A
 /// or PDU B. With no groups, it never fails.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Needs(pub Vec<Domains>);
+pub struct Dependencies(pub Vec<Domains>);
 
-impl Needs {
+impl Dependencies {
     /// Creates dependencies on all of these domains, without alternatives.
-    pub fn all(domains: impl IntoIterator<Item = DomainId>) -> Needs {
-        Needs(domains.into_iter().map(Set::one).collect())
+    pub fn all(domains: impl IntoIterator<Item = DomainId>) -> Dependencies {
+        Dependencies(domains.into_iter().map(BitSet::singleton).collect())
     }
 
     /// Returns `true` if each group still has a domain that is up.
     #[must_use]
-    pub fn met(&self, failed: Domains) -> bool {
-        self.0.iter().all(|group| !group.inside(failed))
+    pub fn is_satisfied(&self, failed: Domains) -> bool {
+        self.0.iter().all(|group| !group.is_subset(failed))
     }
 
     /// Returns the domains of all groups that have failed entirely. It is empty if the dependencies
     /// are [satisfied](Needs::met).
     #[must_use]
     pub fn missing(&self, failed: Domains) -> Domains {
-        let lost = self.0.iter().filter(|group| group.inside(failed));
-        lost.fold(Domains::EMPTY, |all, &group| all.and(group))
+        let failed_groups = self.0.iter().filter(|group| group.is_subset(failed));
+        failed_groups.fold(Domains::EMPTY, |all, &group| all.union(group))
     }
 
     /// Returns `true` if this domain is required and has no alternative.
     #[must_use]
-    pub fn bound_to(&self, domain: DomainId) -> bool {
-        self.0.contains(&Set::one(domain))
+    pub fn requires(&self, domain: DomainId) -> bool {
+        self.0.contains(&BitSet::singleton(domain))
     }
 }
 
@@ -174,7 +174,7 @@ pub enum Role {
 
 /// The state of a member's process, apart from its dependencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Process {
+pub enum ProcessState {
     /// The member was added but never started. It still counts toward the cluster size.
     Unstarted,
     /// The member runs whenever its dependencies are up.
@@ -189,30 +189,30 @@ pub struct Member {
     /// The member's name.
     pub name: Arc<str>,
     /// The failure domains that the member depends on.
-    pub needs: Needs,
+    pub dependencies: Dependencies,
     /// Whether the member is a voting member, a learner or removed.
     pub role: Role,
     /// Whether the member was ever started and still has its data.
-    pub process: Process,
+    pub process: ProcessState,
 }
 
 impl Member {
     /// Creates a started voting member.
     #[must_use]
-    pub fn voter(name: &str, needs: Needs) -> Member {
-        Member { name: name.into(), needs, role: Role::Voter, process: Process::Started }
+    pub fn voter(name: &str, dependencies: Dependencies) -> Member {
+        Member { name: name.into(), dependencies, role: Role::Voter, process: ProcessState::Started }
     }
 
     /// Creates a started learner.
     #[must_use]
-    pub fn learner(name: &str, needs: Needs) -> Member {
-        Member { role: Role::Learner, ..Member::voter(name, needs) }
+    pub fn learner(name: &str, dependencies: Dependencies) -> Member {
+        Member { role: Role::Learner, ..Member::voter(name, dependencies) }
     }
 }
 
 /// The pairs of members that a link connects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Ends {
+pub enum LinkEnds {
     /// Two members.
     Members(MemberId, MemberId),
     /// Every member that requires the first domain, with every member that requires the second.
@@ -224,9 +224,9 @@ pub enum Ends {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Link {
     /// The members that the link connects.
-    pub ends: Ends,
+    pub ends: LinkEnds,
     /// The failure domains that the link passes through.
-    pub needs: Needs,
+    pub dependencies: Dependencies,
     /// The round-trip time.
     pub round_trip: Millis,
 }
@@ -238,7 +238,7 @@ pub struct Placement {
     pub(super) members: Vec<Member>,
     pub(super) links: Vec<Link>,
     /// The links, expanded into pairs of members for fast lookup.
-    pub(super) ways: Vec<MemberLink>,
+    pub(super) member_links: Vec<MemberLink>,
 }
 
 /// A link between two members.
@@ -251,13 +251,13 @@ pub(super) struct MemberLink {
 
 /// The reason why a placement is invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadPlacement {
+pub enum InvalidPlacement {
     /// Two domains or two members have this name.
-    NameTwice(Arc<str>),
+    DuplicateName(Arc<str>),
     /// There are more than 64 domains or members, or too many links.
     TooMany,
     /// A dependency or link refers to something that does not exist, or a group is empty.
-    Unknown,
+    InvalidReference,
     /// There is no voting member.
     NoVoter,
 }
@@ -272,43 +272,43 @@ impl Placement {
         domains: Vec<Domain>,
         members: Vec<Member>,
         links: Vec<Link>,
-    ) -> Result<Placement, BadPlacement> {
-        if domains.len() > Domains::MOST || members.len() > Members::MOST || links.len() > 4096 {
-            return Err(BadPlacement::TooMany);
+    ) -> Result<Placement, InvalidPlacement> {
+        if domains.len() > Domains::CAPACITY || members.len() > Members::CAPACITY || links.len() > 4096 {
+            return Err(InvalidPlacement::TooMany);
         }
-        unique(domains.iter().map(|domain| &domain.name))?;
-        unique(members.iter().map(|member| &member.name))?;
-        let (known, there) = (Domains::first(domains.len()), Members::first(members.len()));
-        let sound = |needs: &Needs| needs.0.iter().all(|group| !group.is_empty() && group.inside(known));
-        let joined = |ends: Ends| match ends {
-            Ends::Members(a, b) => a != b && there.has(a) && there.has(b),
-            Ends::Domains(a, b) => a != b && known.has(a) && known.has(b),
+        check_unique(domains.iter().map(|domain| &domain.name))?;
+        check_unique(members.iter().map(|member| &member.name))?;
+        let (domain_ids, member_ids) = (Domains::first_n(domains.len()), Members::first_n(members.len()));
+        let is_valid = |dependencies: &Dependencies| dependencies.0.iter().all(|group| !group.is_empty() && group.is_subset(domain_ids));
+        let has_valid_ends = |ends: LinkEnds| match ends {
+            LinkEnds::Members(a, b) => a != b && member_ids.contains(a) && member_ids.contains(b),
+            LinkEnds::Domains(a, b) => a != b && domain_ids.contains(a) && domain_ids.contains(b),
         };
-        let of_members = members.iter().all(|member| sound(&member.needs));
-        if !of_members || !links.iter().all(|link| sound(&link.needs) && joined(link.ends)) {
-            return Err(BadPlacement::Unknown);
+        let members_valid = members.iter().all(|member| is_valid(&member.dependencies));
+        if !members_valid || !links.iter().all(|link| is_valid(&link.dependencies) && has_valid_ends(link.ends)) {
+            return Err(InvalidPlacement::InvalidReference);
         }
         if !members.iter().any(|member| member.role == Role::Voter) {
-            return Err(BadPlacement::NoVoter);
+            return Err(InvalidPlacement::NoVoter);
         }
-        let mut placement = Placement { domains, members, links, ways: Vec::new() };
-        placement.find_ways();
+        let mut placement = Placement { domains, members, links, member_links: Vec::new() };
+        placement.resolve_member_links();
         Ok(placement)
     }
 
     /// Expands every link into pairs of members.
-    pub(super) fn find_ways(&mut self) {
-        self.ways.clear();
+    pub(super) fn resolve_member_links(&mut self) {
+        self.member_links.clear();
         for (number, link) in self.links.iter().enumerate() {
             let link_number = number as u16;
             match link.ends {
-                Ends::Members(a, b) => self.ways.push(MemberLink { a, b, link: link_number }),
-                Ends::Domains(one, other) => {
+                LinkEnds::Members(a, b) => self.member_links.push(MemberLink { a, b, link: link_number }),
+                LinkEnds::Domains(first, second) => {
                     for (a, b) in pairs(self.members.len()) {
                         let bound =
-                            |member: MemberId, domain| self.members[member.index()].needs.bound_to(domain);
-                        if (bound(a, one) && bound(b, other)) || (bound(b, one) && bound(a, other)) {
-                            self.ways.push(MemberLink { a, b, link: link_number });
+                            |member: MemberId, domain| self.members[member.index()].dependencies.requires(domain);
+                        if (bound(a, first) && bound(b, second)) || (bound(b, first) && bound(a, second)) {
+                            self.member_links.push(MemberLink { a, b, link: link_number });
                         }
                     }
                 }
@@ -355,19 +355,19 @@ impl Placement {
     /// Returns the current member with this name.
     #[must_use]
     pub fn member_named(&self, name: &str) -> Option<MemberId> {
-        let mut ids = self.present().iter();
+        let mut ids = self.current_members().iter();
         ids.find(|id| &*self.members[id.index()].name == name)
     }
 
     /// Returns the IDs of all domains.
     #[must_use]
     pub fn domain_ids(&self) -> Domains {
-        Domains::first(self.domains.len())
+        Domains::first_n(self.domains.len())
     }
 
     /// Returns the domains of a kind.
     #[must_use]
-    pub fn of_kind(&self, kind: Kind) -> Domains {
+    pub fn of_kind(&self, kind: DomainKind) -> Domains {
         self.domain_ids().iter().filter(|id| self.domains[id.index()].kind == kind).collect()
     }
 
@@ -385,12 +385,12 @@ impl Placement {
 
     /// Returns the voting members and learners.
     #[must_use]
-    pub fn present(&self) -> Members {
-        self.voters().and(self.learners())
+    pub fn current_members(&self) -> Members {
+        self.voters().union(self.learners())
     }
 
     fn of_role(&self, role: Role) -> Members {
-        Members::first(self.members.len()).iter().filter(|id| self.members[id.index()].role == role).collect()
+        Members::first_n(self.members.len()).iter().filter(|id| self.members[id.index()].role == role).collect()
     }
 }
 
@@ -401,10 +401,10 @@ pub(super) fn pairs(members: usize) -> impl Iterator<Item = (MemberId, MemberId)
 }
 
 /// Checks for duplicate names. Quadratic time is fine, because this runs once per placement.
-fn unique<'a>(names: impl Iterator<Item = &'a Arc<str>> + Clone) -> Result<(), BadPlacement> {
-    for (at, name) in names.clone().enumerate() {
-        if names.clone().take(at).any(|other| other == name) {
-            return Err(BadPlacement::NameTwice(name.clone()));
+fn check_unique<'a>(names: impl Iterator<Item = &'a Arc<str>> + Clone) -> Result<(), InvalidPlacement> {
+    for (index, name) in names.clone().enumerate() {
+        if names.clone().take(index).any(|other_name| other_name == name) {
+            return Err(InvalidPlacement::DuplicateName(name.clone()));
         }
     }
     Ok(())

@@ -26,7 +26,7 @@ rules! {
     /// The cluster has no leader.
     NoLeader "no-leader" "etcd" "server/etcdserver/errors.go, ErrNoLeader and ErrTimeout";
     /// The member and the leader cannot reach each other.
-    LeaderNotReached "leader-not-reached" "etcd" "docs: failure modes, network partition";
+    LeaderUnreachable "leader-not-reached" "etcd" "docs: failure modes, network partition";
     /// Only a learner can be promoted.
     NotALearner "not-a-learner" "etcd" "server/etcdserver/api/membership/errors.go, ErrMemberNotLearner";
     /// Only a voting member can become leader or force a new cluster.
@@ -36,7 +36,7 @@ rules! {
     /// The learner has not caught up with the leader's log.
     LearnerNotReady "learner-not-ready" "etcd" "server/etcdserver/server.go, isLearnerReady";
     /// After the change, fewer than a quorum of members would be started.
-    NotEnoughStarted "not-enough-started" "etcd" "server/etcdserver/api/membership/cluster.go, IsReadyTo… under --strict-reconfig-check";
+    NotEnoughStartedMembers "not-enough-started" "etcd" "server/etcdserver/api/membership/cluster.go, IsReadyTo… under --strict-reconfig-check";
     /// A member is unreachable, so the change would risk the quorum.
     UnhealthyCluster "unhealthy-cluster" "etcd" "server/etcdserver/server.go, mayAddMember and mayRemoveMember";
     /// No snapshot has been saved.
@@ -45,7 +45,7 @@ rules! {
 
 /// The reason why a command was rejected, with its details.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Refusal {
+pub enum Rejection {
     /// See [`Rule::UnknownDomain`].
     UnknownDomain {
         /// The name of the domain, if it was specified by name.
@@ -81,7 +81,7 @@ pub enum Refusal {
         voters: u8,
     },
     /// See [`Rule::LeaderUnreachable`].
-    LeaderNotReached {
+    LeaderUnreachable {
         /// The member that received the request.
         member: MemberId,
         /// The leader.
@@ -108,7 +108,7 @@ pub enum Refusal {
         member: MemberId,
     },
     /// See [`Rule::NotEnoughStartedMembers`].
-    NotEnoughStarted {
+    NotEnoughStartedMembers {
         /// The number of voting members that would be started.
         started: u8,
         /// The number needed for a quorum.
@@ -117,32 +117,32 @@ pub enum Refusal {
     /// See [`Rule::UnhealthyCluster`].
     UnhealthyCluster {
         /// The voting members that the leader cannot reach.
-        silent: Members,
+        unreachable: Members,
     },
     /// See [`Rule::NoSnapshot`].
     NoSnapshot,
 }
 
-impl Refusal {
+impl Rejection {
     /// Returns the rule that caused the rejection.
     #[must_use]
     pub const fn rule(&self) -> Rule {
         match self {
-            Refusal::UnknownDomain { .. } => Rule::UnknownDomain,
-            Refusal::UnknownMember { .. } => Rule::UnknownMember,
-            Refusal::MemberExists { .. } => Rule::MemberExists,
-            Refusal::TooManyMembers => Rule::TooManyMembers,
-            Refusal::MemberDown { .. } => Rule::MemberDown,
-            Refusal::LearnerOnlyReads { .. } => Rule::LearnerOnlyReads,
-            Refusal::NoLeader { .. } => Rule::NoLeader,
-            Refusal::LeaderNotReached { .. } => Rule::LeaderNotReached,
-            Refusal::NotALearner { .. } => Rule::NotALearner,
-            Refusal::NotAVoter { .. } => Rule::NotAVoter,
-            Refusal::TooManyLearners { .. } => Rule::TooManyLearners,
-            Refusal::LearnerNotReady { .. } => Rule::LearnerNotReady,
-            Refusal::NotEnoughStarted { .. } => Rule::NotEnoughStarted,
-            Refusal::UnhealthyCluster { .. } => Rule::UnhealthyCluster,
-            Refusal::NoSnapshot => Rule::NoSnapshot,
+            Rejection::UnknownDomain { .. } => Rule::UnknownDomain,
+            Rejection::UnknownMember { .. } => Rule::UnknownMember,
+            Rejection::MemberExists { .. } => Rule::MemberExists,
+            Rejection::TooManyMembers => Rule::TooManyMembers,
+            Rejection::MemberDown { .. } => Rule::MemberDown,
+            Rejection::LearnerOnlyReads { .. } => Rule::LearnerOnlyReads,
+            Rejection::NoLeader { .. } => Rule::NoLeader,
+            Rejection::LeaderUnreachable { .. } => Rule::LeaderUnreachable,
+            Rejection::NotALearner { .. } => Rule::NotALearner,
+            Rejection::NotAVoter { .. } => Rule::NotAVoter,
+            Rejection::TooManyLearners { .. } => Rule::TooManyLearners,
+            Rejection::LearnerNotReady { .. } => Rule::LearnerNotReady,
+            Rejection::NotEnoughStartedMembers { .. } => Rule::NotEnoughStartedMembers,
+            Rejection::UnhealthyCluster { .. } => Rule::UnhealthyCluster,
+            Rejection::NoSnapshot => Rule::NoSnapshot,
         }
     }
 }

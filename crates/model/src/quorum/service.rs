@@ -1,7 +1,7 @@
 //! Which requests each member and API server can serve, and which Kubernetes functions keep
 //! working.
 
-use super::placement::{MemberId, Needs, Role};
+use super::placement::{MemberId, Dependencies, Role};
 use super::world::World;
 use crate::time::Timing;
 use crate::variants::variants;
@@ -9,7 +9,7 @@ use strum::{VariantArray, VariantNames};
 
 /// The requests that one etcd member can serve.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Endpoint {
+pub struct EndpointStatus {
     /// Whether the member is running.
     pub up: bool,
     /// Whether writes through the member are committed.
@@ -24,11 +24,11 @@ pub struct Endpoint {
 
 /// The status of one Kubernetes API server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Api {
+pub struct ApiServerStatus {
     /// Whether the API server is running.
     pub up: bool,
     /// Whether the API server can serve writes and up-to-date reads.
-    pub serves: bool,
+    pub serving: bool,
 }
 
 /// How long an API server that has lost etcd keeps serving reads from its watch cache. etcd ends
@@ -40,7 +40,7 @@ pub const CACHED_READS: Timing = Timing::secs(30, 35, 40);
 
 /// A function that a Kubernetes cluster provides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantNames, VariantArray)]
-pub enum Work {
+pub enum ClusterFunction {
     /// Running pods keep running.
     #[strum(serialize = "running-pods")]
     RunningPods,
@@ -49,7 +49,7 @@ pub enum Work {
     ContainerRestarts,
     /// Service addresses and cluster DNS keep working with their last known state.
     #[strum(serialize = "services-as-they-stood")]
-    ServicesAsTheyStood,
+    ExistingServices,
     /// Creating pods, scaling and rollouts.
     #[strum(serialize = "new-pods")]
     NewPods,
@@ -61,15 +61,15 @@ pub enum Work {
     NodeFailures,
     /// Volumes are attached, detached and provisioned.
     #[strum(serialize = "volumes")]
-    Volumes,
+    VolumeOperations,
     /// Certificates and tokens are renewed.
     #[strum(serialize = "credentials")]
-    Credentials,
+    CredentialRenewal,
 }
 
-impl Work {
+impl ClusterFunction {
     /// All functions, starting with those that depend least on the control plane.
-    pub const ALL: [Work; 8] = variants();
+    pub const ALL: [ClusterFunction; 8] = variants();
 
     /// Returns the stable slug.
     #[must_use]
@@ -80,44 +80,44 @@ impl Work {
     /// Returns `true` if the function keeps working while no API server can write. Source: the
     /// Kubernetes documentation on operating etcd clusters.
     #[must_use]
-    pub const fn without_writes(self) -> bool {
-        matches!(self, Work::RunningPods | Work::ContainerRestarts | Work::ServicesAsTheyStood)
+    pub const fn works_without_writes(self) -> bool {
+        matches!(self, ClusterFunction::RunningPods | ClusterFunction::ContainerRestarts | ClusterFunction::ExistingServices)
     }
 }
 
 impl World {
     /// Returns which requests a member can serve, after any pending election.
     #[must_use]
-    pub fn endpoint(&self, id: MemberId) -> Endpoint {
-        let reach = self.reach();
+    pub fn endpoint(&self, id: MemberId) -> EndpointStatus {
+        let reach = self.reachability();
         let role = self.placement.member(id).map_or(Role::Removed, |member| member.role);
-        if !reach.up.has(id) || role == Role::Removed {
-            return Endpoint::default();
+        if !reach.up.contains(id) || role == Role::Removed {
+            return EndpointStatus::default();
         }
-        let led = self.leader.is_some_and(|leader| reach.of(id).has(leader));
-        let votes = role == Role::Voter;
-        Endpoint {
+        let reaches_leader = self.leader.is_some_and(|leader| reach.reachable_from(id).contains(leader));
+        let is_voter = role == Role::Voter;
+        EndpointStatus {
             up: true,
-            writes: led && votes,
-            linearizable: led && votes,
+            writes: reaches_leader && is_voter,
+            linearizable: reaches_leader && is_voter,
             serializable: true,
-            stale: !led,
+            stale: !reaches_leader,
         }
     }
 
     /// Returns the status of the API server with this index in [`World::api_servers`].
     #[must_use]
-    pub fn api(&self, server: usize) -> Api {
-        let Some(server) = self.api.get(server) else { return Api::default() };
-        let up = server.needs.met(self.failed);
-        let reaches = |(id, way): &(MemberId, Needs)| way.met(self.failed) && self.endpoint(*id).writes;
-        Api { up, serves: up && server.asks.iter().any(reaches) }
+    pub fn api_server_status(&self, server: usize) -> ApiServerStatus {
+        let Some(server) = self.api_servers.get(server) else { return ApiServerStatus::default() };
+        let up = server.dependencies.is_satisfied(self.failed);
+        let reaches = |(id, path): &(MemberId, Dependencies)| path.is_satisfied(self.failed) && self.endpoint(*id).writes;
+        ApiServerStatus { up, serving: up && server.etcd_endpoints.iter().any(reaches) }
     }
 
     /// Returns `true` if the function is available. All functions are while some API server can
     /// write.
     #[must_use]
-    pub fn goes_on(&self, work: Work) -> bool {
-        work.without_writes() || (0..self.api.len()).any(|server| self.api(server).serves)
+    pub fn is_available(&self, function: ClusterFunction) -> bool {
+        function.works_without_writes() || (0..self.api_servers.len()).any(|server| self.api_server_status(server).serving)
     }
 }

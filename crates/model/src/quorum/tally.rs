@@ -14,19 +14,19 @@ pub const fn quorum(voters: usize) -> usize {
 /// Returns how many members can fail without losing quorum. An even cluster size tolerates no more
 /// failures than the odd size below it.
 #[must_use]
-pub const fn tolerance(voters: usize) -> usize {
+pub const fn fault_tolerance(voters: usize) -> usize {
     voters.saturating_sub(quorum(voters))
 }
 
 /// Returns the smallest number of failures that loses quorum.
 #[must_use]
-pub const fn blocking(voters: usize) -> usize {
+pub const fn blocking_failures(voters: usize) -> usize {
     voters + 1 - quorum(voters)
 }
 
 /// The result of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Tally {
+pub enum VoteResult {
     /// A quorum voted yes.
     Won,
     /// So many voted no that the missing votes cannot change the result.
@@ -38,14 +38,14 @@ pub enum Tally {
 /// Returns the result of a vote among these members. An empty configuration wins, so that one half
 /// of a joint configuration may be empty.
 #[must_use]
-pub fn tally(voters: Members, yes: Members, no: Members) -> Tally {
-    let (yes, no) = (yes.within(voters).len(), no.within(voters).len());
+pub fn vote_result(voters: Members, yes: Members, no: Members) -> VoteResult {
+    let (yes, no) = (yes.intersection(voters).len(), no.intersection(voters).len());
     if voters.is_empty() || yes >= quorum(voters.len()) {
-        Tally::Won
+        VoteResult::Won
     } else if voters.len() - no < quorum(voters.len()) {
-        Tally::Lost
+        VoteResult::Lost
     } else {
-        Tally::Pending
+        VoteResult::Pending
     }
 }
 
@@ -53,10 +53,10 @@ pub fn tally(voters: Members, yes: Members, no: Members) -> Tally {
 /// new members. The Raft library supports this, but etcd changes one member at a time and does not
 /// use it.
 #[must_use]
-pub fn joint(old: Members, new: Members, yes: Members, no: Members) -> Tally {
-    match (tally(old, yes, no), tally(new, yes, no)) {
-        (Tally::Won, Tally::Won) => Tally::Won,
-        (Tally::Lost, _) | (_, Tally::Lost) => Tally::Lost,
-        _ => Tally::Pending,
+pub fn joint_vote_result(old: Members, new: Members, yes: Members, no: Members) -> VoteResult {
+    match (vote_result(old, yes, no), vote_result(new, yes, no)) {
+        (VoteResult::Won, VoteResult::Won) => VoteResult::Won,
+        (VoteResult::Lost, _) | (_, VoteResult::Lost) => VoteResult::Lost,
+        _ => VoteResult::Pending,
     }
 }

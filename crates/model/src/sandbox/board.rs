@@ -1,9 +1,9 @@
 //! The article's example: two nodes, a pool of two warm sandboxes, and a volume outside the pool.
 
 use super::api::command::Command;
-use super::api::object::{Agent, Containers, Node, Pool, Storage, VolumePhase};
+use super::api::object::{Agent, ContainerState, Node, Pool, FileServer, VolumePhase};
 use super::api::spec::{
-    Access, Cascade, ClaimId, ClaimSpec, Mark, Mode, PodId, SandboxId, Strategy, Target, Template, VolumeId,
+    MountMethod, Cascade, ClaimId, ClaimSpec, ReadyLocation, MountMode, PodId, SandboxId, UpdateStrategy, MountTarget, Template, VolumeId,
     VolumeSpec,
 };
 use super::state::world::{Setup, World};
@@ -23,18 +23,18 @@ pub const POD: PodId = PodId(0);
 #[must_use]
 pub fn setup() -> Setup {
     Setup {
-        nodes: [Node::new(Name::made("node-a")), Node::new(Name::made("node-b"))].into(),
-        template: Template::LATE,
-        pool: Pool { name: Name::made("warm"), replicas: 2, strategy: Strategy::OnReplenish, exists: true },
-        storage: Storage { up: true, squash: false, access: Access::Nfs },
+        nodes: [Node::new(Name::new_unchecked("node-a")), Node::new(Name::new_unchecked("node-b"))].into(),
+        template: Template::LATE_BINDING,
+        pool: Pool { name: Name::new_unchecked("warm"), replicas: 2, strategy: UpdateStrategy::OnReplenish, exists: true },
+        storage: FileServer { up: true, root_squash: false, mount_method: MountMethod::Nfs },
     }
 }
 
 /// Returns the article's example with both sandboxes warm.
 #[must_use]
-pub fn board() -> World {
+pub fn warm_world() -> World {
     let mut world = World::new(setup());
-    world.settled();
+    world.run_until_stable();
     world
 }
 
@@ -42,19 +42,19 @@ pub fn board() -> World {
 /// article.
 #[must_use]
 pub fn claim(session: usize) -> Command {
-    Command::Claim { spec: ClaimSpec::new(Name::numbered("session-", session)) }
+    Command::CreateClaim { spec: ClaimSpec::new(Name::numbered("session-", session)) }
 }
 
 /// Returns the command that provisions a session's volume. It is named `data-1` here, and
 /// `session-1-pvc` in the article.
 #[must_use]
 pub fn volume(session: usize) -> Command {
-    Command::Provision { spec: VolumeSpec::new(Name::numbered("data-", session)) }
+    Command::CreateVolume { spec: VolumeSpec::new(Name::numbered("data-", session)) }
 }
 
 impl World {
     /// Runs all actions that are due.
-    pub fn settled(&mut self) {
+    pub fn run_until_stable(&mut self) {
         // This command is never rejected.
         let _ = self.apply(&Command::Settle);
     }
@@ -63,23 +63,23 @@ impl World {
     /// finalizer, mount, then signal. Returns `None` while it waits for other components, and when
     /// it is done.
     #[must_use]
-    pub fn next_to_use(&self, claim: ClaimId, volume: VolumeId) -> Option<Command> {
-        let known = self.claims.get(claim.index()).filter(|claim| !claim.gone && claim.deleting.is_none())?;
-        if known.volume.is_none() {
-            return Some(Command::Select { claim, volume });
+    pub fn next_start_step(&self, claim: ClaimId, volume: VolumeId) -> Option<Command> {
+        let claim_object = self.claims.get(claim.index()).filter(|claim| !claim.removed && claim.deletion.is_none())?;
+        if claim_object.volume.is_none() {
+            return Some(Command::SelectVolume { claim, volume });
         }
         let bound = self.volumes.get(volume.index())?.phase == VolumePhase::Bound;
         let id = self.pod_of(claim)?;
         let pod = self.pod(id);
-        if pod.containers != Containers::Running || pod.deleting || !bound {
+        if pod.containers != ContainerState::Running || pod.terminating || !bound {
             return None;
         }
         Some(match () {
-            () if !pod.finalizer => Command::Protect { pod: id },
+            () if !pod.finalizer => Command::AddFinalizer { pod: id },
             () if pod.mounts.is_empty() => {
-                Command::Bind { pod: id, volume, mode: Mode::ReadWrite, target: Target::Subdirectory }
+                Command::BindMount { pod: id, volume, mode: MountMode::ReadWrite, target: MountTarget::Subdirectory }
             }
-            () if !pod.told => Command::Signal { pod: id, mark: Mark::Directory },
+            () if !pod.signaled => Command::SignalReady { pod: id, mark: ReadyLocation::Directory },
             () => return None,
         })
     }
@@ -88,22 +88,22 @@ impl World {
     /// agent, unmount, then remove the finalizers. Returns `None` when only other components have
     /// work left.
     #[must_use]
-    pub fn next_to_pause(&self, claim: ClaimId) -> Option<Command> {
-        let known = self.claims.get(claim.index()).filter(|claim| !claim.gone)?;
-        if known.deleting.is_none() {
+    pub fn next_pause_step(&self, claim: ClaimId) -> Option<Command> {
+        let object = self.claims.get(claim.index()).filter(|claim| !claim.removed)?;
+        if object.deletion.is_none() {
             return Some(Command::DeleteClaim { claim, cascade: Cascade::Background });
         }
-        let pod = self.pod_of(claim).filter(|&pod| !self.pod(pod).gone);
-        let stops = |&pod: &PodId| {
-            let known = self.pod(pod);
-            known.containers == Containers::Running && known.agent != Agent::Ended && self.bound(pod)
+        let pod = self.pod_of(claim).filter(|&pod| !self.pod(pod).removed);
+        let needs_stop = |&pod: &PodId| {
+            let object = self.pod(pod);
+            object.containers == ContainerState::Running && object.agent != Agent::Exited && self.has_mounts(pod)
         };
-        if let Some(pod) = pod.filter(stops) {
+        if let Some(pod) = pod.filter(needs_stop) {
             return Some(Command::StopAgent { pod });
         }
-        if let Some(pod) = pod.filter(|&pod| self.bound(pod)) {
-            return Some(Command::Unbind { pod, lazy: false });
+        if let Some(pod) = pod.filter(|&pod| self.has_mounts(pod)) {
+            return Some(Command::Unmount { pod, lazy: false });
         }
-        Some(Command::Release { claim })
+        Some(Command::RemoveFinalizers { claim })
     }
 }

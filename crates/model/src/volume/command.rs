@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Command {
     /// Creates a PVC. With an `Immediate` StorageClass, its volume is provisioned right away.
-    Request(ClaimSpec),
+    CreateClaim(ClaimSpec),
     /// Attaches the PVC's volume to a node (`ControllerPublishVolume`). If the PVC is waiting for
     /// its first consumer, the volume is first provisioned in the node's zone.
     Attach {
@@ -75,9 +75,9 @@ pub enum Command {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Actor {
     /// A user with `kubectl`.
-    Person,
+    User,
     /// The attach/detach controller, through the external-attacher.
-    AttachDetach,
+    AttachDetachController,
     /// The node's kubelet.
     Kubelet,
 }
@@ -87,7 +87,7 @@ impl Command {
     #[must_use]
     pub const fn claim(&self) -> Option<ClaimId> {
         match self {
-            Command::Request(_) | Command::ClearClaimRef { .. } => None,
+            Command::CreateClaim(_) | Command::ClearClaimRef { .. } => None,
             Command::Attach { claim, .. }
             | Command::Mount { claim, .. }
             | Command::Unmount { claim, .. }
@@ -112,11 +112,11 @@ impl Command {
     #[must_use]
     pub const fn actor(&self) -> Actor {
         match self {
-            Command::Request(_) | Command::DeleteClaim { .. } | Command::ClearClaimRef { .. } => {
-                Actor::Person
+            Command::CreateClaim(_) | Command::DeleteClaim { .. } | Command::ClearClaimRef { .. } => {
+                Actor::User
             }
             Command::Attach { .. } | Command::Detach { .. } | Command::ForceDetach { .. } => {
-                Actor::AttachDetach
+                Actor::AttachDetachController
             }
             Command::Mount { .. } | Command::Unmount { .. } | Command::UnmountAll { .. } => Actor::Kubelet,
         }

@@ -20,7 +20,7 @@ pub enum Event {
     },
     /// The PVC is waiting for its first consumer, so nothing is provisioned yet. Never emitted for
     /// an `Immediate` StorageClass.
-    WaitsForFirstConsumer {
+    WaitForFirstConsumer {
         /// The PVC.
         claim: ClaimId,
     },
@@ -64,7 +64,7 @@ pub enum Event {
         /// The pod.
         pod: Name,
         /// The number of other pods on this node that have it mounted.
-        beside: u32,
+        other_pods: u32,
     },
     /// The volume was already mounted into the pod, so nothing changed.
     AlreadyMounted {
@@ -77,16 +77,16 @@ pub enum Event {
     },
     /// This pod and an unconfirmed pod may both be writing, although the access mode forbids it.
     /// This happens only after a force detach.
-    TwoMayWrite {
+    ConcurrentWritersPossible {
         /// The volume.
         volume: VolumeId,
         /// The pod that just mounted the volume.
         pod: Name,
         /// The number of unconfirmed pods that may also be writing.
-        rivals: u32,
+        conflicts: u32,
     },
     /// The node of an unconfirmed pod reported its state, so the pod is no longer unconfirmed.
-    Answered {
+    PodConfirmed {
         /// The volume.
         volume: VolumeId,
         /// The node.
@@ -123,7 +123,7 @@ pub enum Event {
         node: NodeId,
     },
     /// A pod that had the volume mounted was not confirmed to have stopped.
-    LeftUnconfirmed {
+    PodUnconfirmed {
         /// The volume.
         volume: VolumeId,
         /// The node.
@@ -138,7 +138,7 @@ pub enum Event {
     },
     /// The PVC was marked for deletion, but pods still use it. Emitted again for each repeated
     /// request.
-    Terminating {
+    ClaimTerminating {
         /// The PVC.
         claim: ClaimId,
         /// The number of pods that use it.

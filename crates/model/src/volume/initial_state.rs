@@ -2,34 +2,34 @@
 
 use super::command::Command;
 use super::event::Event;
-use super::spec::{Class, Node};
-use super::world::{NameTwice, World};
+use super::spec::{StorageClass, Node};
+use super::world::{DuplicateName, World};
 use crate::{Model, Start};
 use alloc::vec::Vec;
 
 /// The StorageClasses, nodes and commands that precede the first step. The state can be rebuilt
 /// from them at any time, and undo stops here.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Given {
-    pub(crate) classes: Vec<Class>,
+pub struct InitialState {
+    pub(crate) classes: Vec<StorageClass>,
     pub(crate) nodes: Vec<Node>,
     pub(crate) commands: Vec<Command>,
 }
 
-impl Given {
+impl InitialState {
     /// Creates an initial state in which these commands have been applied, usually to create PVCs.
     /// Rejected commands are ignored.
     ///
     /// # Errors
     /// Fails if two StorageClasses or two nodes have the same name.
-    pub fn new(classes: Vec<Class>, nodes: Vec<Node>, commands: Vec<Command>) -> Result<Given, NameTwice> {
-        super::world::differ(&classes, &nodes)?;
-        Ok(Given { classes, nodes, commands })
+    pub fn new(classes: Vec<StorageClass>, nodes: Vec<Node>, commands: Vec<Command>) -> Result<InitialState, DuplicateName> {
+        super::world::check_unique_names(&classes, &nodes)?;
+        Ok(InitialState { classes, nodes, commands })
     }
 
     /// Returns the StorageClasses.
     #[must_use]
-    pub fn classes(&self) -> &[Class] {
+    pub fn classes(&self) -> &[StorageClass] {
         &self.classes
     }
 
@@ -47,24 +47,24 @@ impl Given {
 
     /// Returns the events that precede the first step.
     #[must_use]
-    pub fn opening(&self) -> Vec<Event> {
-        self.begin().1
+    pub fn initial_events(&self) -> Vec<Event> {
+        self.build().1
     }
 
-    fn begin(&self) -> (World, Vec<Event>) {
-        let mut world = World::of(self.classes.clone(), self.nodes.clone());
-        let mut told = Vec::new();
+    fn build(&self) -> (World, Vec<Event>) {
+        let mut world = World::new_unchecked(self.classes.clone(), self.nodes.clone());
+        let mut all_events = Vec::new();
         for command in &self.commands {
             if let Ok(mut events) = world.apply(command) {
-                told.append(&mut events);
+                all_events.append(&mut events);
             }
         }
-        (world, told)
+        (world, all_events)
     }
 }
 
-impl Start<World> for Given {
-    fn afresh(&self) -> World {
-        self.begin().0
+impl Start<World> for InitialState {
+    fn initial_state(&self) -> World {
+        self.build().0
     }
 }

@@ -1,6 +1,6 @@
 //! PersistentVolumes, their attachments and their mounts.
 
-use super::spec::{AccessMode, ClaimId, ClassId, Reclaim};
+use super::spec::{AccessMode, ClaimId, ClassId, ReclaimPolicy};
 use crate::id::ids;
 use crate::place::{Name, NodeId, Zone};
 use alloc::vec::Vec;
@@ -27,14 +27,14 @@ pub struct Volume {
     /// The zone in which it was provisioned, or `None` if the cluster has no zones.
     pub zone: Option<Zone>,
     /// What happens to the volume when its PVC is deleted.
-    pub reclaim: Reclaim,
+    pub reclaim: ReclaimPolicy,
     /// The PV's phase.
     pub phase: VolumePhase,
     /// The nodes to which the volume is attached, sorted by node.
     pub attachments: Vec<Attachment>,
     /// The pods that were not confirmed to have stopped before a force detach, and may still be
     /// writing. Sorted by node and then name.
-    pub unconfirmed: Vec<PodAt>,
+    pub unconfirmed: Vec<PodRef>,
 }
 
 /// The phase of a PV.
@@ -72,7 +72,7 @@ pub struct Attachment {
 
 /// A pod on a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct PodAt {
+pub struct PodRef {
     /// The node.
     pub node: NodeId,
     /// The pod's name.
@@ -89,20 +89,20 @@ impl Volume {
     /// Returns `true` if the PV is Released with the `Retain` policy, and waits for an
     /// administrator.
     #[must_use]
-    pub fn kept(&self) -> bool {
-        self.reclaim == Reclaim::Retain && matches!(self.phase, VolumePhase::Released { .. })
+    pub fn is_retained(&self) -> bool {
+        self.reclaim == ReclaimPolicy::Retain && matches!(self.phase, VolumePhase::Released { .. })
     }
 
     /// Returns the attachment to a node.
     #[must_use]
-    pub fn at(&self, node: NodeId) -> Option<&Attachment> {
+    pub fn attachment_on(&self, node: NodeId) -> Option<&Attachment> {
         self.attachments.iter().find(|attachment| attachment.node == node)
     }
 
     /// Returns the number of pods that have the volume mounted, across all nodes. Unconfirmed pods
     /// are not counted.
     #[must_use]
-    pub fn mounts(&self) -> usize {
+    pub fn mount_count(&self) -> usize {
         self.attachments.iter().map(|attachment| attachment.pods.len()).sum()
     }
 
@@ -111,20 +111,20 @@ impl Volume {
     ///
     /// Multi-node modes allow multiple writers, so they have no conflicts. Pods on the same node
     /// conflict only under `ReadWriteOncePod`.
-    pub fn rivals(&self, node: NodeId) -> impl Iterator<Item = &PodAt> {
+    pub fn conflicting_pods(&self, node: NodeId) -> impl Iterator<Item = &PodRef> {
         let mode = self.mode;
-        let rival = move |other: &&PodAt| match mode {
+        let conflicts = move |other: &&PodRef| match mode {
             AccessMode::ReadWriteOnce => other.node != node,
             AccessMode::ReadWriteOncePod => true,
             AccessMode::ReadOnlyMany | AccessMode::ReadWriteMany => false,
         };
-        self.unconfirmed.iter().filter(rival)
+        self.unconfirmed.iter().filter(conflicts)
     }
 
     /// Returns `true` if two pods may be writing now, although the access mode forbids it.
     #[must_use]
-    pub fn two_may_write(&self) -> bool {
-        let seen = self.attachments.iter().filter(|attachment| !attachment.pods.is_empty());
-        seen.into_iter().any(|attachment| self.rivals(attachment.node).next().is_some())
+    pub fn may_have_concurrent_writers(&self) -> bool {
+        let mounted = self.attachments.iter().filter(|attachment| !attachment.pods.is_empty());
+        mounted.into_iter().any(|attachment| self.conflicting_pods(attachment.node).next().is_some())
     }
 }

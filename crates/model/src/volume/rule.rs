@@ -13,7 +13,7 @@ rules! {
     pub enum Rule;
 
     /// The PVC requests a StorageClass that does not exist.
-    UnknownClass "unknown-class" "kubernetes" "PersistentVolumeClaim spec.storageClassName";
+    UnknownStorageClass "unknown-class" "kubernetes" "PersistentVolumeClaim spec.storageClassName";
     /// The PVC requests a size of zero.
     InvalidSize "invalid-size" "kubernetes" "pkg/apis/core/validation/validation.go, storage request";
     /// A PVC with this name already exists.
@@ -33,9 +33,9 @@ rules! {
     /// The access mode allows one node, and the volume is attached to another.
     AttachedElsewhere "attached-elsewhere" "kubernetes" "pkg/volume/util/util.go, IsMultiAttachAllowed";
     /// The volume is not attached to the pod's node.
-    NotAttachedHere "not-attached-here" "CSI" "volume lifecycle: NODE_READY comes before PUBLISHED";
+    NotAttachedToNode "not-attached-here" "CSI" "volume lifecycle: NODE_READY comes before PUBLISHED";
     /// Another pod is using the `ReadWriteOncePod` PVC.
-    SinglePodOnly "single-pod-only" "kubernetes" "pkg/scheduler/framework/plugins/volumerestrictions, and the kubelet's operation_generator.go";
+    ReadWriteOncePodConflict "single-pod-only" "kubernetes" "pkg/scheduler/framework/plugins/volumerestrictions, and the kubelet's operation_generator.go";
     /// Pods still have the volume mounted.
     StillMounted "still-mounted" "CSI" "ControllerUnpublishVolume, after all NodeUnpublishVolume and NodeUnstageVolume";
     /// Only a retained, Released PV can be made available.
@@ -44,9 +44,9 @@ rules! {
 
 /// The reason why a command was rejected, with its details.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Refusal {
+pub enum Rejection {
     /// See [`Rule::UnknownStorageClass`].
-    UnknownClass {
+    UnknownStorageClass {
         /// The requested StorageClass.
         class: Name,
     },
@@ -101,21 +101,21 @@ pub enum Refusal {
         /// The volume.
         volume: VolumeId,
         /// The node to which the volume is attached.
-        holder: NodeId,
+        attached_node: NodeId,
         /// The node that requested the attach.
         node: NodeId,
     },
     /// See [`Rule::NotAttachedToNode`].
-    NotAttachedHere {
+    NotAttachedToNode {
         /// The volume.
         volume: VolumeId,
         /// The pod's node.
         node: NodeId,
         /// The first node to which the volume is attached, if any.
-        holder: Option<NodeId>,
+        attached_node: Option<NodeId>,
     },
     /// See [`Rule::ReadWriteOncePodConflict`].
-    SinglePodOnly {
+    ReadWriteOncePodConflict {
         /// The volume.
         volume: VolumeId,
         /// The pod that is using the volume.
@@ -137,25 +137,25 @@ pub enum Refusal {
     },
 }
 
-impl Refusal {
+impl Rejection {
     /// Returns the rule that caused the rejection.
     #[must_use]
     pub const fn rule(&self) -> Rule {
         match self {
-            Refusal::UnknownClass { .. } => Rule::UnknownClass,
-            Refusal::InvalidSize { .. } => Rule::InvalidSize,
-            Refusal::ClaimExists { .. } => Rule::ClaimExists,
-            Refusal::UnknownClaim { .. } => Rule::UnknownClaim,
-            Refusal::UnknownNode { .. } => Rule::UnknownNode,
-            Refusal::UnknownVolume { .. } => Rule::UnknownVolume,
-            Refusal::ClaimTerminating { .. } => Rule::ClaimTerminating,
-            Refusal::NotProvisioned { .. } => Rule::NotProvisioned,
-            Refusal::ZoneMismatch { .. } => Rule::ZoneMismatch,
-            Refusal::AttachedElsewhere { .. } => Rule::AttachedElsewhere,
-            Refusal::NotAttachedHere { .. } => Rule::NotAttachedHere,
-            Refusal::SinglePodOnly { .. } => Rule::SinglePodOnly,
-            Refusal::StillMounted { .. } => Rule::StillMounted,
-            Refusal::NotReleased { .. } => Rule::NotReleased,
+            Rejection::UnknownStorageClass { .. } => Rule::UnknownStorageClass,
+            Rejection::InvalidSize { .. } => Rule::InvalidSize,
+            Rejection::ClaimExists { .. } => Rule::ClaimExists,
+            Rejection::UnknownClaim { .. } => Rule::UnknownClaim,
+            Rejection::UnknownNode { .. } => Rule::UnknownNode,
+            Rejection::UnknownVolume { .. } => Rule::UnknownVolume,
+            Rejection::ClaimTerminating { .. } => Rule::ClaimTerminating,
+            Rejection::NotProvisioned { .. } => Rule::NotProvisioned,
+            Rejection::ZoneMismatch { .. } => Rule::ZoneMismatch,
+            Rejection::AttachedElsewhere { .. } => Rule::AttachedElsewhere,
+            Rejection::NotAttachedToNode { .. } => Rule::NotAttachedToNode,
+            Rejection::ReadWriteOncePodConflict { .. } => Rule::ReadWriteOncePodConflict,
+            Rejection::StillMounted { .. } => Rule::StillMounted,
+            Rejection::NotReleased { .. } => Rule::NotReleased,
         }
     }
 }

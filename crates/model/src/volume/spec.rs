@@ -52,7 +52,7 @@ impl AccessMode {
     ///
     /// Source: Kubernetes `pkg/volume/util/util.go`, `IsMultiAttachAllowed`.
     #[must_use]
-    pub const fn many_nodes(self) -> bool {
+    pub const fn is_multi_attach_allowed(self) -> bool {
         matches!(self, AccessMode::ReadOnlyMany | AccessMode::ReadWriteMany)
     }
 }
@@ -72,16 +72,16 @@ impl AccessMode {
     VariantNames,
     VariantArray,
 )]
-pub enum Binding {
+pub enum VolumeBindingMode {
     /// As soon as the PVC is created.
     Immediate,
     /// Once the first pod's node is known, in that node's zone.
     WaitForFirstConsumer,
 }
 
-impl Binding {
+impl VolumeBindingMode {
     /// All binding modes.
-    pub const ALL: [Binding; 2] = variants();
+    pub const ALL: [VolumeBindingMode; 2] = variants();
 
     /// Returns the name used in the Kubernetes API.
     #[must_use]
@@ -105,16 +105,16 @@ impl Binding {
     VariantNames,
     VariantArray,
 )]
-pub enum Reclaim {
+pub enum ReclaimPolicy {
     /// The volume is deleted once it is detached from all nodes.
     Delete,
     /// The volume and its data are kept. It stays Released until an administrator reclaims it.
     Retain,
 }
 
-impl Reclaim {
+impl ReclaimPolicy {
     /// All reclaim policies.
-    pub const ALL: [Reclaim; 2] = variants();
+    pub const ALL: [ReclaimPolicy; 2] = variants();
 
     /// Returns the name used in the Kubernetes API.
     #[must_use]
@@ -131,13 +131,13 @@ ids! {
 /// A StorageClass, which describes how volumes are provisioned. The cluster administrator provides
 /// it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Class {
+pub struct StorageClass {
     /// The name of the StorageClass.
     pub name: Name,
     /// When volumes are provisioned.
-    pub binding: Binding,
+    pub binding_mode: VolumeBindingMode,
     /// What happens to a volume when its PVC is deleted.
-    pub reclaim: Reclaim,
+    pub reclaim_policy: ReclaimPolicy,
 }
 
 /// A node, on which pods run and to which volumes are attached.
@@ -212,7 +212,7 @@ pub enum ClaimPhase {
     /// The PVC has been removed.
     Deleted {
         /// The volume that it left behind, which may still be attached.
-        left: Option<VolumeId>,
+        leftover_volume: Option<VolumeId>,
     },
 }
 
@@ -228,7 +228,7 @@ impl ClaimPhase {
 
     /// Returns `true` if the PVC has not been removed.
     #[must_use]
-    pub const fn lives(self) -> bool {
+    pub const fn exists(self) -> bool {
         !matches!(self, ClaimPhase::Deleted { .. })
     }
 }

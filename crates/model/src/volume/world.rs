@@ -2,8 +2,8 @@
 
 use super::command::Command;
 use super::persistent::{Volume, VolumeId};
-use super::rule::Refusal;
-use super::spec::{Claim, ClaimId, Class, ClassId, Node};
+use super::rule::Rejection;
+use super::spec::{Claim, ClaimId, StorageClass, ClassId, Node};
 use crate::place::{Name, NodeId};
 use alloc::collections::BTreeMap;
 use alloc::vec::Vec;
@@ -14,19 +14,19 @@ use alloc::vec::Vec;
 /// refer to them. No command scans all of them.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
-    pub(super) classes: Vec<Class>,
+    pub(super) classes: Vec<StorageClass>,
     pub(super) nodes: Vec<Node>,
     pub(super) claims: Vec<Claim>,
     pub(super) volumes: Vec<Volume>,
     /// The most recent PVC with each name, whether or not it still exists.
-    pub(super) names: BTreeMap<Name, ClaimId>,
+    pub(super) claims_by_name: BTreeMap<Name, ClaimId>,
     /// The Available PVs, in creation order. Each was made available by clearing its `claimRef`.
-    pub(super) free: Vec<VolumeId>,
+    pub(super) available: Vec<VolumeId>,
 }
 
 /// The error for two StorageClasses or two nodes with the same name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NameTwice(
+pub struct DuplicateName(
     /// The duplicate name.
     pub Name,
 );
@@ -37,24 +37,24 @@ impl World {
     /// # Errors
     /// Fails if two StorageClasses or two nodes have the same name.
     pub fn new(
-        classes: impl IntoIterator<Item = Class>,
+        classes: impl IntoIterator<Item = StorageClass>,
         nodes: impl IntoIterator<Item = Node>,
-    ) -> Result<World, NameTwice> {
-        let classes: Vec<Class> = classes.into_iter().collect();
+    ) -> Result<World, DuplicateName> {
+        let classes: Vec<StorageClass> = classes.into_iter().collect();
         let nodes: Vec<Node> = nodes.into_iter().collect();
-        differ(&classes, &nodes)?;
-        Ok(World::of(classes, nodes))
+        check_unique_names(&classes, &nodes)?;
+        Ok(World::new_unchecked(classes, nodes))
     }
 
     /// Creates a cluster from StorageClasses and nodes whose names are known to be unique.
-    pub(super) fn of(classes: Vec<Class>, nodes: Vec<Node>) -> World {
+    pub(super) fn new_unchecked(classes: Vec<StorageClass>, nodes: Vec<Node>) -> World {
         World {
             classes,
             nodes,
             claims: Vec::new(),
             volumes: Vec::new(),
-            names: BTreeMap::new(),
-            free: Vec::new(),
+            claims_by_name: BTreeMap::new(),
+            available: Vec::new(),
         }
     }
 
@@ -62,17 +62,17 @@ impl World {
     ///
     /// # Errors
     /// Returns [`Refusal::UnknownClaim`] if there is none, or if it has been removed.
-    pub fn claim_named(&self, name: &Name) -> Result<ClaimId, Refusal> {
-        let missing = || Refusal::UnknownClaim { claim: Some(name.clone()) };
-        self.living(name).ok_or_else(missing)
+    pub fn claim_named(&self, name: &Name) -> Result<ClaimId, Rejection> {
+        let missing = || Rejection::UnknownClaim { claim: Some(name.clone()) };
+        self.find_claim(name).ok_or_else(missing)
     }
 
     /// Returns the node with this name.
     ///
     /// # Errors
     /// Returns [`Refusal::UnknownNode`] if there is none.
-    pub fn node_named(&self, name: &Name) -> Result<NodeId, Refusal> {
-        let missing = || Refusal::UnknownNode { node: Some(name.clone()) };
+    pub fn node_named(&self, name: &Name) -> Result<NodeId, Rejection> {
+        let missing = || Rejection::UnknownNode { node: Some(name.clone()) };
         self.node_ids().find(|&id| self.nodes[id.index()].name == *name).ok_or_else(missing)
     }
 
@@ -81,8 +81,8 @@ impl World {
     /// # Errors
     /// Returns [`Refusal::UnknownClaim`] if the PVC does not exist, and [`Refusal::NotProvisioned`]
     /// if it is unbound.
-    pub fn volume_of(&self, claim: ClaimId) -> Result<&Volume, Refusal> {
-        self.bound(claim).map(|id| self.at(id))
+    pub fn volume_of(&self, claim: ClaimId) -> Result<&Volume, Rejection> {
+        self.bound_volume(claim).map(|id| self.volume_at(id))
     }
 
     /// Returns the PVC with this ID, even if it has been deleted.
@@ -105,7 +105,7 @@ impl World {
 
     /// Returns the StorageClass with this ID.
     #[must_use]
-    pub fn class(&self, id: ClassId) -> Option<&Class> {
+    pub fn class(&self, id: ClassId) -> Option<&StorageClass> {
         self.classes.get(id.0 as usize)
     }
 
@@ -136,30 +136,30 @@ impl World {
     pub fn next_mount(&self, claim: ClaimId, node: NodeId) -> Command {
         let pods = self.volume_of(claim).map_or(0, |volume| {
             let unconfirmed = volume.unconfirmed.iter().filter(|other| other.node == node).count();
-            unconfirmed + volume.at(node).map_or(0, |attachment| attachment.pods.len())
+            unconfirmed + volume.attachment_on(node).map_or(0, |attachment| attachment.pods.len())
         });
         Command::Mount { claim, node, pod: Name::numbered("web-", pods + 1) }
     }
 
     /// Returns the ID of the PV to which an existing PVC is bound.
-    pub(super) fn bound(&self, id: ClaimId) -> Result<VolumeId, Refusal> {
-        self.living_claim(id)?.phase.volume().ok_or(Refusal::NotProvisioned { claim: id })
+    pub(super) fn bound_volume(&self, id: ClaimId) -> Result<VolumeId, Rejection> {
+        self.require_claim(id)?.phase.volume().ok_or(Rejection::NotProvisioned { claim: id })
     }
 
-    pub(super) fn living(&self, name: &Name) -> Option<ClaimId> {
-        let last = self.names.get(name)?;
-        self.claims[last.0 as usize].phase.lives().then_some(*last)
+    pub(super) fn find_claim(&self, name: &Name) -> Option<ClaimId> {
+        let last = self.claims_by_name.get(name)?;
+        self.claims[last.0 as usize].phase.exists().then_some(*last)
     }
 
-    pub(super) fn living_claim(&self, id: ClaimId) -> Result<&Claim, Refusal> {
+    pub(super) fn require_claim(&self, id: ClaimId) -> Result<&Claim, Rejection> {
         match self.claim(id) {
-            Some(claim) if claim.phase.lives() => Ok(claim),
-            gone => Err(Refusal::UnknownClaim { claim: gone.map(|claim| claim.spec.name.clone()) }),
+            Some(claim) if claim.phase.exists() => Ok(claim),
+            deleted => Err(Rejection::UnknownClaim { claim: deleted.map(|claim| claim.spec.name.clone()) }),
         }
     }
 
     /// Returns a PV whose ID is known to come from this cluster.
-    pub(super) fn at(&self, id: VolumeId) -> &Volume {
+    pub(super) fn volume_at(&self, id: VolumeId) -> &Volume {
         &self.volumes[id.0 as usize]
     }
 }
@@ -169,16 +169,16 @@ fn ids<T>(count: usize, id: fn(u32) -> T) -> impl Iterator<Item = T> + use<T> {
 }
 
 /// Checks that the names of the StorageClasses and of the nodes are unique.
-pub(super) fn differ(classes: &[Class], nodes: &[Node]) -> Result<(), NameTwice> {
-    unique(classes.iter().map(|class| &class.name))?;
-    unique(nodes.iter().map(|node| &node.name))
+pub(super) fn check_unique_names(classes: &[StorageClass], nodes: &[Node]) -> Result<(), DuplicateName> {
+    check_unique(classes.iter().map(|class| &class.name))?;
+    check_unique(nodes.iter().map(|node| &node.name))
 }
 
 /// Checks for duplicate names. Quadratic time is fine, because this runs once per cluster.
-fn unique<'a>(names: impl Iterator<Item = &'a Name> + Clone) -> Result<(), NameTwice> {
-    for (at, name) in names.clone().enumerate() {
-        if names.clone().take(at).any(|other| other == name) {
-            return Err(NameTwice(name.clone()));
+fn check_unique<'a>(names: impl Iterator<Item = &'a Name> + Clone) -> Result<(), DuplicateName> {
+    for (index, name) in names.clone().enumerate() {
+        if names.clone().take(index).any(|other| other == name) {
+            return Err(DuplicateName(name.clone()));
         }
     }
     Ok(())

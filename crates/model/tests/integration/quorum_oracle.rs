@@ -6,8 +6,8 @@ use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
 use std::collections::BTreeSet;
 use tsunagu_model::quorum::{
-    Domain, DomainId, Domains, Ends, Kind, Link, Member, MemberId, Members, Needs, Numbered, Placement,
-    Tally, blocking, joint, quorum, tally, tolerance,
+    Domain, DomainId, Domains, LinkEnds, DomainKind, Link, Member, MemberId, Members, Dependencies, Numbered, Placement,
+    VoteResult, blocking_failures, joint_vote_result, quorum, vote_result, fault_tolerance,
 };
 use tsunagu_model::time::Millis;
 
@@ -35,40 +35,40 @@ fn plans() -> impl Strategy<Value = Plan> {
     })
 }
 
-fn needs(groups: &Groups) -> Needs {
-    Needs(groups.iter().map(|group| group.iter().map(|&one| DomainId::numbered(one)).collect()).collect())
+fn needs(groups: &Groups) -> Dependencies {
+    Dependencies(groups.iter().map(|group| group.iter().map(|&item| DomainId::numbered(item)).collect()).collect())
 }
 
 impl Plan {
     /// Builds the placement, taking the member numbers from `order` so that they can be permuted.
-    fn placement(&self, place: &[usize]) -> Placement {
+    fn placement(&self, order: &[usize]) -> Placement {
         let count = self.voters.len() + self.learners.len();
         let mut members = vec![None; count];
-        for (at, groups) in self.voters.iter().enumerate() {
-            members[place[at]] = Some(Member::voter(&format!("v{at}"), needs(groups)));
+        for (index, groups) in self.voters.iter().enumerate() {
+            members[order[index]] = Some(Member::voter(&format!("v{index}"), needs(groups)));
         }
-        for (at, groups) in self.learners.iter().enumerate() {
-            let at = at + self.voters.len();
-            members[place[at]] = Some(Member::learner(&format!("l{at}"), needs(groups)));
+        for (index, groups) in self.learners.iter().enumerate() {
+            let index = index + self.voters.len();
+            members[order[index]] = Some(Member::learner(&format!("l{index}"), needs(groups)));
         }
-        let id = |at: usize| MemberId::numbered(place[at] as u8);
+        let id = |index: usize| MemberId::numbered(order[index] as u8);
         let links = self.links.iter().map(|(a, b, groups)| Link {
-            ends: Ends::Members(id(*a), id(*b)),
-            needs: needs(groups),
+            ends: LinkEnds::Members(id(*a), id(*b)),
+            dependencies: needs(groups),
             round_trip: Millis::ZERO,
         });
-        let domain = |at| Domain { name: format!("d{at}").into(), kind: Kind::Host };
+        let domain = |index| Domain { name: format!("d{index}").into(), kind: DomainKind::Host };
         let members = members.into_iter().flatten().collect();
         Placement::new((0..self.domains).map(domain).collect(), members, links.collect()).expect("sound")
     }
 
-    fn plain(&self) -> Placement {
+    fn default_placement(&self) -> Placement {
         self.placement(&(0..self.voters.len() + self.learners.len()).collect::<Vec<_>>())
     }
 
     /// The oracle for the members that can lead when these domains are lost.
     fn leaders(&self, lost: &BTreeSet<u8>) -> BTreeSet<usize> {
-        let lives = |groups: &Groups| groups.iter().all(|group| group.iter().any(|one| !lost.contains(one)));
+        let is_up = |groups: &Groups| groups.iter().all(|group| group.iter().any(|item| !lost.contains(item)));
         let all = self.voters.len();
         let mut leaders = BTreeSet::new();
         for candidate in 0..all {
@@ -77,8 +77,8 @@ impl Plan {
                 let between = |(a, b, _): &&(usize, usize, Groups)| {
                     BTreeSet::from([*a, *b]) == BTreeSet::from([candidate, voter])
                 };
-                let way = self.links.iter().filter(between).all(|(_, _, groups)| lives(groups));
-                if lives(&self.voters[candidate]) && lives(&self.voters[voter]) && way {
+                let connected = self.links.iter().filter(between).all(|(_, _, groups)| is_up(groups));
+                if is_up(&self.voters[candidate]) && is_up(&self.voters[voter]) && connected {
                     votes += 1;
                 }
             }
@@ -93,7 +93,7 @@ impl Plan {
     /// leader.
     fn cuts(&self) -> BTreeSet<BTreeSet<u8>> {
         let subsets = (0_u32..1 << self.domains)
-            .map(|bits| (0..self.domains).filter(|at| bits >> at & 1 == 1).collect::<BTreeSet<u8>>());
+            .map(|bits| (0..self.domains).filter(|index| bits >> index & 1 == 1).collect::<BTreeSet<u8>>());
         let fatal: Vec<BTreeSet<u8>> = subsets.filter(|lost| self.leaders(lost).is_empty()).collect();
         let minimal = |cut: &&BTreeSet<u8>| !fatal.iter().any(|other| other != *cut && other.is_subset(cut));
         fatal.iter().filter(minimal).filter(|cut| cut.len() <= 3).cloned().collect()
@@ -101,15 +101,15 @@ impl Plan {
 }
 
 fn domains(set: &BTreeSet<u8>) -> Domains {
-    set.iter().map(|&one| DomainId::numbered(one)).collect()
+    set.iter().map(|&item| DomainId::numbered(item)).collect()
 }
 
-fn numbers<T: Numbered>(set: tsunagu_model::quorum::Set<T>) -> BTreeSet<u8> {
+fn numbers<T: Numbered>(set: tsunagu_model::quorum::BitSet<T>) -> BTreeSet<u8> {
     set.iter().map(Numbered::number).collect()
 }
 
 fn members(bits: u8) -> Members {
-    (0..8).filter(|at| bits >> at & 1 == 1).map(MemberId::numbered).collect()
+    (0..8).filter(|index| bits >> index & 1 == 1).map(MemberId::numbered).collect()
 }
 
 /// Runs `full_cases` cases in a full run, and a tenth of them otherwise.
@@ -124,16 +124,16 @@ proptest! {
     #![proptest_config(config(10_000))]
 
     #[test]
-    fn leaders_and_cuts_are_the_oracles(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
-        let lost: BTreeSet<u8> = lost.into_iter().filter(|&one| one < plan.domains).collect();
-        let placement = plan.plain();
+    fn leaders_and_cuts_match_the_oracle(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
+        let lost: BTreeSet<u8> = lost.into_iter().filter(|&item| item < plan.domains).collect();
+        let placement = plan.default_placement();
         let leaders: BTreeSet<usize> =
             placement.possible_leaders(domains(&lost)).iter().map(MemberId::index).collect();
         prop_assert_eq!(leaders, plan.leaders(&lost));
         let cuts = placement.minimal_cuts(Domains::EMPTY, 3);
         prop_assert!(cuts.is_sorted_by_key(|cut| cut.len()));
-        for (at, cut) in cuts.iter().enumerate() {
-            prop_assert!(!cuts.iter().enumerate().any(|(other, one)| other != at && one.inside(*cut)), "antichain");
+        for (index, cut) in cuts.iter().enumerate() {
+            prop_assert!(!cuts.iter().enumerate().any(|(other, item)| other != index && item.is_subset(*cut)), "antichain");
         }
         prop_assert_eq!(cuts.into_iter().map(numbers).collect::<BTreeSet<_>>(), plan.cuts());
     }
@@ -144,35 +144,35 @@ proptest! {
 
     #[test]
     fn losing_more_never_helps(plan in plans(), lost in btree_set(0..8_u8, 0..4), more in 0..8_u8) {
-        let placement = plan.plain();
-        let lost = domains(&lost).within(placement.domain_ids());
-        let more = lost.and(Domains::one(DomainId::numbered(more)).within(placement.domain_ids()));
-        prop_assert!(placement.possible_leaders(more).inside(placement.possible_leaders(lost)));
-        prop_assert!(placement.up(more).inside(placement.up(lost)));
+        let placement = plan.default_placement();
+        let lost = domains(&lost).intersection(placement.domain_ids());
+        let more = lost.union(Domains::singleton(DomainId::numbered(more)).intersection(placement.domain_ids()));
+        prop_assert!(placement.possible_leaders(more).is_subset(placement.possible_leaders(lost)));
+        prop_assert!(placement.up(more).is_subset(placement.up(lost)));
     }
 
     #[test]
-    fn who_is_called_first_changes_nothing(
+    fn member_order_does_not_matter(
         plan in plans(), lost in btree_set(0..8_u8, 0..4), order in Just((0..8_usize).collect::<Vec<_>>()).prop_shuffle(),
     ) {
         let count = plan.voters.len() + plan.learners.len();
-        let order: Vec<usize> = order.into_iter().filter(|&at| at < count).collect();
-        let (plain, dealt) = (plan.plain(), plan.placement(&order));
-        let lost = domains(&lost).within(plain.domain_ids());
+        let order: Vec<usize> = order.into_iter().filter(|&index| index < count).collect();
+        let (plain, shuffled) = (plan.default_placement(), plan.placement(&order));
+        let lost = domains(&lost).intersection(plain.domain_ids());
         let moved: Members =
             plain.possible_leaders(lost).iter().map(|id| MemberId::numbered(order[id.index()] as u8)).collect();
-        prop_assert_eq!(moved, dealt.possible_leaders(lost));
-        prop_assert_eq!(plain.minimal_cuts(lost, 3), dealt.minimal_cuts(lost, 3));
+        prop_assert_eq!(moved, shuffled.possible_leaders(lost));
+        prop_assert_eq!(plain.minimal_cuts(lost, 3), shuffled.minimal_cuts(lost, 3));
     }
 
     #[test]
     fn a_learner_changes_no_verdict(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
-        let (with, mut plan) = (plan.plain(), plan);
+        let (with, mut plan) = (plan.default_placement(), plan);
         let voters = plan.voters.len();
         plan.learners.clear();
         plan.links.retain(|&(a, b, _)| a < voters && b < voters);
-        let without = plan.plain();
-        let lost = domains(&lost).within(with.domain_ids());
+        let without = plan.default_placement();
+        let lost = domains(&lost).intersection(with.domain_ids());
         prop_assert_eq!(with.possible_leaders(lost), without.possible_leaders(lost));
         prop_assert_eq!(with.minimal_cuts(lost, 3), without.minimal_cuts(lost, 3));
     }
@@ -180,61 +180,61 @@ proptest! {
     /// Two members that each reach a quorum may both be able to lead, but their quorums always
     /// overlap.
     #[test]
-    fn no_two_majorities_are_apart(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
-        let placement = plan.plain();
-        let reach = placement.reach(domains(&lost).within(placement.domain_ids()));
+    fn any_two_majorities_intersect(plan in plans(), lost in btree_set(0..8_u8, 0..4)) {
+        let placement = plan.default_placement();
+        let reach = placement.reachability(domains(&lost).intersection(placement.domain_ids()));
         for a in reach.possible_leaders().iter() {
             for b in reach.possible_leaders().iter() {
-                prop_assert!(!reach.of(a).within(reach.of(b)).within(placement.voters()).is_empty());
+                prop_assert!(!reach.reachable_from(a).intersection(reach.reachable_from(b)).intersection(placement.voters()).is_empty());
             }
         }
     }
 
     #[test]
-    fn a_joint_vote_is_both(old in 0..=127_u8, new in 0..=127_u8, yes in 0..=127_u8, no in 0..=127_u8) {
+    fn joint_vote_needs_both_majorities(old in 0..=127_u8, new in 0..=127_u8, yes in 0..=127_u8, no in 0..=127_u8) {
         let (old, new, yes) = (members(old), members(new), members(yes));
-        let no = members(no).without(yes);
-        let both = [tally(old, yes, no), tally(new, yes, no)];
+        let no = members(no).difference(yes);
+        let both = [vote_result(old, yes, no), vote_result(new, yes, no)];
         let expected = match both {
-            [Tally::Won, Tally::Won] => Tally::Won,
-            both if both.contains(&Tally::Lost) => Tally::Lost,
-            _ => Tally::Pending,
+            [VoteResult::Won, VoteResult::Won] => VoteResult::Won,
+            both if both.contains(&VoteResult::Lost) => VoteResult::Lost,
+            _ => VoteResult::Pending,
         };
-        prop_assert_eq!(joint(old, new, yes, no), expected);
-        prop_assert_eq!(joint(old, Members::EMPTY, yes, no), tally(old, yes, no), "a joint vote with one empty half is a plain vote");
+        prop_assert_eq!(joint_vote_result(old, new, yes, no), expected);
+        prop_assert_eq!(joint_vote_result(old, Members::EMPTY, yes, no), vote_result(old, yes, no), "a joint vote with one empty half is a plain vote");
         // The result depends on what the missing votes can still change.
-        let missing = old.without(yes).without(no);
-        let won = |yes: Members| 2 * yes.within(old).len() > old.len() || old.is_empty();
-        let can = (won(yes), won(yes.and(missing)));
-        prop_assert_eq!(tally(old, yes, no), match can {
-            (true, _) => Tally::Won,
-            (_, false) => Tally::Lost,
-            _ => Tally::Pending,
+        let missing = old.difference(yes).difference(no);
+        let won = |yes: Members| 2 * yes.intersection(old).len() > old.len() || old.is_empty();
+        let can = (won(yes), won(yes.union(missing)));
+        prop_assert_eq!(vote_result(old, yes, no), match can {
+            (true, _) => VoteResult::Won,
+            (_, false) => VoteResult::Lost,
+            _ => VoteResult::Pending,
         });
     }
 }
 
 #[test]
-fn the_arithmetic_is_raft_s() {
+fn quorum_sizes_match_raft() {
     let table =
         [(1, 1, 0, 1), (2, 2, 0, 1), (3, 2, 1, 2), (4, 3, 1, 2), (5, 3, 2, 3), (6, 4, 2, 3), (7, 4, 3, 4)];
-    for (voters, needed, may, stops) in table {
-        assert_eq!((quorum(voters), tolerance(voters), blocking(voters)), (needed, may, stops), "{voters}");
+    for (voters, needed, tolerated, blocking_count) in table {
+        assert_eq!((quorum(voters), fault_tolerance(voters), blocking_failures(voters)), (needed, tolerated, blocking_count), "{voters}");
     }
     // {1,2,3} becomes {3,4,5}: 1, 2, 4 and 5 commit; 1, 2 and 3 do not.
     let (old, new) = (members(0b0_0111), members(0b1_1100));
-    assert_eq!(joint(old, new, members(0b1_1011), Members::EMPTY), Tally::Won);
-    assert_eq!(joint(old, new, members(0b0_0111), Members::EMPTY), Tally::Pending);
+    assert_eq!(joint_vote_result(old, new, members(0b1_1011), Members::EMPTY), VoteResult::Won);
+    assert_eq!(joint_vote_result(old, new, members(0b0_0111), Members::EMPTY), VoteResult::Pending);
 }
 
 /// Builds a placement with `counts[i]` voting members in site `i`, with all sites connected.
 fn sites(counts: &[usize]) -> Placement {
-    let domain = |at| Domain { name: format!("s{at}").into(), kind: Kind::Site };
+    let domain = |index| Domain { name: format!("s{index}").into(), kind: DomainKind::Site };
     let mut members = Vec::new();
     for (site, &count) in counts.iter().enumerate() {
-        for at in 0..count {
-            let needs = Needs::all([DomainId::numbered(site as u8)]);
-            members.push(Member::voter(&format!("m{site}-{at}"), needs));
+        for index in 0..count {
+            let needs = Dependencies::all([DomainId::numbered(site as u8)]);
+            members.push(Member::voter(&format!("m{site}-{index}"), needs));
         }
     }
     Placement::new((0..counts.len()).map(domain).collect(), members, Vec::new()).expect("sound")
@@ -254,28 +254,28 @@ fn all_counts(voters: usize, sites: usize) -> Vec<Vec<usize>> {
 
 /// Tries every redistribution to check that none is smaller than the recommended change.
 #[test]
-fn the_change_advised_is_the_smallest_there_is() {
+fn recommended_change_is_minimal() {
     for counts in (1..=6).flat_map(|voters| (1..=4).flat_map(move |sites| all_counts(voters, sites))) {
         let placement = sites(&counts);
         let survives = |counts: &[usize]| {
             let placement = sites(counts);
-            placement.spared(Domains::EMPTY, Kind::Site) == placement.of_kind(Kind::Site)
+            placement.tolerated_domains(Domains::EMPTY, DomainKind::Site) == placement.of_kind(DomainKind::Site)
         };
-        let change = placement.change_for(Kind::Site);
+        let change = placement.recommend_change(DomainKind::Site);
         if survives(&counts) {
             assert_eq!(change, None, "{counts:?}");
             continue;
         }
         let change = change.unwrap_or_else(|| panic!("{counts:?} needs a change"));
         let used: Vec<usize> = counts.iter().copied().filter(|&count| count > 0).collect();
-        let room = used.len() + 3;
+        let slots = used.len() + 3;
         let mut best = None;
-        for target in (1..=9).flat_map(|voters| all_counts(voters, room)) {
-            let from = |at: usize| used.get(at).copied().unwrap_or_default();
-            let out: usize = (0..room).map(|at| from(at).saturating_sub(target[at])).sum();
-            let back: usize = (0..room).map(|at| target[at].saturating_sub(from(at))).sum();
-            let new = (used.len()..room).filter(|&at| target[at] > 0).count();
-            let cost = (out.max(back), new, target.iter().sum::<usize>());
+        for target in (1..=9).flat_map(|voters| all_counts(voters, slots)) {
+            let from = |index: usize| used.get(index).copied().unwrap_or_default();
+            let removed: usize = (0..slots).map(|index| from(index).saturating_sub(target[index])).sum();
+            let added: usize = (0..slots).map(|index| target[index].saturating_sub(from(index))).sum();
+            let new = (used.len()..slots).filter(|&index| target[index] > 0).count();
+            let cost = (removed.max(added), new, target.iter().sum::<usize>());
             if best.is_none_or(|best| cost < best) && target.iter().any(|&count| count > 0) {
                 let filled: Vec<usize> = target.iter().copied().filter(|&count| count > 0).collect();
                 if survives(&filled) {
@@ -291,9 +291,9 @@ fn the_change_advised_is_the_smallest_there_is() {
 /// The article's placement needs one voting member moved to a third site; four members across three
 /// sites need one removed.
 #[test]
-fn the_changes_that_the_facts_name() {
+fn recommended_changes_for_known_placements() {
     let change = |counts: &[usize]| {
-        let change = sites(counts).change_for(Kind::Site).expect("a change is recommended");
+        let change = sites(counts).recommend_change(DomainKind::Site).expect("a change is recommended");
         (change.moved, change.added, change.removed, change.new_domains)
     };
     assert_eq!(change(&[2, 1]), (1, 0, 0, 1));

@@ -5,12 +5,12 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use tsunagu_model::volume::{Command, World};
 use tsunagu_model::{Model, Timeline};
-use tsunagu_tests::volume_fixture::Stage;
+use tsunagu_tests::volume_fixture::Fixture;
 
 /// An operation on a timeline.
 #[derive(Clone, Debug)]
-enum Act {
-    Ask(Command),
+enum Op {
+    Apply(Command),
     Undo,
     Redo,
     Seek(usize),
@@ -19,7 +19,7 @@ enum Act {
 /// Returns commands that often interact: two names, every kind of StorageClass, two nodes and two
 /// pods. Some use IDs that do not exist yet, so every kind of rejection occurs.
 fn commands() -> Vec<Command> {
-    let mut scout = Stage::new(true);
+    let mut fixture = Fixture::new(true);
     let mut lines = Vec::new();
     for class in ["now", "now-kept", "late", "late-kept", "gold"] {
         for mode in ["ReadWriteOnce", "ReadWriteMany", "ReadWriteOncePod"] {
@@ -27,9 +27,9 @@ fn commands() -> Vec<Command> {
             lines.push(format!("request logs {class} {mode} 10 zone-b"));
         }
     }
-    let mut commands: Vec<Command> = lines.iter().filter_map(|line| scout.command(line).ok()).collect();
+    let mut commands: Vec<Command> = lines.iter().filter_map(|line| fixture.command(line).ok()).collect();
     for name in ["one", "two", "three"] {
-        scout.ok(&format!("request {name} now"));
+        fixture.ok(&format!("request {name} now"));
         let mut lines = vec![];
         for node in ["node-a", "node-b"] {
             lines.extend(["attach", "detach", "force-detach"].map(|text| format!("{text} {name} {node}")));
@@ -38,9 +38,9 @@ fn commands() -> Vec<Command> {
             }
         }
         lines.extend(["unmount-all", "delete-claim", "detach"].map(|text| format!("{text} {name}")));
-        commands.extend(lines.iter().filter_map(|line| scout.command(line).ok()));
+        commands.extend(lines.iter().filter_map(|line| fixture.command(line).ok()));
     }
-    let volumes = scout.world.volume_ids();
+    let volumes = fixture.world.volume_ids();
     commands.extend(volumes.map(|volume| Command::ClearClaimRef { volume }));
     commands
 }
@@ -49,22 +49,22 @@ fn history() -> impl Strategy<Value = Vec<Command>> {
     vec(select(commands()), 0..40)
 }
 
-fn acts() -> impl Strategy<Value = Vec<Act>> {
-    let act = prop_oneof![
-        6 => select(commands()).prop_map(Act::Ask),
-        2 => Just(Act::Undo),
-        2 => Just(Act::Redo),
-        1 => (0..30usize).prop_map(Act::Seek),
+fn ops() -> impl Strategy<Value = Vec<Op>> {
+    let op = prop_oneof![
+        6 => select(commands()).prop_map(Op::Apply),
+        2 => Just(Op::Undo),
+        2 => Just(Op::Redo),
+        1 => (0..30usize).prop_map(Op::Seek),
     ];
-    vec(act, 0..60)
+    vec(op, 0..60)
 }
 
 fn start() -> World {
-    Stage::new(true).world
+    Fixture::new(true).world
 }
 
 /// Returns the state after these commands, computed without a timeline.
-fn by_hand<'a>(commands: impl IntoIterator<Item = &'a Command>) -> World {
+fn apply_all<'a>(commands: impl IntoIterator<Item = &'a Command>) -> World {
     let mut world = start();
     for command in commands {
         let _ = world.apply(command);
@@ -72,7 +72,7 @@ fn by_hand<'a>(commands: impl IntoIterator<Item = &'a Command>) -> World {
     world
 }
 
-fn asked(steps: &[tsunagu_model::Step<World>]) -> Vec<Command> {
+fn commands_of(steps: &[tsunagu_model::Step<World>]) -> Vec<Command> {
     steps.iter().map(|step| step.command.clone()).collect()
 }
 
@@ -83,42 +83,42 @@ proptest! {
 
     /// A timeline is equivalent to a list of commands and a cursor into it.
     #[test]
-    fn a_timeline_is_a_list_of_commands_and_a_place_in_it(acts in acts()) {
+    fn timeline_behaves_like_a_command_list_with_a_cursor(ops in ops()) {
         let mut timeline = Timeline::new(start());
-        let (mut list, mut at) = (Vec::new(), 0);
-        for act in acts {
-            match act {
-                Act::Ask(command) => {
-                    list.truncate(at);
+        let (mut list, mut cursor) = (Vec::new(), 0);
+        for op in ops {
+            match op {
+                Op::Apply(command) => {
+                    list.truncate(cursor);
                     list.push(command.clone());
-                    at += 1;
-                    let outcome = by_hand(&list[..at - 1]).decide(&command);
+                    cursor += 1;
+                    let outcome = apply_all(&list[..cursor - 1]).decide(&command);
                     let step = timeline.apply(command);
                     prop_assert_eq!(&step.outcome, &outcome);
                 }
-                Act::Undo => {
-                    prop_assert_eq!(timeline.undo(), at > 0);
-                    at = at.saturating_sub(1);
+                Op::Undo => {
+                    prop_assert_eq!(timeline.undo(), cursor > 0);
+                    cursor = cursor.saturating_sub(1);
                 }
-                Act::Redo => {
-                    prop_assert_eq!(timeline.redo(), at < list.len());
-                    at = list.len().min(at + 1);
+                Op::Redo => {
+                    prop_assert_eq!(timeline.redo(), cursor < list.len());
+                    cursor = list.len().min(cursor + 1);
                 }
-                Act::Seek(step) => {
+                Op::Seek(step) => {
                     timeline.seek(step);
-                    at = list.len().min(step);
+                    cursor = list.len().min(step);
                 }
             }
-            prop_assert_eq!(timeline.now(), &by_hand(&list[..at]));
-            prop_assert_eq!(asked(timeline.past()), &list[..at]);
-            prop_assert_eq!(asked(timeline.future()), &list[at..]);
+            prop_assert_eq!(timeline.now(), &apply_all(&list[..cursor]));
+            prop_assert_eq!(commands_of(timeline.past()), &list[..cursor]);
+            prop_assert_eq!(commands_of(timeline.future()), &list[cursor..]);
             prop_assert_eq!(timeline.last(), timeline.past().last());
-            prop_assert_eq!(timeline.now().broken(), None);
+            prop_assert_eq!(timeline.now().violated_invariant(), None);
         }
     }
 
     #[test]
-    fn redo_takes_an_undo_back(history in history(), steps in 1..10usize) {
+    fn redo_reverts_undo(history in history(), steps in 1..10usize) {
         let mut timeline = Timeline::replay(start(), history);
         let before = timeline.clone();
         let undone = (0..steps).filter(|_| timeline.undo()).count();
@@ -140,7 +140,7 @@ proptest! {
     }
 
     #[test]
-    fn a_new_command_after_undo_cuts_the_future_off(history in history(), next in select(commands())) {
+    fn new_command_after_undo_discards_the_redo_history(history in history(), next in select(commands())) {
         let mut timeline = Timeline::replay(start(), history.clone());
         timeline.undo();
         let kept = history.len().saturating_sub(1);
@@ -152,12 +152,12 @@ proptest! {
     }
 
     #[test]
-    fn a_refusal_is_a_step_and_changes_nothing(history in history(), next in select(commands())) {
+    fn rejected_command_adds_a_step_but_keeps_the_state(history in history(), next in select(commands())) {
         let mut timeline = Timeline::replay(start(), history);
         let (world, steps) = (timeline.now().clone(), timeline.past().len());
-        let refused = timeline.apply(next).refusal().is_some();
+        let rejected = timeline.apply(next).rejection().is_some();
         prop_assert_eq!(timeline.past().len(), steps + 1);
-        if refused {
+        if rejected {
             prop_assert_eq!(timeline.now(), &world);
         }
     }
@@ -165,7 +165,7 @@ proptest! {
 
 /// The properties above would hold vacuously if every command were rejected.
 #[test]
-fn random_histories_are_accepted_and_refused() {
+fn random_histories_cover_accepted_and_rejected_commands() {
     use proptest::strategy::ValueTree;
     use proptest::test_runner::TestRunner;
     let mut runner = TestRunner::deterministic();

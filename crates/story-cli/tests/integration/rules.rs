@@ -15,13 +15,13 @@ fn every_rule_is_listed_with_its_source() {
     for ((precedence, rule), entry) in (1..).zip(Rule::ALL).zip(entries) {
         let source = rule.source();
         assert!(output.stdout.contains(&format!("\n{precedence:>3}. {}\n", rule.as_str())), "{output:?}");
-        assert!(output.stdout.contains(&format!("\n     {}, {}\n", source.document, source.place)));
+        assert!(output.stdout.contains(&format!("\n     {}, {}\n", source.document, source.location)));
         let expected = json!({
             "model": "volume",
             "slug": rule.as_str(),
             "precedence": precedence,
             "sentence": tsunagu_words::volume::rule(*rule, Lang::Ja),
-            "source": { "document": source.document, "place": source.place },
+            "source": { "document": source.document, "place": source.location },
         });
         assert_eq!(entry, &expected);
     }

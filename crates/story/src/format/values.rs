@@ -8,7 +8,7 @@ use serde::Deserialize;
 use serde::de::{self, Deserializer, Unexpected, Visitor};
 use std::borrow::Cow;
 use std::{fmt, ops};
-use tsunagu_model::place::{self, BadName};
+use tsunagu_model::place::{self, InvalidName};
 use tsunagu_model::time::Millis;
 use tsunagu_model::{cluster, quorum, volume};
 
@@ -122,11 +122,11 @@ named_schema!(Zone, "Zone", {
     "pattern": "^[A-Za-z0-9]([-_.A-Za-z0-9]*[A-Za-z0-9])?$",
 });
 
-fn invalid_name(kind: &str, text: &str, error: BadName, allowed: &str) -> String {
+fn invalid_name(kind: &str, text: &str, error: InvalidName, allowed: &str) -> String {
     let reason = match error {
-        BadName::Empty => "must not be empty".to_owned(),
-        BadName::TooLong(max) => format!("must be at most {max} characters long"),
-        BadName::Character(_) => {
+        InvalidName::Empty => "must not be empty".to_owned(),
+        InvalidName::TooLong(max) => format!("must be at most {max} characters long"),
+        InvalidName::Character(_) => {
             format!("must consist of {allowed}, and start and end with a letter or digit")
         }
     };
@@ -304,9 +304,9 @@ pub(crate) use vocabulary;
 // These enums are used by several models.
 vocabulary! {
     "AccessMode" => volume::AccessMode,
-    "VolumeBindingMode" => volume::Binding,
-    "ReclaimPolicy" => volume::Reclaim,
-    "DomainKind" => quorum::Kind,
+    "VolumeBindingMode" => volume::VolumeBindingMode,
+    "ReclaimPolicy" => volume::ReclaimPolicy,
+    "DomainKind" => quorum::DomainKind,
 }
 
 /// A value of a [`Vocabulary`].

@@ -10,8 +10,8 @@ use crate::runner::{Aliases, Context, ModelAdapter, Narrator, RuleInfo};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
 use input::{Action, Given, WorkloadKind};
-use tsunagu_lessons::blackout::{BadLayout, Command, Layout, Machine, Question, Rule, Work, World};
-use tsunagu_model::quorum::{Ends, Link};
+use tsunagu_lessons::blackout::{InvalidLayout, Command, Layout, Machine, Outage, Rule, AppSpec, World};
+use tsunagu_model::quorum::{LinkEnds, Link};
 use tsunagu_model::time::Millis;
 use tsunagu_words::{Lang, blackout as words};
 
@@ -35,7 +35,7 @@ impl ModelAdapter for Adapter {
         event: |world, event, lang| {
             format!("{} {}", Unit::Milliseconds.format(event.at.0), words::moment(world, event, lang))
         },
-        rejection: |_, refusal, lang| words::refusal(refusal, lang),
+        rejection: |_, refusal, lang| words::rejection(refusal, lang),
         state: describe_impact,
     };
 
@@ -49,9 +49,9 @@ impl ModelAdapter for Adapter {
 
     fn command(action: &Action, context: &Context<'_, Self>) -> Result<Command> {
         let Action::Lose { domains, lasts } = action;
-        Ok(Command::Lose(Question {
-            lost: resolve_domains(context, domains, context.world.layout().domains())?,
-            lasts: lasts.map(|duration| duration.0),
+        Ok(Command::SimulateOutage(Outage {
+            failed: resolve_domains(context, domains, context.world.layout().domains())?,
+            duration: lasts.map(|duration| duration.0),
         }))
     }
 
@@ -67,7 +67,7 @@ impl ModelAdapter for Adapter {
 /// Describes the impact of the outage and the recommended recovery steps.
 fn describe_impact(world: &World, _: &Command, lang: Lang) -> Vec<String> {
     let mut lines = words::answer(world, lang);
-    if let Some(answer) = world.answer() {
+    if let Some(answer) = world.report() {
         lines.extend(answer.steps.iter().map(|step| words::step(world, answer, step, lang)));
     }
     lines
@@ -78,7 +78,7 @@ fn layout(given: &Spanned<Given>, given_machines: &[input::Machine]) -> Result<L
     let mut machines = Vec::new();
     for machine in given_machines {
         let needs = resolve_needs(&machine.needs, &domain_names)?;
-        machines.push(Machine { name: machine.name.get(), part: machine.part.0, needs });
+        machines.push(Machine { name: machine.name.get(), role: machine.part.0, dependencies: needs });
     }
     let mut links = Vec::new();
     for link in &given.links {
@@ -86,8 +86,8 @@ fn layout(given: &Spanned<Given>, given_machines: &[input::Machine]) -> Result<L
             return Err(link.location.error("a link must have two `domains`"));
         };
         links.push(Link {
-            ends: Ends::Domains(find_id("domain", a, &domain_names)?, find_id("domain", b, &domain_names)?),
-            needs: resolve_needs(&link.needs, &domain_names)?,
+            ends: LinkEnds::Domains(find_id("domain", a, &domain_names)?, find_id("domain", b, &domain_names)?),
+            dependencies: resolve_needs(&link.needs, &domain_names)?,
             round_trip: link.round_trip.map_or(Millis::ZERO, |duration| duration.0),
         });
     }
@@ -98,7 +98,7 @@ fn layout(given: &Spanned<Given>, given_machines: &[input::Machine]) -> Result<L
             return Err(workload.location.error(format!("`replicas` must be at most {MAX_REPLICAS}")));
         }
         let stateful = matches!(workload.kind, Some(WorkloadKind::StatefulSet));
-        workloads.push(Work { name: workload.name.get(), stateful, replicas, disk: workload.disk });
+        workloads.push(AppSpec { name: workload.name.get(), stateful, replicas, has_volume: workload.disk });
     }
     if given.sessions > MAX_SESSIONS {
         return Err(given.location.error(format!("`sessions` must be at most {MAX_SESSIONS}")));
@@ -106,9 +106,9 @@ fn layout(given: &Spanned<Given>, given_machines: &[input::Machine]) -> Result<L
     let domains = given.domains.iter().map(|domain| domain.to_model()).collect();
     Layout::new(domains, machines, links, workloads, given.sessions as usize).map_err(|error| {
         given.location.error(match error {
-            BadLayout::Placement(error) => placement_error(&error),
-            BadLayout::NoSite(name) => format!("machine `{name}` must be in exactly one site"),
-            BadLayout::NameTwice(name) => format!("duplicate name `{name}`"),
+            InvalidLayout::Placement(error) => placement_error(&error),
+            InvalidLayout::NoSite(name) => format!("machine `{name}` must be in exactly one site"),
+            InvalidLayout::DuplicateName(name) => format!("duplicate name `{name}`"),
         })
     })
 }

@@ -10,19 +10,19 @@ use crate::format::{Duration, Keyword, NameRef, Names};
 use crate::runner::{self, Aliases, Creates, ModelAdapter, Narrator, RuleInfo, SetupAction};
 use crate::unit::Unit;
 use crate::yaml::Spanned;
-use input::{Action, FinalPhase, Given, TaintEffect};
+use input::{Action, FinalPhase, Given, TaintEffectInput};
 use objects::{Namespace, workload_kind};
 use tsunagu_model::cluster::{
-    self as model, Actor, BadGiven, ClaimId, ClassId, Command, Effect, Event, Move, PodId, Rule, SnapshotId,
-    VolumeId, What, WorkloadId, World,
+    self as model, Actor, InvalidInitialState, ClaimId, ClassId, Command, TaintEffect, Event, ControllerAction, PodId, Rule, SnapshotId,
+    VolumeId, EventKind, WorkloadId, World,
 };
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_words::{Lang, cluster as words};
 
 /// The pace of each variant in [`ModelAdapter::VARIANTS`].
-pub(crate) const PACES: [Pace; 3] = [Pace::Usual, Pace::Earliest, Pace::Latest];
+pub(crate) const PACES: [Pace; 3] = [Pace::Typical, Pace::Earliest, Pace::Latest];
 
 const MAX_STEP_HOURS: u64 = 240;
 
@@ -46,7 +46,7 @@ impl ModelAdapter for Adapter {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
         actor: |command, lang| words::actor(command.actor(), lang),
         event: describe_event,
-        rejection: words::refusal,
+        rejection: words::rejection,
         state: describe_blocked_objects,
     };
 
@@ -61,20 +61,20 @@ impl ModelAdapter for Adapter {
     }
 
     fn initial_world(given: &Spanned<Given>, variant: usize) -> Result<World> {
-        let world = World::new(model::Given {
-            drivers: given.drivers.iter().map(objects::Driver::to_model).collect(),
+        let world = World::new(model::InitialState {
+            drivers: given.drivers.iter().map(objects::CsiDriver::to_model).collect(),
             classes: given.classes.iter().map(objects::StorageClass::to_model).collect(),
             nodes: given.nodes.iter().map(objects::Node::to_model).collect(),
             volumes: given.volumes.iter().map(objects::Volume::to_model).collect(),
             snapshot_classes: given.snapshot_classes.iter().map(objects::SnapshotClass::to_model).collect(),
             pace: PACES[variant],
-            never_force: given.disable_force_detach_on_timeout,
-            ..model::Given::default()
+            disable_force_detach: given.disable_force_detach_on_timeout,
+            ..model::InitialState::default()
         });
         world.map_err(|error| {
             given.location.error(match error {
-                BadGiven::Twice(name) => format!("duplicate name `{name}`"),
-                BadGiven::Unknown(name) => format!("`{name}` is referenced but not defined"),
+                InvalidInitialState::DuplicateName(name) => format!("duplicate name `{name}`"),
+                InvalidInitialState::UnknownName(name) => format!("`{name}` is referenced but not defined"),
             })
         })
     }
@@ -100,9 +100,9 @@ impl ModelAdapter for Adapter {
                 Command::ResizeClaim(claim_id(namespace, claim)?, storage.get())
             }
             Action::ResizeTemplate { namespace, workload, storage } => {
-                Command::ResizeTemplate(workload_id(namespace, workload)?, storage.get())
+                Command::ResizeClaimTemplate(workload_id(namespace, workload)?, storage.get())
             }
-            Action::AllowExpansion { class, allow_volume_expansion } => Command::AllowExpansion(
+            Action::AllowExpansion { class, allow_volume_expansion } => Command::SetAllowVolumeExpansion(
                 resolve_class(context, class)?,
                 allow_volume_expansion.unwrap_or(true),
             ),
@@ -110,14 +110,14 @@ impl ModelAdapter for Adapter {
             Action::DeleteSnapshot { namespace, snapshot } => {
                 Command::DeleteSnapshot(resolve_snapshot(context, namespace, snapshot)?)
             }
-            Action::CreateClass(class) => Command::CreateClass(class.to_model()),
+            Action::CreateClass(class) => Command::CreateStorageClass(class.to_model()),
             Action::CreateVolume(volume) => Command::CreateVolume(volume.to_model()),
             Action::DeleteVolume { volume } => Command::DeleteVolume(volume_id(volume)?),
             Action::ClearClaimRef { volume, uid_only } => {
                 Command::ClearClaimRef(volume_id(volume)?, *uid_only)
             }
             Action::SetReclaimPolicy { volume, reclaim_policy } => {
-                Command::SetReclaim(volume_id(volume)?, Keyword::or(*reclaim_policy, Reclaim::Delete))
+                Command::SetReclaimPolicy(volume_id(volume)?, Keyword::or(*reclaim_policy, ReclaimPolicy::Delete))
             }
             Action::CreatePod(pod) => {
                 if let Some(node) = &pod.node_name {
@@ -131,7 +131,7 @@ impl ModelAdapter for Adapter {
             Action::Write { namespace, pod, claim, word, sync } => Command::Write {
                 pod: pod_id(namespace, pod)?,
                 claim: claim.get(),
-                word: word.get(),
+                record: word.get(),
                 sync: *sync,
             },
             Action::DeletePod { namespace, pod } => Command::DeletePod(pod_id(namespace, pod)?),
@@ -139,7 +139,7 @@ impl ModelAdapter for Adapter {
             Action::CreateDeployment(deployment) => Command::CreateWorkload(deployment.to_model()?),
             Action::CreateStatefulSet(stateful_set) => Command::CreateWorkload(stateful_set.to_model()?),
             Action::Rollout { namespace, workload } => Command::Rollout(workload_id(namespace, workload)?),
-            Action::UndoRollout { namespace, workload } => Command::Undo(workload_id(namespace, workload)?),
+            Action::UndoRollout { namespace, workload } => Command::RolloutUndo(workload_id(namespace, workload)?),
             Action::SetStrategy { namespace, workload, strategy, max_surge, max_unavailable } => {
                 Command::SetStrategy(
                     workload_id(namespace, workload)?,
@@ -158,24 +158,24 @@ impl ModelAdapter for Adapter {
             Action::Connect { node } => Command::Connect(node_id(node)?),
             Action::TaintOutOfService { node, effect } => {
                 let effect = match effect {
-                    Some(TaintEffect::NoSchedule) => Effect::NoSchedule,
-                    Some(TaintEffect::NoExecute) | None => Effect::NoExecute,
+                    Some(TaintEffectInput::NoSchedule) => TaintEffect::NoSchedule,
+                    Some(TaintEffectInput::NoExecute) | None => TaintEffect::NoExecute,
                 };
                 Command::TaintOutOfService(node_id(node)?, effect)
             }
-            Action::Untaint { node } => Command::Untaint(node_id(node)?),
+            Action::Untaint { node } => Command::RemoveOutOfServiceTaint(node_id(node)?),
             Action::Cordon { node } => Command::Cordon(node_id(node)?),
             Action::Uncordon { node } => Command::Uncordon(node_id(node)?),
             Action::DeleteNode { node } => Command::DeleteNode(node_id(node)?),
-            Action::Join(node) => Command::Join(node.to_model()),
+            Action::Join(node) => Command::RegisterNode(node.to_model()),
             Action::RestartControllers {} => Command::RestartControllers,
-            Action::LoseWrites {} => Command::LoseWrites,
-            Action::RegainWrites {} => Command::RegainWrites,
+            Action::LoseWrites {} => Command::StartApiOutage,
+            Action::RegainWrites {} => Command::EndApiOutage,
             Action::RemoveAttachment { volume, node } => {
                 Command::RemoveAttachment(volume_id(volume)?, node_id(node)?)
             }
-            Action::MissEvent { namespace, pod } => Command::MissEvent(pod_id(namespace, pod)?),
-            Action::LoseAnswer { volume, node } => Command::LoseAnswer(volume_id(volume)?, node_id(node)?),
+            Action::MissEvent { namespace, pod } => Command::DropSchedulerEvent(pod_id(namespace, pod)?),
+            Action::LoseAnswer { volume, node } => Command::DropCallResponse(volume_id(volume)?, node_id(node)?),
             Action::FailCall { volume, node } => Command::FailCall(volume_id(volume)?, node_id(node)?),
             Action::Advance { by } => Command::Advance(step_duration(context, *by)?),
             Action::Settle { within } => Command::Settle(step_duration(context, *within)?),
@@ -183,7 +183,7 @@ impl ModelAdapter for Adapter {
     }
 
     fn created(events: &[Event]) -> Option<PodId> {
-        events.iter().find(|event| event.what == What::PodCreated).and_then(|event| event.about.pod)
+        events.iter().find(|event| event.kind == EventKind::PodCreated).and_then(|event| event.refs.pod)
     }
 
     fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
@@ -193,7 +193,7 @@ impl ModelAdapter for Adapter {
     fn actor(command: &Command) -> &'static str {
         // The controllers are not the actor of any step; they act while time passes.
         match command.actor() {
-            Actor::Nature => "nature",
+            Actor::Environment => "nature",
             Actor::Clock => "clock",
             _ => "person",
         }
@@ -239,15 +239,15 @@ fn describe_event(world: &World, event: &Event, lang: Lang) -> String {
 
 /// Lists each blocked pod, PVC and snapshot with its chain of causes.
 fn describe_blocked_objects(world: &World, command: &Command, lang: Lang) -> Vec<String> {
-    if matches!(command, Command::Move(Move::Pass)) {
+    if matches!(command, Command::RunController(ControllerAction::ReconcileAttachments)) {
         return Vec::new();
     }
-    let pods = world.pods().map(|(id, pod)| (&pod.name, world.why(id)));
-    let claims = world.claims().map(|(id, claim)| (&claim.spec.name, world.why_claim(id)));
-    let snapshots = world.snapshots().map(|(id, snapshot)| (&snapshot.spec.name, world.why_snapshot(id)));
+    let pods = world.pods().map(|(id, pod)| (&pod.name, world.pod_blockers(id)));
+    let claims = world.claims().map(|(id, claim)| (&claim.spec.name, world.claim_blockers(id)));
+    let snapshots = world.snapshots().map(|(id, snapshot)| (&snapshot.spec.name, world.snapshot_blockers(id)));
     let blocked = pods.chain(claims).chain(snapshots).filter(|(_, causes)| !causes.is_empty());
     let lines = blocked.map(|(name, causes)| {
-        let causes: Vec<String> = causes.iter().map(|cause| words::link(world, cause, lang)).collect();
+        let causes: Vec<String> = causes.iter().map(|cause| words::blocker(world, cause, lang)).collect();
         format!("{name}: {}", causes.join(" <- "))
     });
     lines.collect()
@@ -261,7 +261,7 @@ fn resolve_pod(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> 
         .pods()
         .filter(|(_, pod)| pod.spec.namespace == namespace)
         .map(|(id, pod)| (id, pod.name.as_str()));
-    context.resolve_latest("pod", name, found, pods, || Some(PodId::nth(u32::MAX)))
+    context.resolve_latest("pod", name, found, pods, || Some(PodId::from_index(u32::MAX)))
 }
 
 fn resolve_claim(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<ClaimId> {
@@ -270,35 +270,35 @@ fn resolve_claim(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -
     let found = world.claim_named(&namespace, &name.get());
     let claims = world.claims().filter(|(_, claim)| claim.spec.namespace == namespace);
     let claims = claims.map(|(id, claim)| (id, claim.spec.name.as_str()));
-    context.resolve_latest("claim", name, found, claims, || Some(ClaimId::nth(u32::MAX)))
+    context.resolve_latest("claim", name, found, claims, || Some(ClaimId::from_index(u32::MAX)))
 }
 
 fn resolve_snapshot(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<SnapshotId> {
     let found = context.world.snapshot_named(&namespace.get(), &name.get());
     let names = context.world.snapshots().map(|(_, snapshot)| snapshot.spec.name.as_str());
-    context.resolve("snapshot", name, found, names, || Some(SnapshotId::nth(u32::MAX)))
+    context.resolve("snapshot", name, found, names, || Some(SnapshotId::from_index(u32::MAX)))
 }
 
 fn resolve_workload(context: &Context<'_>, namespace: &Namespace, name: &NameRef) -> Result<WorkloadId> {
     let found = context.world.workload_named(&namespace.get(), &name.get());
     let names = context.world.workloads().map(|(_, workload)| workload.name().as_str());
-    context.resolve("workload", name, found, names, || Some(WorkloadId::nth(u32::MAX)))
+    context.resolve("workload", name, found, names, || Some(WorkloadId::from_index(u32::MAX)))
 }
 
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
     let found = context.world.node_named(&name.get());
     let names = context.world.nodes().map(|(_, node)| node.spec.name.as_str());
-    context.resolve("node", name, found, names, || Some(NodeId::nth(u32::MAX)))
+    context.resolve("node", name, found, names, || Some(NodeId::from_index(u32::MAX)))
 }
 
 fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
     let found = context.world.volume_named(&name.get());
     let names = context.world.volumes().map(|(_, volume)| volume.spec.name.as_str());
-    context.resolve("volume", name, found, names, || Some(VolumeId::nth(u32::MAX)))
+    context.resolve("volume", name, found, names, || Some(VolumeId::from_index(u32::MAX)))
 }
 
 fn resolve_class(context: &Context<'_>, name: &NameRef) -> Result<ClassId> {
     let names = context.world.classes().iter().map(|class| class.name.as_str());
-    let classes = (0..).map(ClassId::nth).zip(names);
-    context.resolve_latest("class", name, None, classes, || Some(ClassId::nth(u32::MAX)))
+    let classes = (0..).map(ClassId::from_index).zip(names);
+    context.resolve_latest("class", name, None, classes, || Some(ClassId::from_index(u32::MAX)))
 }

@@ -11,7 +11,7 @@ use crate::runner::{self, Aliases, Creates, ModelAdapter, Narrator, RuleInfo};
 use crate::yaml::Spanned;
 use input::{Action, Given};
 use tsunagu_model::quorum::{
-    Actor, ApiServer, Command, Ends, Event, Link, Member, MemberId, Members, Needs, Placement, Rule,
+    Actor, ApiServer, Command, LinkEnds, Event, Link, Member, MemberId, Members, Dependencies, Placement, Rule,
     Settings, Timers, World,
 };
 use tsunagu_model::time::Millis;
@@ -35,7 +35,7 @@ impl ModelAdapter for Adapter {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
         actor: |command, lang| words::actor(command.actor(), lang),
         event: words::event,
-        rejection: words::refusal,
+        rejection: words::rejection,
         state: describe_availability,
     };
 
@@ -78,14 +78,14 @@ impl ModelAdapter for Adapter {
             let endpoints = server
                 .asks
                 .iter()
-                .map(|name| Ok((find_id("member", name, &member_names)?, Needs::default())));
+                .map(|name| Ok((find_id("member", name, &member_names)?, Dependencies::default())));
             servers.push(ApiServer {
                 name: server.name.as_str().into(),
-                needs: resolve_needs(&server.needs, &domain_names)?,
-                asks: endpoints.collect::<Result<_>>()?,
+                dependencies: resolve_needs(&server.needs, &domain_names)?,
+                etcd_endpoints: endpoints.collect::<Result<_>>()?,
             });
         }
-        Ok(world.with_api(servers))
+        Ok(world.with_api_servers(servers))
     }
 
     fn command(action: &Action, context: &Context<'_>) -> Result<Command> {
@@ -98,30 +98,30 @@ impl ModelAdapter for Adapter {
             Action::Write { via, reaches } => {
                 let reaches =
                     reaches.as_ref().map(|names| names.iter().map(member_id).collect::<Result<Members>>());
-                Command::Write { via: member_id(via)?, reaches: reaches.transpose()? }
+                Command::Write { via: member_id(via)?, replicate_to: reaches.transpose()? }
             }
             Action::AddMember(member) => {
                 let domain_names: Vec<&str> = all_domains.iter().map(|domain| &*domain.name).collect();
-                Command::Add {
+                Command::AddMember {
                     name: member.name.as_str().into(),
-                    needs: resolve_needs(&member.needs, &domain_names)?,
+                    dependencies: resolve_needs(&member.needs, &domain_names)?,
                     learner: member.learner,
                     links: Vec::new(),
                 }
             }
-            Action::Start { member } => Command::Start(member_id(member)?),
-            Action::Promote { member } => Command::Promote(member_id(member)?),
-            Action::RemoveMember { member } => Command::Remove(member_id(member)?),
+            Action::Start { member } => Command::StartMember(member_id(member)?),
+            Action::Promote { member } => Command::PromoteMember(member_id(member)?),
+            Action::RemoveMember { member } => Command::RemoveMember(member_id(member)?),
             Action::MoveLeader { member } => Command::MoveLeader(member_id(member)?),
-            Action::Snapshot { member } => Command::Snapshot(member_id(member)?),
+            Action::Snapshot { member } => Command::SaveSnapshot(member_id(member)?),
             Action::ForceNewCluster { member } => Command::ForceNewCluster(member_id(member)?),
-            Action::Restore {} => Command::Restore,
+            Action::Restore {} => Command::RestoreSnapshot,
         })
     }
 
     fn created(events: &[Event]) -> Option<MemberId> {
         events.iter().find_map(|event| match event {
-            Event::Added { member, .. } => Some(*member),
+            Event::MemberAdded { member, .. } => Some(*member),
             _ => None,
         })
     }
@@ -132,7 +132,7 @@ impl ModelAdapter for Adapter {
 
     fn actor(command: &Command) -> &'static str {
         match command.actor() {
-            Actor::Fate => "fate",
+            Actor::Environment => "fate",
             Actor::Client => "client",
             Actor::Operator => "operator",
         }
@@ -140,7 +140,7 @@ impl ModelAdapter for Adapter {
 }
 
 fn describe_availability(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let mut lines = vec![words::verdict(world, lang).whole(lang)];
+    let mut lines = vec![words::verdict(world, lang).full_text(lang)];
     lines.extend(words::single_points(world, lang));
     lines
 }
@@ -148,15 +148,15 @@ fn describe_availability(world: &World, _: &Command, lang: Lang) -> Vec<String> 
 fn resolve_link(link: &Spanned<input::Link>, domain_names: &[&str], member_names: &[&str]) -> Result<Link> {
     let ends = match (&*link.domains, &*link.members) {
         ([a, b], []) => {
-            Ends::Domains(find_id("domain", a, domain_names)?, find_id("domain", b, domain_names)?)
+            LinkEnds::Domains(find_id("domain", a, domain_names)?, find_id("domain", b, domain_names)?)
         }
         ([], [a, b]) => {
-            Ends::Members(find_id("member", a, member_names)?, find_id("member", b, member_names)?)
+            LinkEnds::Members(find_id("member", a, member_names)?, find_id("member", b, member_names)?)
         }
         _ => return Err(link.location.error("a link must have either two `domains` or two `members`")),
     };
     let round_trip = link.round_trip.map_or(Millis::ZERO, |duration| duration.0);
-    Ok(Link { ends, needs: resolve_needs(&link.needs, domain_names)?, round_trip })
+    Ok(Link { ends, dependencies: resolve_needs(&link.needs, domain_names)?, round_trip })
 }
 
 fn settings(input: &Spanned<input::Settings>) -> Result<Settings> {
@@ -165,7 +165,7 @@ fn settings(input: &Spanned<input::Settings>) -> Result<Settings> {
         heartbeat: input.heartbeat_interval.map_or(defaults.timers.heartbeat, |duration| duration.0),
         election: input.election_timeout.map_or(defaults.timers.election, |duration| duration.0),
     };
-    let timers = timers.check().map_err(|_| {
+    let timers = timers.validate().map_err(|_| {
         input.location.error(
             "etcd requires `electionTimeout` to be at least 5 times `heartbeatInterval` and at most 50s",
         )
@@ -173,7 +173,7 @@ fn settings(input: &Spanned<input::Settings>) -> Result<Settings> {
     Ok(Settings {
         strict_reconfig: input.strict_reconfig_check.unwrap_or(defaults.strict_reconfig),
         pre_vote: input.pre_vote.unwrap_or(defaults.pre_vote),
-        traffic: input.traffic.unwrap_or(defaults.traffic),
+        continuous_writes: input.traffic.unwrap_or(defaults.continuous_writes),
         timers,
         ..defaults
     })

@@ -12,8 +12,8 @@ use input::{Action, Given};
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
 use tsunagu_model::sandbox::{
-    Access, Cascade, ClaimId, ClaimSpec, Command, Mark, Mode, Node, PodId, Pool, Propagation, Rule, Runtime,
-    SandboxId, Setup, Shutdown, Storage, Strategy, Target, Template, VolumeId, VolumeSpec, World,
+    MountMethod, Cascade, ClaimId, ClaimSpec, Command, ReadyLocation, MountMode, Node, PodId, Pool, MountPropagation, Rule, Runtime,
+    SandboxId, Setup, ShutdownPolicy, FileServer, UpdateStrategy, MountTarget, Template, VolumeId, VolumeSpec, World,
 };
 use tsunagu_words::{Lang, sandbox as words};
 
@@ -51,7 +51,7 @@ impl ModelAdapter for Adapter {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
         actor: |command, lang| words::actor(command.actor(), lang),
         event: words::event,
-        rejection: words::refusal,
+        rejection: words::rejection,
         state: describe_claims_and_damage,
     };
 
@@ -65,18 +65,18 @@ impl ModelAdapter for Adapter {
     }
 
     fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
-        let mut template = Template::LATE;
+        let mut template = Template::LATE_BINDING;
         if let Some(changes) = &given.template {
             template = edit_template(template, changes);
-            if template.runtime == Runtime::Gvisor && template.propagation == Propagation::Bidirectional {
+            if template.runtime == Runtime::Gvisor && template.propagation == MountPropagation::Bidirectional {
                 return Err(changes
                     .location
                     .error("gVisor does not support `Bidirectional` mount propagation"));
             }
         }
         let nodes = given.nodes.iter().map(|node| Node {
-            daemon: node.daemon.unwrap_or(true),
-            shared: node.shared_mounts.unwrap_or(true),
+            daemon_running: node.daemon.unwrap_or(true),
+            shared_mounts: node.shared_mounts.unwrap_or(true),
             ..Node::new(node.name.get())
         });
         let mut world = World::new(Setup {
@@ -85,19 +85,19 @@ impl ModelAdapter for Adapter {
             pool: Pool {
                 name: given.pool.name.get(),
                 replicas: bounded(given.pool.replicas.as_ref(), 1)?,
-                strategy: Keyword::or(given.pool.update_strategy, Strategy::OnReplenish),
+                strategy: Keyword::or(given.pool.update_strategy, UpdateStrategy::OnReplenish),
                 exists: true,
             },
-            storage: Storage {
+            storage: FileServer {
                 up: true,
-                squash: given.storage.root_squash,
-                access: Keyword::or(given.storage.mount, Access::Nfs),
+                root_squash: given.storage.root_squash,
+                mount_method: Keyword::or(given.storage.mount, MountMethod::Nfs),
             },
         });
-        world.settled();
+        world.run_until_stable();
         for guard in given.passed.iter() {
             // This command is never rejected.
-            let _ = world.apply(&Command::Pass { guard: guard.0, past: true });
+            let _ = world.apply(&Command::BypassGuard { guard: guard.0, bypass: true });
         }
         Ok(world)
     }
@@ -110,8 +110,8 @@ impl ModelAdapter for Adapter {
         let sandbox_id = |name| resolve_sandbox(context, name);
         let volume_id = |name| resolve_volume(context, name);
         Ok(match action {
-            Action::Pass { guard } => Command::Pass { guard: guard.0, past: true },
-            Action::Heed { guard } => Command::Pass { guard: guard.0, past: false },
+            Action::Pass { guard } => Command::BypassGuard { guard: guard.0, bypass: true },
+            Action::Heed { guard } => Command::BypassGuard { guard: guard.0, bypass: false },
             Action::Settle {} => Command::Settle,
             Action::EditTemplate(changes) => {
                 Command::EditTemplate { template: edit_template(*world.template(), changes) }
@@ -121,34 +121,34 @@ impl ModelAdapter for Adapter {
                 strategy: Keyword::or(*update_strategy, world.pool().strategy),
             },
             Action::DeletePool {} => Command::DeletePool,
-            Action::Claim(claim) => Command::Claim { spec: claim_spec(claim) },
-            Action::Provision(volume) => Command::Provision { spec: volume_spec(volume)? },
+            Action::Claim(claim) => Command::CreateClaim { spec: claim_spec(claim) },
+            Action::Provision(volume) => Command::CreateVolume { spec: volume_spec(volume)? },
             Action::Select { claim, volume } => {
-                Command::Select { claim: claim_id(claim)?, volume: volume_id(volume)? }
+                Command::SelectVolume { claim: claim_id(claim)?, volume: volume_id(volume)? }
             }
-            Action::Protect { pod } => Command::Protect { pod: pod_id(pod)? },
-            Action::Bind { pod, volume, mode, target } => Command::Bind {
+            Action::Protect { pod } => Command::AddFinalizer { pod: pod_id(pod)? },
+            Action::Bind { pod, volume, mode, target } => Command::BindMount {
                 pod: pod_id(pod)?,
                 volume: volume_id(volume)?,
-                mode: Keyword::or(*mode, Mode::ReadWrite),
-                target: Keyword::or(*target, Target::Subdirectory),
+                mode: Keyword::or(*mode, MountMode::ReadWrite),
+                target: Keyword::or(*target, MountTarget::Subdirectory),
             },
             Action::Signal { pod, into } => {
-                Command::Signal { pod: pod_id(pod)?, mark: Keyword::or(*into, Mark::Directory) }
+                Command::SignalReady { pod: pod_id(pod)?, mark: Keyword::or(*into, ReadyLocation::Directory) }
             }
-            Action::Verify { pod } => Command::Verify { pod: pod_id(pod)? },
+            Action::Verify { pod } => Command::VerifyMount { pod: pod_id(pod)? },
             Action::DeleteClaim { claim, cascade } => Command::DeleteClaim {
                 claim: claim_id(claim)?,
                 cascade: Keyword::or(*cascade, Cascade::Background),
             },
             Action::StopAgent { pod } => Command::StopAgent { pod: pod_id(pod)? },
-            Action::Unbind { pod, lazy } => Command::Unbind { pod: pod_id(pod)?, lazy: *lazy },
-            Action::Release { claim } => Command::Release { claim: claim_id(claim)? },
-            Action::ReleasePod { pod } => Command::ReleasePod { pod: pod_id(pod)? },
+            Action::Unbind { pod, lazy } => Command::Unmount { pod: pod_id(pod)?, lazy: *lazy },
+            Action::Release { claim } => Command::RemoveFinalizers { claim: claim_id(claim)? },
+            Action::ReleasePod { pod } => Command::RemovePodFinalizer { pod: pod_id(pod)? },
             Action::DeleteVolume { volume } => Command::DeleteVolume { volume: volume_id(volume)? },
             Action::Write { pod } => Command::Write { pod: pod_id(pod)? },
             Action::RemoveFiles { pod } => Command::RemoveFiles { pod: pod_id(pod)? },
-            Action::Tamper { pod, how } => Command::Tamper { pod: pod_id(pod)?, how: how.0 },
+            Action::Tamper { pod, how } => Command::Tamper { pod: pod_id(pod)?, action: how.0 },
             Action::UnmountInside { pod } => Command::UnmountInside { pod: pod_id(pod)? },
             Action::Suspend { sandbox } => Command::Suspend { sandbox: sandbox_id(sandbox)? },
             Action::Resume { sandbox } => Command::Resume { sandbox: sandbox_id(sandbox)? },
@@ -158,31 +158,31 @@ impl ModelAdapter for Adapter {
             Action::DeletePod { pod, force } => Command::DeletePod { pod: pod_id(pod)?, force: *force },
             Action::Drain { node } => Command::Drain { node: node_id(node)? },
             Action::Evict { pod } => Command::Evict { pod: pod_id(pod)? },
-            Action::Restart { pod } => Command::Restart { pod: pod_id(pod)? },
-            Action::Kill { node } => Command::Kill { node: node_id(node)? },
-            Action::CutOff { node } => Command::CutOff { node: node_id(node)? },
-            Action::Revive { node } => Command::Revive { node: node_id(node)? },
+            Action::Restart { pod } => Command::RestartContainer { pod: pod_id(pod)? },
+            Action::Kill { node } => Command::PowerOff { node: node_id(node)? },
+            Action::CutOff { node } => Command::Disconnect { node: node_id(node)? },
+            Action::Revive { node } => Command::RestoreNode { node: node_id(node)? },
             Action::Fence { node } => Command::Fence { node: node_id(node)? },
             Action::StopDaemon { node } => Command::StopDaemon { node: node_id(node)? },
             Action::StartDaemon { node } => Command::StartDaemon { node: node_id(node)? },
             Action::StorageDown {} => Command::StorageDown,
             Action::StorageUp {} => Command::StorageUp,
-            Action::BindClaim { volume } => Command::BindClaim { volume: volume_id(volume)? },
-            Action::Pick { claim, waited } => Command::Pick { claim: claim_id(claim)?, waited: *waited },
-            Action::Adopt { claim } => Command::Adopt { claim: claim_id(claim)? },
-            Action::Refill {} => Command::Refill,
-            Action::Drop { sandbox } => Command::Drop { sandbox: sandbox_id(sandbox)? },
-            Action::GiveUp { sandbox } => Command::GiveUp { sandbox: sandbox_id(sandbox)? },
-            Action::MakePod { sandbox } => Command::MakePod { sandbox: sandbox_id(sandbox)? },
-            Action::Place { pod, node } => Command::Place { pod: pod_id(pod)?, node: node_id(node)? },
-            Action::Run { pod } => Command::Run { pod: pod_id(pod)? },
-            Action::Wake { pod } => Command::Wake { pod: pod_id(pod)? },
-            Action::Collect { sandbox } => Command::Collect { sandbox: sandbox_id(sandbox)? },
-            Action::Finish { claim } => Command::Finish { claim: claim_id(claim)? },
-            Action::Stop { pod } => Command::Stop { pod: pod_id(pod)? },
-            Action::RemoveDir { pod } => Command::RemoveDir { pod: pod_id(pod)? },
-            Action::EndRemoval { pod } => Command::EndRemoval { pod: pod_id(pod)? },
-            Action::Forget { pod } => Command::Forget { pod: pod_id(pod)? },
+            Action::BindClaim { volume } => Command::BindVolume { volume: volume_id(volume)? },
+            Action::Pick { claim, waited } => Command::PickSandbox { claim: claim_id(claim)?, waited: *waited },
+            Action::Adopt { claim } => Command::AdoptSandbox { claim: claim_id(claim)? },
+            Action::Refill {} => Command::RefillPool,
+            Action::Drop { sandbox } => Command::DeletePoolMember { sandbox: sandbox_id(sandbox)? },
+            Action::GiveUp { sandbox } => Command::ReplacePoolMember { sandbox: sandbox_id(sandbox)? },
+            Action::MakePod { sandbox } => Command::CreatePod { sandbox: sandbox_id(sandbox)? },
+            Action::Place { pod, node } => Command::SchedulePod { pod: pod_id(pod)?, node: node_id(node)? },
+            Action::Run { pod } => Command::StartContainers { pod: pod_id(pod)? },
+            Action::Wake { pod } => Command::WakeAgent { pod: pod_id(pod)? },
+            Action::Collect { sandbox } => Command::CollectSandbox { sandbox: sandbox_id(sandbox)? },
+            Action::Finish { claim } => Command::FinishClaimDeletion { claim: claim_id(claim)? },
+            Action::Stop { pod } => Command::StopContainers { pod: pod_id(pod)? },
+            Action::RemoveDir { pod } => Command::BeginEmptyDirRemoval { pod: pod_id(pod)? },
+            Action::EndRemoval { pod } => Command::FinishEmptyDirRemoval { pod: pod_id(pod)? },
+            Action::Forget { pod } => Command::RemovePod { pod: pod_id(pod)? },
         })
     }
 
@@ -196,7 +196,7 @@ impl ModelAdapter for Adapter {
 }
 
 fn describe_claims_and_damage(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let claims = world.claim_ids().zip(world.claims()).filter(|(_, claim)| !claim.gone);
+    let claims = world.claim_ids().zip(world.claims()).filter(|(_, claim)| !claim.removed);
     let mut lines: Vec<String> = claims.map(|(id, _)| words::verdict(world, id, lang).1).collect();
     for harm in world.harms() {
         let line = words::harm(world, harm, lang);
@@ -223,7 +223,7 @@ fn edit_template(base: Template, changes: &input::Template) -> Template {
         runtime: Keyword::or(changes.runtime, base.runtime),
         propagation: Keyword::or(changes.mount_propagation, base.propagation),
         force_shared: changes.force_shared.unwrap_or(base.force_shared),
-        hint: changes.hint.unwrap_or(base.hint),
+        gvisor_mount_hint: changes.hint.unwrap_or(base.gvisor_mount_hint),
         privileged: changes.privileged.unwrap_or(base.privileged),
         sticky: changes.sticky.unwrap_or(base.sticky),
         disk: changes.volume_claim_template.map(|policy| policy.0).or(base.disk),
@@ -234,8 +234,8 @@ fn claim_spec(claim: &input::SandboxClaim) -> ClaimSpec {
     ClaimSpec {
         name: claim.name.get(),
         finalizer: claim.finalizer.unwrap_or(true),
-        own_spec: claim.env,
-        shutdown: Keyword::or(claim.shutdown_policy, Shutdown::Retain),
+        has_overrides: claim.env,
+        shutdown: Keyword::or(claim.shutdown_policy, ShutdownPolicy::Retain),
     }
 }
 
@@ -281,5 +281,5 @@ fn resolve_volume(context: &Context<'_>, name: &NameRef) -> Result<VolumeId> {
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
     let world = context.world;
     let names = world.nodes().iter().map(|node| node.name.as_str());
-    context.resolve("node", name, world.node_named(&name.get()), names, || Some(NodeId::nth(u32::MAX)))
+    context.resolve("node", name, world.node_named(&name.get()), names, || Some(NodeId::from_index(u32::MAX)))
 }

@@ -6,12 +6,12 @@ use crate::runner::{Context, ModelAdapter};
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::quorum::{self, BadPlacement, Domains, Kind, Needs, Numbered};
+use tsunagu_model::quorum::{self, InvalidPlacement, Domains, DomainKind, Dependencies, Numbered};
 
 #[derive(Deserialize, JsonSchema)]
 pub(crate) struct Domain {
     pub(super) name: NameRef,
-    kind: Keyword<Kind>,
+    kind: Keyword<DomainKind>,
 }
 
 impl Domain {
@@ -36,7 +36,7 @@ pub(super) fn find_id<Id: Numbered>(kind: &str, name: &NameRef, known: &[&str]) 
     }
 }
 
-pub(super) fn resolve_needs(groups: &DomainGroups, domain_names: &[&str]) -> Result<Needs> {
+pub(super) fn resolve_needs(groups: &DomainGroups, domain_names: &[&str]) -> Result<Dependencies> {
     let mut needs = Vec::new();
     for group in groups {
         if group.is_empty() {
@@ -48,7 +48,7 @@ pub(super) fn resolve_needs(groups: &DomainGroups, domain_names: &[&str]) -> Res
         }
         needs.push(domains);
     }
-    Ok(Needs(needs))
+    Ok(Dependencies(needs))
 }
 
 /// Resolves the domains that an action names, given all domains of the world in ID order.
@@ -60,17 +60,17 @@ pub(super) fn resolve_domains<'a, M: ModelAdapter>(
     let mut domains = Domains::EMPTY;
     for name in names {
         let known = all.iter().enumerate().map(|(index, domain)| (id_from_index(index), &*domain.name));
-        let nonexistent = || Some(id_from_index(Domains::MOST - 1));
+        let nonexistent = || Some(id_from_index(Domains::CAPACITY - 1));
         domains = domains.with(context.resolve_latest("domain", name, None, known, nonexistent)?);
     }
     Ok(domains)
 }
 
-pub(super) fn placement_error(error: &BadPlacement) -> String {
+pub(super) fn placement_error(error: &InvalidPlacement) -> String {
     match error {
-        BadPlacement::NameTwice(name) => format!("duplicate name `{name}`"),
-        BadPlacement::TooMany => "there can be at most 64 domains and 64 members".to_owned(),
-        BadPlacement::Unknown => "`needs` or `links` refers to an unknown domain or member".to_owned(),
-        BadPlacement::NoVoter => "at least one member must be a voting member".to_owned(),
+        InvalidPlacement::DuplicateName(name) => format!("duplicate name `{name}`"),
+        InvalidPlacement::TooMany => "there can be at most 64 domains and 64 members".to_owned(),
+        InvalidPlacement::InvalidReference => "`needs` or `links` refers to an unknown domain or member".to_owned(),
+        InvalidPlacement::NoVoter => "at least one member must be a voting member".to_owned(),
     }
 }

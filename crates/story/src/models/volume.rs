@@ -11,7 +11,7 @@ use crate::yaml::Spanned;
 use input::{Action, Claim, Given, VolumeName};
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::volume::{
-    self as model, AccessMode, Actor, Binding, ClaimId, ClaimSpec, Class, Command, Event, Node, Reclaim,
+    self as model, AccessMode, Actor, VolumeBindingMode, ClaimId, ClaimSpec, StorageClass, Command, Event, Node, ReclaimPolicy,
     Rule, VolumeId, World,
 };
 use tsunagu_model::{Model, Start};
@@ -36,7 +36,7 @@ impl ModelAdapter for Adapter {
         rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
         actor: |command, lang| words::actor(command.actor(), lang),
         event: words::event,
-        rejection: words::refusal,
+        rejection: words::rejection,
         state: describe_affected_claim,
     };
 
@@ -53,7 +53,7 @@ impl ModelAdapter for Adapter {
     }
 
     fn initial_world(given: &Spanned<Given>, _variant: usize) -> Result<World> {
-        Ok(model_given(given, Vec::new())?.afresh())
+        Ok(model_given(given, Vec::new())?.initial_state())
     }
 
     fn setup(given: &Given) -> Vec<SetupAction<Action>> {
@@ -70,7 +70,7 @@ impl ModelAdapter for Adapter {
         let claim_id = |name| resolve_claim(context, name);
         let node_id = |name| resolve_node(context, name);
         Ok(match action {
-            Action::Request(claim) => Command::Request(claim_spec(claim, context)?),
+            Action::Request(claim) => Command::CreateClaim(claim_spec(claim, context)?),
             Action::Attach { claim, node } => {
                 Command::Attach { claim: claim_id(claim)?, node: node_id(node)? }
             }
@@ -108,25 +108,25 @@ impl ModelAdapter for Adapter {
 
     fn actor(command: &Command) -> &'static str {
         match command.actor() {
-            Actor::Person => "person",
-            Actor::AttachDetach => "attach-detach",
+            Actor::User => "person",
+            Actor::AttachDetachController => "attach-detach",
             Actor::Kubelet => "kubelet",
         }
     }
 }
 
 /// Converts `given` to the simulator's initial state, followed by the `setup` commands.
-pub(crate) fn model_given(given: &Spanned<Given>, setup: Vec<Command>) -> Result<model::Given> {
-    let classes = given.classes.iter().map(|class| Class {
+pub(crate) fn model_given(given: &Spanned<Given>, setup: Vec<Command>) -> Result<model::InitialState> {
+    let classes = given.classes.iter().map(|class| StorageClass {
         name: class.name.get(),
-        binding: Keyword::or(class.volume_binding_mode, Binding::Immediate),
-        reclaim: Keyword::or(class.reclaim_policy, Reclaim::Delete),
+        binding_mode: Keyword::or(class.volume_binding_mode, VolumeBindingMode::Immediate),
+        reclaim_policy: Keyword::or(class.reclaim_policy, ReclaimPolicy::Delete),
     });
     let nodes = given
         .nodes
         .iter()
         .map(|node| Node { name: node.name.get(), zone: node.zone.as_ref().map(Zone::get) });
-    model::Given::new(classes.collect(), nodes.collect(), setup)
+    model::InitialState::new(classes.collect(), nodes.collect(), setup)
         .map_err(|duplicate| given.location.error(format!("duplicate name `{}`", duplicate.0)))
 }
 
@@ -145,7 +145,7 @@ fn claim_spec(claim: &Claim, context: &Context<'_>) -> Result<ClaimSpec> {
 
 fn describe_affected_claim(world: &World, command: &Command, lang: Lang) -> Vec<String> {
     let claim = match command {
-        Command::Request(spec) => world.claim_named(&spec.name).ok(),
+        Command::CreateClaim(spec) => world.claim_named(&spec.name).ok(),
         Command::Attach { claim, .. }
         | Command::Mount { claim, .. }
         | Command::Unmount { claim, .. }
@@ -156,7 +156,7 @@ fn describe_affected_claim(world: &World, command: &Command, lang: Lang) -> Vec<
         Command::ClearClaimRef { volume } => world.volume(*volume).and_then(facts::last_claim),
     };
     let existing = claim.filter(|claim| world.claim(*claim).is_some());
-    existing.map(|claim| words::verdict(world, claim, lang).whole(lang)).into_iter().collect()
+    existing.map(|claim| words::verdict(world, claim, lang).full_text(lang)).into_iter().collect()
 }
 
 fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
@@ -169,7 +169,7 @@ fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {
 fn resolve_node(context: &Context<'_>, name: &NameRef) -> Result<NodeId> {
     let world = context.world;
     let nodes = world.node_ids().filter_map(|id| Some((id, world.node(id)?.name.as_str())));
-    context.resolve_latest("node", name, None, nodes, || Some(NodeId::nth(u32::MAX)))
+    context.resolve_latest("node", name, None, nodes, || Some(NodeId::from_index(u32::MAX)))
 }
 
 fn resolve_volume(context: &Context<'_>, name: &Spanned<VolumeName>) -> Result<VolumeId> {
@@ -183,11 +183,11 @@ fn resolve_volume(context: &Context<'_>, name: &Spanned<VolumeName>) -> Result<V
 /// to the story's world. This simulator has no other way to construct such IDs.
 fn larger_world(context: &Context<'_>) -> Option<World> {
     let name = |index: usize| Name::new(&format!("n{index}")).ok();
-    let class = Class { name: name(0)?, binding: Binding::Immediate, reclaim: Reclaim::Delete };
+    let class = StorageClass { name: name(0)?, binding_mode: VolumeBindingMode::Immediate, reclaim_policy: ReclaimPolicy::Delete };
     let mut world = World::new([class], [Node { name: name(0)?, zone: None }]).ok()?;
     for index in 0..=context.action_count {
         let spec = ClaimSpec::new(name(index)?, name(0)?, 1, AccessMode::ReadWriteOnce);
-        world.apply(&Command::Request(spec)).ok()?;
+        world.apply(&Command::CreateClaim(spec)).ok()?;
     }
     Some(world)
 }

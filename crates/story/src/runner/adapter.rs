@@ -81,7 +81,7 @@ pub(crate) struct Narrator<W: Model> {
     pub(crate) rules: fn(Lang) -> Vec<RuleInfo>,
     pub(crate) actor: fn(&W::Command, Lang) -> &'static str,
     pub(crate) event: fn(&W, &W::Event, Lang) -> String,
-    pub(crate) rejection: fn(&W, &W::Refusal, Lang) -> String,
+    pub(crate) rejection: fn(&W, &W::Rejection, Lang) -> String,
     /// Summarizes the state after a command.
     pub(crate) state: fn(&W, &W::Command, Lang) -> Vec<String>,
 }

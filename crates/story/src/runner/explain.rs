@@ -5,7 +5,7 @@ use crate::expect::Check;
 use crate::format::Because;
 use crate::unit::Unit;
 use tsunagu_words::Lang;
-use tsunagu_words::explain::{self, Between, Head};
+use tsunagu_words::explain::{self, Phrase, LinePrefix};
 
 /// A line of an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -66,7 +66,7 @@ impl Writer {
         self.unlabeled(LineKind::Note, format!("{} ({})", report.file, report.model));
         self.because(report.because.as_ref());
         if !report.given.is_empty() || !report.setup.is_empty() {
-            self.unlabeled(LineKind::Heading, Between::Given.text(self.lang));
+            self.unlabeled(LineKind::Heading, Phrase::Given.text(self.lang));
         }
         for object in &report.given {
             self.unlabeled(LineKind::Plain, object);
@@ -79,20 +79,20 @@ impl Writer {
     fn step(&mut self, step: &StepReport) {
         self.unlabeled(LineKind::Heading, format!("{}. {}", step.number, step.action));
         if let Some(time) = step.time {
-            self.labeled(LineKind::Plain, Head::Time, Unit::Milliseconds.format(time.0));
+            self.labeled(LineKind::Plain, LinePrefix::Time, Unit::Milliseconds.format(time.0));
         }
         self.events(step);
         if let Some(Rejection { message, rule }) = &step.rejection {
-            self.labeled(LineKind::Failure, Head::Refused, message);
-            self.labeled(LineKind::Rule, Head::Rule, format!("{}  {}", rule.slug, rule.description));
+            self.labeled(LineKind::Failure, LinePrefix::Rejected, message);
+            self.labeled(LineKind::Rule, LinePrefix::Rule, format!("{}  {}", rule.slug, rule.description));
             self.labeled(
                 LineKind::Note,
-                Head::Source,
-                format!("{}, {}", rule.source.document, rule.source.place),
+                LinePrefix::Source,
+                format!("{}, {}", rule.source.document, rule.source.location),
             );
         }
         for state in &step.state {
-            self.labeled(LineKind::Plain, Head::Now, state);
+            self.labeled(LineKind::Plain, LinePrefix::Now, state);
         }
         self.checks(&step.checks);
         match (&step.because, &step.rejection) {
@@ -104,43 +104,43 @@ impl Writer {
 
     fn conclusion(&mut self, report: &Report) {
         if !report.final_checks.is_empty() {
-            self.unlabeled(LineKind::Heading, Between::End.text(self.lang));
+            self.unlabeled(LineKind::Heading, Phrase::End.text(self.lang));
             self.checks(&report.final_checks);
         }
         let (passed, failed) = report.count();
         if passed + failed > 0 {
             let kind = if failed == 0 { LineKind::SummaryPassed } else { LineKind::SummaryFailed };
-            self.unlabeled(kind, explain::sum(passed, failed, self.lang));
+            self.unlabeled(kind, explain::summary(passed, failed, self.lang));
         }
     }
 
     fn events(&mut self, step: &StepReport) {
-        self.labeled(LineKind::Plain, Head::Who, step.actor);
+        self.labeled(LineKind::Plain, LinePrefix::Actor, step.actor);
         for event in &step.events {
-            self.labeled(LineKind::Plain, Head::Happened, event);
+            self.labeled(LineKind::Plain, LinePrefix::Outcome, event);
         }
     }
 
     fn checks(&mut self, checks: &[Check]) {
         for Check { path, expected, actual, passed, .. } in checks {
             if *passed {
-                self.labeled(LineKind::Success, Head::Expected, format!("✓ {path}: {expected}"));
+                self.labeled(LineKind::Success, LinePrefix::Expected, format!("✓ {path}: {expected}"));
             } else {
-                let mismatch = explain::but_seen(expected, actual, self.lang);
-                self.labeled(LineKind::Failure, Head::Expected, format!("✗ {path}: {mismatch}"));
+                let mismatch = explain::mismatch(expected, actual, self.lang);
+                self.labeled(LineKind::Failure, LinePrefix::Expected, format!("✗ {path}: {mismatch}"));
             }
         }
     }
 
     fn because(&mut self, because: Option<&Because>) {
         match because {
-            Some(Because::Rule(slug)) => self.labeled(LineKind::Rule, Head::Because, slug),
-            Some(Because::Text(text)) => self.labeled(LineKind::Plain, Head::Because, text),
+            Some(Because::Rule(slug)) => self.labeled(LineKind::Rule, LinePrefix::Because, slug),
+            Some(Because::Text(text)) => self.labeled(LineKind::Plain, LinePrefix::Because, text),
             None => {}
         }
     }
 
-    fn labeled(&mut self, kind: LineKind, label: Head, text: impl Into<String>) {
+    fn labeled(&mut self, kind: LineKind, label: LinePrefix, text: impl Into<String>) {
         self.lines.push(Line { kind, label: label.text(self.lang), text: text.into() });
     }
 

@@ -93,7 +93,7 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
     fn set_up(&mut self, step: &Step<M::Action>) -> Result<()> {
         self.apply(step)?;
         if let Some(last) = self.timeline.last()
-            && let Some(refusal) = last.refusal()
+            && let Some(refusal) = last.rejection()
         {
             let reason = (M::NARRATOR.rejection)(self.timeline.now(), refusal, Lang::En);
             return Err(step
@@ -174,7 +174,7 @@ impl<'a, M: ModelAdapter> Run<'a, M> {
             actor: (narrator.actor)(&last.command, lang),
             outcome: last.slug(),
             events: events.iter().map(|event| (narrator.event)(world, event, lang)).collect(),
-            rejection: last.refusal().zip(rule).map(|(refusal, rule)| Rejection {
+            rejection: last.rejection().zip(rule).map(|(refusal, rule)| Rejection {
                 message: (narrator.rejection)(world, refusal, lang),
                 rule: rule.clone(),
             }),

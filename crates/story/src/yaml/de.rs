@@ -235,8 +235,8 @@ impl<'de> de::Deserializer<'de> for Deserializer<'_> {
 
     fn deserialize_newtype_struct<V: Visitor<'de>>(self, name: &str, visitor: V) -> Result<V::Value, Error> {
         if name == "$Set" {
-            let mut seen = BTreeSet::new();
-            if let Some(item) = self.list()?.iter().find(|item| !seen.insert(item.to_string())) {
+            let mut verdicts = BTreeSet::new();
+            if let Some(item) = self.list()?.iter().find(|item| !verdicts.insert(item.to_string())) {
                 return Err(Error::at(item, format!("duplicate item {}", quote(&item.to_string()))));
             }
         }

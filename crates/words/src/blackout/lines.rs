@@ -1,23 +1,23 @@
 //! Renders the outage report line by line, most urgent findings first.
 
-use super::sentences::{Joint, Phrase, Served as Gets, Standing as Stood};
-use super::{back, listed, machine, node_name, nodes, works};
+use super::sentences::{Fragment, Phrase, Served as Gets, Standing as Stood};
+use super::{recovery_time, join_names, machine, node_name, nodes, workload_name};
 use crate::Lang;
 use crate::fill::fill;
 use tsunagu_lessons::blackout::{
-    Answer, App, Back, Balancer, Risk, Rule, Served, Session, Standing, Volume, World,
+    OutageReport, WorkloadReport, Recovery, LoadBalancerReport, Risk, Rule, Availability, SessionReport, SessionStatus, VolumeReport, World,
 };
 use tsunagu_model::{Model, cluster, quorum};
 
 /// Returns each finding followed by its reasons, from the symptom down to the root cause.
-pub(super) fn lines(world: &World, answer: &Answer, lang: Lang) -> Vec<String> {
+pub(super) fn lines(world: &World, answer: &OutageReport, lang: Lang) -> Vec<String> {
     let writer = Writer { world, answer, lang };
     let sessions = answer.sessions.iter().enumerate();
     let mut lines = writer.writes();
-    lines.extend(together(answer.apps.iter().map(|app| writer.app(app)), lang));
-    lines.extend(together(answer.volumes.iter().map(|one| writer.volume(one)), lang));
-    lines.extend(together(sessions.map(|(at, one)| writer.session(at, one)), lang));
-    lines.extend(together(answer.balancers.iter().flat_map(|balancer| writer.balancer(balancer)), lang));
+    lines.extend(group_lines(answer.apps.iter().map(|app| writer.app(app)), lang));
+    lines.extend(group_lines(answer.volumes.iter().map(|item| writer.volume(item)), lang));
+    lines.extend(group_lines(sessions.map(|(index, item)| writer.session(index, item)), lang));
+    lines.extend(group_lines(answer.balancers.iter().flat_map(|balancer| writer.balancer(balancer)), lang));
     lines
 }
 
@@ -25,33 +25,33 @@ pub(super) fn lines(world: &World, answer: &Answer, lang: Lang) -> Vec<String> {
 struct Line {
     name: String,
     /// The message, with the name placeholder still unfilled.
-    says: String,
-    why: Vec<String>,
+    template: String,
+    reasons: Vec<String>,
 }
 
 /// Preserves the name placeholder while the others are filled.
-const HOLE: (&str, &str) = ("what", "{what}");
+const NAME_PLACEHOLDER: (&str, &str) = ("what", "{what}");
 
 /// Merges objects with identical findings into one line.
-fn together(all: impl Iterator<Item = Line>, lang: Lang) -> Vec<String> {
+fn group_lines(all: impl Iterator<Item = Line>, lang: Lang) -> Vec<String> {
     let mut groups: Vec<(Vec<String>, Line)> = Vec::new();
     for line in all {
-        match groups.iter_mut().find(|(_, first)| (&first.says, &first.why) == (&line.says, &line.why)) {
+        match groups.iter_mut().find(|(_, first)| (&first.template, &first.reasons) == (&line.template, &line.reasons)) {
             Some((names, _)) => names.push(line.name),
             None => groups.push((vec![line.name.clone()], line)),
         }
     }
-    let told = |(names, line): (Vec<String>, Line)| {
-        let what = listed(&names.iter().map(String::as_str).collect::<Vec<_>>(), lang);
-        let says = fill(&line.says, &[("what", &what)]);
-        [says].into_iter().chain(line.why)
+    let render = |(names, line): (Vec<String>, Line)| {
+        let what = join_names(&names.iter().map(String::as_str).collect::<Vec<_>>(), lang);
+        let template = fill(&line.template, &[("what", &what)]);
+        [template].into_iter().chain(line.reasons)
     };
-    groups.into_iter().flat_map(told).collect()
+    groups.into_iter().flat_map(render).collect()
 }
 
 struct Writer<'a> {
     world: &'a World,
-    answer: &'a Answer,
+    answer: &'a OutageReport,
     lang: Lang,
 }
 
@@ -64,127 +64,127 @@ impl Writer<'_> {
     /// cannot serve.
     fn writes(&self) -> Vec<String> {
         let (answer, lang) = (self.answer, self.lang);
-        let quorum = &answer.dark.quorum;
-        let leads = quorum.leader().is_some();
-        let says = match answer.writes {
-            Back::Kept => Phrase::WritesKept,
-            Back::Never => Phrase::WritesNever,
-            _ if leads => Phrase::WritesPause,
+        let quorum = &answer.during_outage.quorum;
+        let has_leader = quorum.leader().is_some();
+        let template = match answer.write_recovery {
+            Recovery::Unaffected => Phrase::WritesKept,
+            Recovery::Never => Phrase::WritesNever,
+            _ if has_leader => Phrase::WritesPause,
             _ => Phrase::WritesWait,
         };
-        let alive = quorum.reach().up.within(quorum.placement().voters());
-        let refused = |via| {
-            let refusal = quorum.decide(&quorum::Command::Write { via, reaches: None }).err()?;
-            Some(crate::quorum::refusal(quorum, &refusal, lang))
+        let alive = quorum.reachability().up.intersection(quorum.placement().voters());
+        let rejection_via = |via| {
+            let refusal = quorum.decide(&quorum::Command::Write { via, replicate_to: None }).err()?;
+            Some(crate::quorum::rejection(quorum, &refusal, lang))
         };
-        let asked = alive.least().or(quorum.placement().voters().least());
-        let mut lines = vec![fill(says.text(lang), &[("when", &back(answer.writes, lang))])];
-        lines.extend(asked.filter(|_| !leads).and_then(refused));
-        for member in alive.iter().filter(|_| leads) {
-            let Some(why) = refused(member) else { continue };
+        let contacted = alive.lowest().or(quorum.placement().voters().lowest());
+        let mut lines = vec![fill(template.text(lang), &[("when", &recovery_time(answer.write_recovery, lang))])];
+        lines.extend(contacted.filter(|_| !has_leader).and_then(rejection_via));
+        for member in alive.iter().filter(|_| has_leader) {
+            let Some(reason) = rejection_via(member) else { continue };
             let name = quorum.placement().member(member).map_or("?", |member| &member.name);
-            lines.extend([fill(Phrase::Deaf.text(lang), &[("member", name)]), why]);
+            lines.extend([fill(Phrase::ApiServerUnavailable.text(lang), &[("member", name)]), reason]);
         }
         lines
     }
 
     /// Reports how many replicas survive, when and where all of them recover, and what blocks them.
-    fn app(&self, app: &App) -> Line {
+    fn app(&self, app: &WorkloadReport) -> Line {
         let (answer, lang) = (self.answer, self.lang);
-        let name = works(answer, app).to_string();
-        if app.full == Back::Kept {
-            return Line { name, says: Phrase::AppKept.text(lang).into(), why: Vec::new() };
+        let name = workload_name(answer, app).to_string();
+        if app.all_pods_recovery == Recovery::Unaffected {
+            return Line { name, template: Phrase::AppKept.text(lang).into(), reasons: Vec::new() };
         }
-        let wanted = answer.end.cluster.workload(app.workload).map_or(0, |work| work.spec.replicas);
-        let least = app.working.iter().map(|(_, working)| *working).min().unwrap_or_default();
-        let says = if app.full == Back::Never { Phrase::AppNever } else { Phrase::AppBack };
-        let [least, wanted] = [least, wanted].map(|count| count.to_string());
-        let values = [HOLE, ("least", &least), ("wanted", &wanted), ("when", &back(app.full, lang))];
-        let mut says = fill(says.text(lang), &values);
-        if !app.on.end.is_empty() {
-            says += Joint::Space.text(lang);
-            says += &fill(Phrase::AppOn.text(lang), &[("nodes", &nodes(answer, &app.on.end, lang))]);
+        let desired = answer.end.cluster.workload(app.workload).map_or(0, |workload| workload.spec.replicas);
+        let min_ready = app.working.iter().map(|(_, working)| *working).min().unwrap_or_default();
+        let template = if app.all_pods_recovery == Recovery::Never { Phrase::AppNever } else { Phrase::AppBack };
+        let [min_ready, desired] = [min_ready, desired].map(|count| count.to_string());
+        let values = [NAME_PLACEHOLDER, ("least", &min_ready), ("wanted", &desired), ("when", &recovery_time(app.all_pods_recovery, lang))];
+        let mut template = fill(template.text(lang), &values);
+        if !app.nodes.end.is_empty() {
+            template += Fragment::Space.text(lang);
+            template += &fill(Phrase::AppOn.text(lang), &[("nodes", &nodes(answer, &app.nodes.end, lang))]);
         }
         // Without writes, the cluster model cannot predict a recovery. The outage result can.
-        let ends = |link: &cluster::Link| if app.full.comes() { cluster::Ends::WithNext } else { link.ends };
-        let link = |link: &cluster::Link| {
-            let link = cluster::Link { ends: ends(link), ..link.clone() };
-            crate::cluster::link(&answer.dark.cluster, &link, lang)
+        let ends = |link: &cluster::Blocker| if app.all_pods_recovery.is_guaranteed() { cluster::Resolution::WithNext } else { link.resolution };
+        let link = |link: &cluster::Blocker| {
+            let link = cluster::Blocker { resolution: ends(link), ..link.clone() };
+            crate::cluster::blocker(&answer.during_outage.cluster, &link, lang)
         };
-        let mut why: Vec<String> = app.why.dark.iter().map(link).collect();
-        if why.is_empty() {
+        let mut reasons: Vec<String> = app.blockers.during_outage.iter().map(link).collect();
+        if reasons.is_empty() {
             // No pods are missing: they are running, but blocked on disk I/O.
-            why.push(self.rule(Rule::StoreDown));
+            reasons.push(self.rule(Rule::StorageDown));
         }
-        Line { name, says, why }
+        Line { name, template, reasons }
     }
 
     /// Reports where a volume is attached during the outage, and the risk to its data.
-    fn volume(&self, volume: &Volume) -> Line {
+    fn volume(&self, volume: &VolumeReport) -> Line {
         let (answer, lang) = (self.answer, self.lang);
         let name = answer.end.cluster.volume(volume.volume).map(|volume| volume.spec.name.to_string());
         let held = || Some(crate::cluster::rule(cluster::Rule::StillInUse, lang).into());
-        let (says, why) = match volume.risk.end.max(volume.risk.dark) {
-            Risk::None => (Phrase::VolumeWhole, None),
-            Risk::Held => (Phrase::VolumeHeld, held()),
-            Risk::StoreDown => (Phrase::VolumeStoreDown, Some(self.rule(Rule::StoreDown))),
-            Risk::Cut => (Phrase::VolumeCut, held()),
-            Risk::TwoWriters => (Phrase::VolumeTwoWriters, held()),
+        let (template, reason) = match volume.risk.end.max(volume.risk.during_outage) {
+            Risk::None => (Phrase::VolumeIntact, None),
+            Risk::OnUnreachableNode => (Phrase::VolumeHeld, held()),
+            Risk::StorageDown => (Phrase::VolumeStoreDown, Some(self.rule(Rule::StorageDown))),
+            Risk::UnflushedWritesLost => (Phrase::VolumeCut, held()),
+            Risk::ConcurrentWriters => (Phrase::VolumeTwoWriters, held()),
         };
         let store = volume.store.map_or("?", |store| machine(self.world.layout(), store));
-        let values = [HOLE, ("store", store), ("nodes", &nodes(answer, &volume.attached.dark, lang))];
-        let says = fill(says.text(lang), &values);
-        Line { name: name.unwrap_or_default(), says, why: why.into_iter().collect() }
+        let values = [NAME_PLACEHOLDER, ("store", store), ("nodes", &nodes(answer, &volume.attached.during_outage, lang))];
+        let template = fill(template.text(lang), &values);
+        Line { name: name.unwrap_or_default(), template, reasons: reason.into_iter().collect() }
     }
 
     /// Reports the status of a session during and after the outage.
-    fn session(&self, number: usize, session: &Session) -> Line {
+    fn session(&self, number: usize, session: &SessionReport) -> Line {
         let lang = self.lang;
-        let stood = |standing| {
-            let stood = match standing {
-                Standing::Works => Stood::Works,
-                Standing::Hangs => Stood::Hangs,
-                Standing::Unwritten => Stood::Unwritten,
-                Standing::Resumable => Stood::Resumable,
-                Standing::AfterFencing(_) => Stood::AfterFencing,
-                Standing::Blocked(_) => Stood::Blocked,
-                Standing::Waits => Stood::Waits,
+        let describe = |standing| {
+            let describe = match standing {
+                SessionStatus::Working => Stood::Works,
+                SessionStatus::Hung => Stood::Hangs,
+                SessionStatus::ApiUnavailable => Stood::Unwritten,
+                SessionStatus::Resumable => Stood::Resumable,
+                SessionStatus::ResumableAfterFencing(_) => Stood::AfterFencing,
+                SessionStatus::Blocked(_) => Stood::Blocked,
+                SessionStatus::Pending => Stood::Waits,
             };
-            stood.text(lang)
+            describe.text(lang)
         };
-        let (dark, end) = (session.standing.dark, session.standing.end);
-        let says = if dark == end { Phrase::Session } else { Phrase::SessionThen };
-        let says = fill(says.text(lang), &[HOLE, ("dark", stood(dark)), ("end", stood(end))]);
-        let why = dark.rule().map(|rule| crate::sandbox::rule(rule, lang).into());
+        let (during, end) = (session.status.during_outage, session.status.end);
+        let template = if during == end { Phrase::Session } else { Phrase::SessionThen };
+        let template = fill(template.text(lang), &[NAME_PLACEHOLDER, ("dark", describe(during)), ("end", describe(end))]);
+        let reason = during.rule().map(|rule| crate::sandbox::rule(rule, lang).into());
         let node = session.node.map_or("?", |node| node_name(self.answer, node));
-        Line { name: format!("{} ({node})", number + 1), says, why: why.into_iter().collect() }
+        Line { name: format!("{} ({node})", number + 1), template, reasons: reason.into_iter().collect() }
     }
 
     /// Reports the availability of each workload through a load balancer at the end of the outage.
-    fn balancer(&self, balancer: &Balancer) -> Vec<Line> {
+    fn balancer(&self, balancer: &LoadBalancerReport) -> Vec<Line> {
         let name = machine(self.world.layout(), balancer.machine);
-        let works = self.world.layout().works().iter().enumerate();
-        let told = works.map(|(at, work)| {
-            let served = self.answer.served(balancer, at);
+        let workloads = self.world.layout().workloads().iter().enumerate();
+        let rows = workloads.map(|(index, workload)| {
+            let served = self.answer.served(balancer, index);
             Line {
-                name: work.name.to_string(),
-                says: fill(gets(served).text(self.lang), &[HOLE, ("door", name)]),
-                why: served.rule().map(|rule| self.rule(rule)).into_iter().collect(),
+                name: workload.name.to_string(),
+                template: fill(service_text(served).text(self.lang), &[NAME_PLACEHOLDER, ("door", name)]),
+                reasons: served.rule().map(|rule| self.rule(rule)).into_iter().collect(),
             }
         });
-        told.collect()
+        rows.collect()
     }
 }
 
 /// Selects the message for a workload's availability.
-fn gets(served: Served) -> Gets {
+fn service_text(served: Availability) -> Gets {
     match served {
-        Served::All => Gets::All,
-        Served::Some(Rule::StoreDown) => Gets::SomeHang,
-        Served::Some(_) => Gets::SomeStale,
-        Served::None(Rule::BalancerDown) => Gets::DoorDown,
-        Served::None(Rule::NoWay) => Gets::NoWay,
-        Served::None(Rule::StoreDown) => Gets::Hang,
-        Served::None(_) => Gets::Nobody,
+        Availability::All => Gets::All,
+        Availability::Some(Rule::StorageDown) => Gets::SomeHang,
+        Availability::Some(_) => Gets::SomeStale,
+        Availability::None(Rule::LoadBalancerDown) => Gets::BalancerDown,
+        Availability::None(Rule::NoRoute) => Gets::NoRoute,
+        Availability::None(Rule::StorageDown) => Gets::Hang,
+        Availability::None(_) => Gets::Nobody,
     }
 }

@@ -6,16 +6,16 @@ texts! {
     /// Why a rule is there, in the order of [`Rule`](tsunagu_lessons::blackout::Rule).
     pub(super) enum Reason {
         UnknownDomain: "停止させる対象は、このクラスターに存在する必要がある。", "The failure domain must belong to this cluster.";
-        NothingLost: "障害の対象を 1 つ以上選ぶ必要がある。", "An outage needs at least one failure domain.";
-        BalancerDown:
+        NoFailedDomains: "障害の対象を 1 つ以上選ぶ必要がある。", "An outage needs at least one failure domain.";
+        LoadBalancerDown:
             "ユーザーも kubelet もロードバランサーのアドレスに接続する。これが停止すると、バックエンドが正常でも到達できない。",
             "Users and kubelets connect through the load balancer. If it is down, no request gets through, even with healthy backends.";
-        NobodyAnswers: "エンドポイントの Pod が 1 つも応答しない。", "None of the endpoints responds.";
-        NoWay: "Pod は動いているが、ネットワーク経路が切れている。", "The pods are running but unreachable.";
+        NoWorkingEndpoints: "エンドポイントの Pod が 1 つも応答しない。", "None of the endpoints responds.";
+        NoRoute: "Pod は動いているが、ネットワーク経路が切れている。", "The pods are running but unreachable.";
         StaleEndpoints:
             "エンドポイントの更新には API への書き込みが必要。それまでは停止した Pod も残る。",
             "Updating endpoints requires an API write. Until then, failed pods stay in the list.";
-        StoreDown:
+        StorageDown:
             "ストレージが停止すると、使用中のプロセスは I/O 待ちでハングする。Pod は Running のまま。",
             "When the storage backend is down, processes that use it block on I/O. The pod stays Running.";
     }
@@ -23,16 +23,16 @@ texts! {
 
 texts! {
     /// The actor names.
-    pub(super) enum Who {
-        Fate: "障害", "outage";
+    pub(super) enum ActorName {
+        Outage: "障害", "outage";
     }
 }
 
 texts! {
     /// The reasons for rejecting a scenario.
-    pub(super) enum Refused {
+    pub(super) enum RejectionText {
         UnknownDomain: "障害ドメイン {name} は存在しない。", "Failure domain {name} does not exist.";
-        NothingLost: "障害の対象が選ばれていない。", "No failure domain is selected.";
+        NoFailedDomains: "障害の対象が選ばれていない。", "No failure domain is selected.";
     }
 }
 
@@ -40,17 +40,17 @@ texts! {
     /// The findings of the outage report.
     pub(super) enum Phrase {
         LostFor: "{lost} が {time}停止する。", "Outage of {lost} for {time}.";
-        LostForGood: "{lost} が停止し、復旧しない。", "Permanent loss of {lost}.";
+        LostPermanently: "{lost} が停止し、復旧しない。", "Permanent loss of {lost}.";
         WritesKept: "API: 中断なく書き込める。", "API: accepts writes throughout.";
         WritesPause: "API: 書き込める。リーダー選出の間だけ止まり、再開は {when}。", "API: writes pause for a leader election and resume {when}.";
         WritesWait: "API: 書き込めない。再開は {when}。", "API: writes fail. They resume {when}.";
         WritesNever: "API: 書き込めない。{when}。", "API: writes fail. {when}.";
-        Deaf: "{member} の API サーバーは動いているが応答しない。", "The API server on {member} is running but not responding.";
+        ApiServerUnavailable: "{member} の API サーバーは動いているが応答しない。", "The API server on {member} is running but not responding.";
         AppKept: "{what}: 中断なく動き続ける。", "{what}: running throughout.";
         AppBack: "{what}: {wanted} 個中 {least} 個に減る。完全な復旧は {when}。", "{what}: down to {least} of {wanted}. Full recovery {when}.";
         AppNever: "{what}: {wanted} 個中 {least} 個に減る。{when}。", "{what}: down to {least} of {wanted}. {when}.";
         AppOn: "最終的な配置先は {nodes}。", "Final placement: {nodes}.";
-        VolumeWhole: "{what}: リスクはない。", "{what}: not at risk.";
+        VolumeIntact: "{what}: リスクはない。", "{what}: not at risk.";
         VolumeHeld:
             "{what}: 到達できない {nodes} にアタッチされたまま。強制デタッチすると、書き込み中のデータを失うおそれがある。",
             "{what}: still attached to {nodes} (unreachable). A force detach may interrupt writes.";
@@ -74,8 +74,8 @@ texts! {
         All: "{door} 経由の {what}: 全員が使える。", "{what} via {door}: available.";
         SomeStale: "{door} 経由の {what}: 一部のリクエストが停止した Pod に送られて失敗する。", "{what} via {door}: some requests go to failed pods.";
         SomeHang: "{door} 経由の {what}: 一部のリクエストがディスク I/O 待ちでハングする。", "{what} via {door}: some requests hang on disk I/O.";
-        DoorDown: "{door} 経由の {what}: ロードバランサーが停止しており、使えない。", "{what} via {door}: unavailable; the load balancer is down.";
-        NoWay: "{door} 経由の {what}: Pod は動いているが到達できず、使えない。", "{what} via {door}: unavailable; the pods are running but unreachable.";
+        BalancerDown: "{door} 経由の {what}: ロードバランサーが停止しており、使えない。", "{what} via {door}: unavailable; the load balancer is down.";
+        NoRoute: "{door} 経由の {what}: Pod は動いているが到達できず、使えない。", "{what} via {door}: unavailable; the pods are running but unreachable.";
         Hang: "{door} 経由の {what}: すべてのリクエストがディスク I/O 待ちでハングする。", "{what} via {door}: unavailable; all requests hang on disk I/O.";
         Nobody: "{door} 経由の {what}: 応答する Pod がなく、使えない。", "{what} via {door}: unavailable; no pod responds.";
     }
@@ -104,10 +104,10 @@ texts! {
         Examples: "クラスター", "Cluster";
         TwoSites: "2 拠点", "2 sites";
         ThreeSites: "3 拠点", "3 sites";
-        Lasts: "停止時間", "Outage";
+        Duration: "停止時間", "Outage";
         Minute: "1 分", "1 min";
         Quarter: "15 分", "15 min";
-        Good: "無期限", "permanent";
+        Permanent: "無期限", "permanent";
         Plan: "停止対象", "What can fail";
         Impact: "影響範囲", "Impact";
         Off: "停止", "off";
@@ -148,7 +148,7 @@ texts! {
 
 texts! {
     /// Short labels for the recovery time.
-    pub(super) enum Again {
+    pub(super) enum RecoveryText {
         Kept: "影響なし", "no impact";
         Within: "{time}以内に復旧", "back in ≤{time}";
         Passed: "影響は {time}", "lasted {time}";
@@ -164,7 +164,7 @@ texts! {
 texts! {
     /// The one-sentence outcome of an outage.
     pub(super) enum Sentence {
-        Calm: "現在はすべて正常。", "All systems healthy.";
+        Healthy: "現在はすべて正常。", "All systems healthy.";
         Unnoticed: "誰も気づかない。", "Nobody notices.";
         Served: "サービスも変更操作も、すべて使える。", "All apps stay up, and changes still work.";
         Short: "どれも使えるが、{apps} は Pod が足りない。", "All apps are up, with pods missing from {apps}.";
@@ -180,7 +180,7 @@ texts! {
 
 texts! {
     /// The one-sentence cause of the outcome.
-    pub(super) enum Because {
+    pub(super) enum Cause {
         Question:
             "{name} が今夜落ちたら、誰が困る？", "If {name} fails tonight, who is affected?";
         NoMajority:
@@ -194,7 +194,7 @@ texts! {
             "{names} hosted the etcd majority and the only load balancer.";
         Majority: "etcd は {voters} 台中 {up} 台が残り、過半数がある。", "With {up} of {voters} members up, etcd still has quorum.";
         Entrance: "ロードバランサーは {names} だけだった。", "{names} was the only entry point.";
-        NoWay: "Pod は動いているが、ネットワークが届かない。", "The pods are running but unreachable.";
+        NoRoute: "Pod は動いているが、ネットワークが届かない。", "The pods are running but unreachable.";
         Disks:
             "データは {names} にしかない。etcd はボリュームを複製しない。",
             "The data is only on {names}: etcd does not replicate volumes.";
@@ -215,7 +215,7 @@ texts! {
 
 texts! {
     /// Fragments and separators for composing messages.
-    pub(super) enum Joint {
+    pub(super) enum Fragment {
         Kept: "中断なし", "without interruption";
         After: "{from}後", "after {from}";
         Between: "{from}から {to}後", "after {from} to {to}";
@@ -230,17 +230,17 @@ texts! {
 
 texts! {
     /// The runbook steps.
-    pub(crate) enum Book {
+    pub(crate) enum Runbook {
         WaitForQuorum:
             "待つ。停止したメンバーはデータを保持したまま復帰する。`--force-new-cluster` もスナップショットからの復元も行わない（復帰時にスプリットブレインになる）。",
             "Wait. The failed members will rejoin with their data. Do not use `--force-new-cluster` or restore a snapshot: that causes a split brain when they rejoin.";
-        RestoreWhole:
+        RestoreUpToDate:
             "失われたメンバーが二度と起動しないことを確認してから、{from} で新しいクラスターを起動する（`etcd --force-new-cluster`）。{from} にはコミット済みの書き込みがすべてある。",
             "Make sure that the lost members can never start again, then start a new cluster from {from} (`etcd --force-new-cluster`). It has every committed write.";
         RestoreBehind:
             "失われたメンバーが二度と起動しないことを確認してから、{from} かスナップショットから新しいクラスターを起動する（`etcd --force-new-cluster`、`etcdutl snapshot restore`）。{from} は遅れていた可能性があり、その分の書き込みは失われる。",
             "Make sure that the lost members can never start again, then start a new cluster from {from} or from a snapshot (`etcd --force-new-cluster`, `etcdutl snapshot restore`). {from} may have been lagging; any writes it missed are lost.";
-        AnotherDoor:
+        RedirectTraffic:
             "ロードバランサーがすべて停止している。DNS か VIP を稼働中の拠点に向け、kubelet が使う API のアドレスも同様に切り替える。Pod はすべて動いているので削除しない。",
             "All load balancers are down. Point the DNS name or VIP at a surviving site, along with the API address that the kubelets use. Do not delete pods: they are still running.";
         Taint:
@@ -249,7 +249,7 @@ texts! {
         LeaveAlone:
             "{node} にはテイントも `--force` も使わない。ネットワークが分断されただけで、Pod は動いており、書き込み中の可能性がある。",
             "Do not taint {node} or use `--force`: it is only partitioned, so its pods are still running and may be writing.";
-        MendStore:
+        RepairStore:
             "{store} を修理する。データは無事だが、別の場所にアタッチしても読めない。待機中のプロセスは、復旧後に処理を再開する。",
             "Repair {store}. Its data is intact but cannot be read from anywhere else. Blocked processes resume when it recovers.";
         CheckFiles: "{volume} は整合性を確認してから使う（fsck、データベースの検査）。", "Verify {volume} before using it (fsck, or the database's integrity check).";

@@ -1,10 +1,10 @@
 //! Answers to the article's four questions for a given placement, and a runbook.
 
-use super::sentences::Answer;
-use super::{Named, advice, single_points};
+use super::sentences::AnswerText;
+use super::{TemplateArgs, advice, single_points};
 use crate::Lang;
 use tsunagu_model::Model;
-use tsunagu_model::quorum::{CACHED_READS, Command, DomainId, Domains, Kind, Members, World};
+use tsunagu_model::quorum::{CACHED_READS, Command, DomainId, Domains, DomainKind, Members, World};
 
 /// Answers the article's four questions for the current state, in the article's order:
 ///
@@ -14,14 +14,14 @@ use tsunagu_model::quorum::{CACHED_READS, Command, DomainId, Domains, Kind, Memb
 /// - What can the surviving sites do?
 #[must_use]
 pub fn answers(world: &World, lang: Lang) -> [Vec<String>; 4] {
-    [power(world, lang), sites(world, lang), lines(world, lang), survivors(world, lang)]
+    [power(world, lang), sites(world, lang), links(world, lang), survivors(world, lang)]
 }
 
 /// Returns a runbook with one item per line: the placement's single points of failure, the four
 /// answers, and the recovery steps.
 #[must_use]
 pub fn runbook(world: &World, lang: Lang) -> String {
-    let mut text = String::from(Answer::Heading.text(lang));
+    let mut text = String::from(AnswerText::Heading.text(lang));
     let mut add = |line: &str| {
         text += "\n- ";
         text += line;
@@ -33,108 +33,108 @@ pub fn runbook(world: &World, lang: Lang) -> String {
         add(line);
     }
     add(&advice(world, lang));
-    for line in [Answer::Wait, Answer::Fence, Answer::Recover] {
+    for line in [AnswerText::Wait, AnswerText::Fence, AnswerText::Recover] {
         add(line.text(lang));
     }
-    for site in live(world, Kind::Site).iter() {
-        let left = after(world, site);
-        if left.leader().is_none() {
-            let up = left.reach().up.within(left.placement().voters());
-            let sentence = if world.have_all(up) { Answer::HasAll } else { Answer::MayLack };
+    for site in healthy_domains(world, DomainKind::Site).iter() {
+        let remaining = after_failure(world, site);
+        if remaining.leader().is_none() {
+            let up = remaining.reachability().up.intersection(remaining.placement().voters());
+            let sentence = if world.have_all_writes(up) { AnswerText::HasAll } else { AnswerText::MayLack };
             if !up.is_empty() {
-                add(&of(world, sentence, site, up, lang));
+                add(&render(world, sentence, site, up, lang));
             }
         }
     }
-    add(Answer::Replace.text(lang));
+    add(AnswerText::Replace.text(lang));
     text
 }
 
-fn live(world: &World, kind: Kind) -> Domains {
-    world.placement().of_kind(kind).without(world.failed())
+fn healthy_domains(world: &World, kind: DomainKind) -> Domains {
+    world.placement().of_kind(kind).difference(world.failed())
 }
 
 /// Returns the state after `domain` also fails.
-fn after(world: &World, domain: DomainId) -> World {
+fn after_failure(world: &World, domain: DomainId) -> World {
     let mut world = world.clone();
     // Failing a domain of the placement is never rejected.
-    let _ = world.apply(&Command::Fail(Domains::one(domain)));
+    let _ = world.apply(&Command::Fail(Domains::singleton(domain)));
     world
 }
 
-fn of(world: &World, sentence: Answer, domain: DomainId, members: Members, lang: Lang) -> String {
-    let named = Named { domains: Domains::one(domain), members, leader: world.leader(), ..Named::default() };
-    named.fill(sentence.text(lang), world, lang)
+fn render(world: &World, sentence: AnswerText, domain: DomainId, members: Members, lang: Lang) -> String {
+    let args = TemplateArgs { domains: Domains::singleton(domain), members, leader: world.leader(), ..TemplateArgs::default() };
+    args.fill(sentence.text(lang), world, lang)
 }
 
 fn power(world: &World, lang: Lang) -> Vec<String> {
-    let Some((domain, voters)) = world.placement().heaviest(world.failed(), Kind::Power) else {
-        return vec![Answer::PowerUnknown.text(lang).into()];
+    let Some((domain, voters)) = world.placement().most_critical_domain(world.failed(), DomainKind::Power) else {
+        return vec![AnswerText::PowerUnknown.text(lang).into()];
     };
-    let named = Named { domains: Domains::one(domain), count: voters as u32, ..Named::default() };
-    vec![named.fill(Answer::PowerOf.text(lang), world, lang)]
+    let args = TemplateArgs { domains: Domains::singleton(domain), count: voters as u32, ..TemplateArgs::default() };
+    vec![args.fill(AnswerText::PowerOf.text(lang), world, lang)]
 }
 
 fn sites(world: &World, lang: Lang) -> Vec<String> {
-    let all = live(world, Kind::Site);
+    let all = healthy_domains(world, DomainKind::Site);
     if all.is_empty() {
-        return vec![Answer::SitesUnknown.text(lang).into()];
+        return vec![AnswerText::SitesUnknown.text(lang).into()];
     }
-    let kept = world.placement().spared(world.failed(), Kind::Site);
-    let mut said = Vec::new();
-    for (sentence, domains) in [(Answer::SitesKept, kept), (Answer::SitesFatal, all.without(kept))] {
-        let named = Named { domains, ..Named::default() };
-        said.push(named.fill(sentence.text(lang), world, lang));
+    let kept = world.placement().tolerated_domains(world.failed(), DomainKind::Site);
+    let mut output = Vec::new();
+    for (sentence, domains) in [(AnswerText::SitesKept, kept), (AnswerText::SitesFatal, all.difference(kept))] {
+        let args = TemplateArgs { domains, ..TemplateArgs::default() };
+        output.push(args.fill(sentence.text(lang), world, lang));
     }
-    said
+    output
 }
 
-fn lines(world: &World, lang: Lang) -> Vec<String> {
+fn links(world: &World, lang: Lang) -> Vec<String> {
     let timers = world.settings().timers;
-    let mut said = Vec::new();
-    for line in live(world, Kind::Link).iter() {
-        let left = after(world, line);
-        let sentence = match left.leader() {
-            None => Answer::LineFatal,
-            now if now == world.leader() => Answer::LineKept,
-            _ => Answer::LineElects,
+    let mut output = Vec::new();
+    for line in healthy_domains(world, DomainKind::Link).iter() {
+        let remaining = after_failure(world, line);
+        let sentence = match remaining.leader() {
+            None => AnswerText::LinkFatal,
+            now if now == world.leader() => AnswerText::LinkKeepsLeader,
+            _ => AnswerText::LinkCausesElection,
         };
-        let named = Named {
-            domains: Domains::one(line),
+        let args = TemplateArgs {
+            domains: Domains::singleton(line),
             leader: world.leader(),
-            timing: Some(left.pause().lasts(timers)),
-            ..Named::default()
+            timing: Some(remaining.pause().duration(timers)),
+            ..TemplateArgs::default()
         };
-        said.push(named.fill(sentence.text(lang), world, lang));
+        output.push(args.fill(sentence.text(lang), world, lang));
     }
-    if said.is_empty() {
-        said.push(Answer::LinesUnknown.text(lang).into());
+    if output.is_empty() {
+        output.push(AnswerText::LinksUnknown.text(lang).into());
     }
-    said
+    output
 }
 
 fn survivors(world: &World, lang: Lang) -> Vec<String> {
-    let (mut said, mut silent) = (Vec::new(), false);
-    for site in live(world, Kind::Site).iter() {
-        let left = after(world, site);
-        let all = |answers: fn(tsunagu_model::quorum::Endpoint) -> bool| -> Members {
-            left.placement().present().iter().filter(|&id| answers(left.endpoint(id))).collect()
+    let (mut output, mut writes_lost) = (Vec::new(), false);
+    for site in healthy_domains(world, DomainKind::Site).iter() {
+        let remaining = after_failure(world, site);
+        let all = |answers: fn(tsunagu_model::quorum::EndpointStatus) -> bool| -> Members {
+            remaining.placement().current_members().iter().filter(|&id| answers(remaining.endpoint(id))).collect()
         };
-        let (writes, reads) = (all(|seen| seen.writes), all(|seen| seen.serializable));
+        let (writes, reads) = (all(|endpoint| endpoint.writes), all(|endpoint| endpoint.serializable));
         let (sentence, members) = match (writes.is_empty(), reads.is_empty()) {
-            (false, _) => (Answer::SurvivorsServe, writes),
-            (true, false) => (Answer::SurvivorsRead, reads),
-            (true, true) => (Answer::SurvivorsNone, reads),
+            (false, _) => (AnswerText::SurvivorsServe, writes),
+            (true, false) => (AnswerText::SurvivorsRead, reads),
+            (true, true) => (AnswerText::SurvivorsNone, reads),
         };
-        silent |= writes.is_empty();
-        said.push(of(world, sentence, site, members, lang));
+        writes_lost |= writes.is_empty();
+        output.push(render(world, sentence, site, members, lang));
     }
-    if silent {
-        let named = Named { timing: Some(CACHED_READS), ..Named::default() };
-        said.push(named.fill(Answer::CachedReads.text(lang), world, lang));
+    if writes_lost {
+        let args = TemplateArgs { timing: Some(CACHED_READS), ..TemplateArgs::default() };
+        output.push(args.fill(AnswerText::CachedReads.text(lang), world, lang));
     }
-    if said.is_empty() {
-        said.push(Answer::SitesUnknown.text(lang).into());
+    if output.is_empty() {
+        output.push(AnswerText::SitesUnknown.text(lang).into());
     }
-    said
+    output
 }

@@ -4,7 +4,7 @@ use crate::texts::texts;
 
 texts! {
     /// The message for each event.
-    pub(crate) enum Happened {
+    pub(crate) enum EventText {
         Failed: "{domain} で障害が発生した。", "{domain} failed.";
         AlreadyFailed: "{domain} はすでに障害中。", "{domain} had already failed.";
         Repaired: "{domain} が復旧した。", "{domain} recovered.";
@@ -66,7 +66,7 @@ texts! {
         Restored:
             "スナップショットから {members} に新しいクラスターを復元した。失われたコミット済みの書き込み：{count} 件。",
             "The snapshot was restored to a new cluster on {members}. Committed writes lost: {count}.";
-        TwoHistories:
+        SplitBrain:
             "元のクラスターでも {members} がクォーラムを作れる。2 つのクラスターが別々に書き込むスプリットブレインになる。",
             "Split brain: {members} can still serve the old cluster, so two clusters accept writes.";
     }
@@ -74,7 +74,7 @@ texts! {
 
 texts! {
     /// The message for each rejection.
-    pub(crate) enum Refused {
+    pub(crate) enum RejectionText {
         UnknownDomain: "障害ドメイン {other} は存在しない。", "Failure domain {other} does not exist.";
         NoSuchDomain: "その障害ドメインは存在しない。", "The failure domain does not exist.";
         UnknownMember: "メンバー {other} は存在しない。", "Member {other} does not exist.";
@@ -146,12 +146,12 @@ texts! {
 
 texts! {
     /// Status messages for the cluster, and separators.
-    pub(crate) enum Stands {
-        Whole: "etcd は {all} 台中 {needed} 台がそろえば書き込める。", "etcd needs {needed} of {all} members to accept writes.";
-        GoesOn:
+    pub(crate) enum StatusText {
+        Healthy: "etcd は {all} 台中 {needed} 台がそろえば書き込める。", "etcd needs {needed} of {all} members to accept writes.";
+        WritesContinue:
             "書き込める。残り {count} 台、必要 {needed} 台。",
             "Writes continue: {count} of {all} left, {needed} needed.";
-        Stops:
+        WritesStop:
             "書き込めない。残り {count} 台、必要 {needed} 台。",
             "Writes stop: {count} of {all} left, {needed} needed.";
         NoVote: "書き込めない。全メンバーが停止。", "Writes stop: all members are down.";
@@ -162,18 +162,18 @@ texts! {
         Blocked:
             "書き込めない。過半数と通信できるメンバーのログが古い。",
             "Writes stop: members that reach a quorum have stale logs.";
-        TwoHistories:
+        SplitBrain:
             "スプリットブレイン。両側が別々に書き込む。",
             "Split brain: two clusters are accepting writes.";
         Margin: "あと {count} 台まで失える。", "You can lose {count} more.";
         NoMargin: "あと 1 台でも失うと止まる。", "Lose one more, and writes stop.";
-        OldReads: "{members} からは読めるが、値が古い可能性がある。", "{members} can still serve reads, but they may be stale.";
+        StaleReads: "{members} からは読めるが、値が古い可能性がある。", "{members} can still serve reads, but they may be stale.";
         WentWith: "全メンバーが {domains} に依存していた。", "All of them depended on {domains}.";
         Together: "稼働台数ではなく、相互に通信できる台数で決まる。", "Only members that reach each other count.";
         WeakPoint: "{domains} の障害で停止", "stops without {domains}";
         WeakPoints: "{count} か所の障害で停止", "stops after {count} failures";
         Needed: "必要 {needed} 台", "{needed} needed";
-        Began:
+        Intro:
             "etcd のメンバー {members} に 1 票ずつ。リーダーは {leader}。",
             "etcd members {members} each have a vote; {leader} is leader.";
         Single: "単一障害点：{domains}。", "Single points of failure: {domains}.";
@@ -188,8 +188,8 @@ texts! {
 texts! {
     /// Messages that compare two placements under the same failures.
     pub(crate) enum Changed {
-        GoesOn: "{other}では、同じ障害で止まった。", "With {other}, this failure stopped writes.";
-        Stops: "{other}なら、同じ障害でも書き込めた。", "With {other}, writes survived the same failure.";
+        WritesContinue: "{other}では、同じ障害で止まった。", "With {other}, this failure stopped writes.";
+        WritesStop: "{other}なら、同じ障害でも書き込めた。", "With {other}, writes survived the same failure.";
         MoreNeeded:
             "1 台足すと、クォーラムも {all} から {needed} に増える。",
             "One more member raises the quorum from {all} to {needed}.";
@@ -199,7 +199,7 @@ texts! {
 texts! {
     /// Names of actors, kinds of failure domain, example placements and Kubernetes activities.
     pub(crate) enum Name {
-        Fate: "障害", "Failure";
+        Failure: "障害", "Failure";
         Client: "クライアント", "Client";
         Operator: "運用者", "Operator";
         Site: "拠点", "site";
@@ -250,7 +250,7 @@ texts! {
 
 texts! {
     /// A point on which the article is imprecise, wrong or incomplete.
-    pub enum Departure {
+    pub enum Discrepancy {
         /// The command that lists the API server addresses.
         EndpointsCommand:
             "kubectl get endpoints kube-apiserver -n default では何も見つからない。オブジェクト名は kubernetes で、現在は kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes で確認する。",
@@ -292,7 +292,7 @@ texts! {
 
 texts! {
     /// Answers to the article's four questions, and the runbook entries.
-    pub(crate) enum Answer {
+    pub(crate) enum AnswerText {
         PowerOf:
             "同時に電源を失う投票メンバーは最大 {count} 台（{domain}）。",
             "Most voting members that lose power together: {count} ({domain}).";
@@ -304,16 +304,16 @@ texts! {
             "Sites that can be lost without losing quorum: {domains}.";
         SitesFatal: "失うと書き込めなくなる拠点：{domains}。", "Sites whose loss stops all writes: {domains}.";
         SitesUnknown: "拠点が定義されていない。", "No sites are defined.";
-        LineKept:
+        LinkKeepsLeader:
             "{domain} が切れても、リーダーは {leader} のまま。",
             "If {domain} goes down, {leader} remains the leader.";
-        LineElects:
+        LinkCausesElection:
             "{domain} が切れると、リーダー {leader} は {since}〜{until} 秒で降格し、書き込みは {earliest}〜{latest} 秒止まる。",
             "If {domain} goes down, the leader, {leader}, steps down in {since} to {until} s, and writes pause for {earliest} to {latest} s.";
-        LineFatal:
+        LinkFatal:
             "{domain} が切れると、すべての書き込みが止まる。",
             "If {domain} goes down, all writes stop.";
-        LinesUnknown: "拠点間の回線が定義されていない。", "No links between sites are defined.";
+        LinksUnknown: "拠点間の回線が定義されていない。", "No links between sites are defined.";
         SurvivorsServe:
             "{domain} を失っても、{members} が書き込みを受け付ける。",
             "Without {domain}, writes go through {members}.";

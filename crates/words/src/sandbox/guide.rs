@@ -5,7 +5,7 @@ use crate::fill::fill;
 use crate::texts::texts;
 use crate::volume::Verdict;
 use crate::{Lang, Tone};
-use tsunagu_lessons::late_binding::{Change, Outcome, Run, Step};
+use tsunagu_lessons::late_binding::{Variation, Outcome, GuideRun, GuideStep};
 use tsunagu_model::sandbox::board::{POD, VOLUME};
 
 texts! {
@@ -22,7 +22,7 @@ texts! {
 
 texts! {
     /// The two-line button label of each step, in the order of [`Step::ALL`].
-    enum Does {
+    enum StepLabel {
         ClaimFinalizer: "クレームに\nfinalizer", "claim\nfinalizer";
         PodFinalizer: "Pod に\nfinalizer", "pod\nfinalizer";
         Mount: "mount", "mount";
@@ -35,14 +35,14 @@ texts! {
 
 texts! {
     /// The outcomes of a run, and their reasons.
-    enum Came {
+    enum OutcomeText {
         Kept: "{volume} のファイルは、{next} に引き継がれた。", "{next} resumes with all files on {volume}.";
         Wiped: "{volume} のファイルは、すべて削除された。", "All files on {volume} were deleted.";
         TwoWriters: "{pod} と {next} が、同時に {volume} に書き込む。", "{pod} and {next} write to {volume} at the same time.";
         WorkLost: "{pod} のデータは、Pod と一緒に消えた。", "The data of {pod} was lost with the pod.";
-        NeverBegan: "{pod} は、処理を開始しなかった。", "{pod} never started working.";
-        NeverEnds: "{pod} は、いつまでも削除されない。", "{pod} is never deleted.";
-        Needless: "Pod の finalizer がなくても、何も失われない。", "Without the pod finalizer, nothing is lost.";
+        NeverStarted: "{pod} は、処理を開始しなかった。", "{pod} never started working.";
+        StuckTerminating: "{pod} は、いつまでも削除されない。", "{pod} is never deleted.";
+        Unnecessary: "Pod の finalizer がなくても、何も失われない。", "Without the pod finalizer, nothing is lost.";
         DrainedAnyway: "手順はすべて守った。それでも、ファイルは消えた。", "No step was skipped, yet the files are gone.";
 
         ClaimFinalizer: "クレームの削除と同時に Pod も削除され、umount が間に合わなかった。", "Deleting the claim deleted the pod immediately, before the unmount.";
@@ -58,7 +58,7 @@ texts! {
 
 texts! {
     /// The question shown after a run with every step, which the next suggested click answers.
-    enum Asks {
+    enum Prompt {
         Unmount: "手順はクリックで省ける。umount を省いても、ファイルは残る？", "Click a step to skip it. Would the files survive without the umount?";
         StopAgent: "GKE のガイドは、プロセスを止めずに umount する。省いてもよい？", "GKE's guide unmounts without stopping the agent. Is that step needed?";
         PodFinalizer: "GKE のガイドでは、Pod の finalizer がマウントを守るという。本当？", "GKE's guide says that the pod finalizer protects the mount. Does it?";
@@ -69,7 +69,7 @@ texts! {
 
 texts! {
     /// A correction to GKE's guide, with its reason and source.
-    pub enum Departure {
+    pub enum Discrepancy {
         /// Step 3.
         Label:
             "ガイドは claimed-by ラベルで Pod を探すが、agent-sandbox にそのラベルはない。代わりにクレームの status.sandbox.name を参照する。（出典: agent-sandbox, sandboxclaim_controller.go）",
@@ -116,8 +116,8 @@ texts! {
         Differs: "GKE のガイドとの違い", "Where GKE's guide is wrong";
         Ends: "処理中に Pod が終了すると", "When the pod terminates mid-session";
         End: "終了の原因", "Cause";
-        OfClaim: "クレームの finalizer", "Claim finalizer";
-        OfPod: "Pod の finalizer", "Pod finalizer";
+        ClaimFinalizer: "クレームの finalizer", "Claim finalizer";
+        PodFinalizer: "Pod の finalizer", "Pod finalizer";
         Files: "ファイル", "Files";
         Kept: "残る", "kept";
         Lost: "消える。先に umount すれば残る", "lost unless unmounted first";
@@ -126,62 +126,62 @@ texts! {
         Warm: "実行中の Pod にマウント", "Mounting into a running pod";
         Cold: "Pod を新たに起動", "Starting a new pod";
         Part: "フェーズ", "Phase";
-        Takes: "標準（範囲）", "Typical (range)";
+        Duration: "標準（範囲）", "Typical (range)";
         Basis: "根拠", "Basis";
     }
 }
 
 /// Returns the label of a step's button, in one or two lines.
 #[must_use]
-pub fn step(step: Step, lang: Lang) -> &'static str {
-    Does::ALL[step as usize].text(lang)
+pub fn step(step: GuideStep, lang: Lang) -> &'static str {
+    StepLabel::ALL[step as usize].text(lang)
 }
 
 /// Returns the verdict on a run. After a run with every step, the reason is a question that the
 /// `next` change answers.
 #[must_use]
-pub fn outcome(run: &Run, next: Option<Change>, lang: Lang) -> Verdict {
-    let found = run.outcome();
-    let (sentence, reason) = match run.change {
-        Change::None => (Came::Kept, asks(next).text(lang)),
-        Change::Drained => (Came::DrainedAnyway, Came::Drained.text(lang)),
-        Change::LeftOut(step) => {
-            let came = match found {
-                Outcome::Kept => Came::Needless,
-                Outcome::FilesWiped => Came::Wiped,
-                Outcome::TwoWriters => Came::TwoWriters,
-                Outcome::WorkLost => Came::WorkLost,
-                Outcome::NeverBegan => Came::NeverBegan,
-                Outcome::NeverEnds => Came::NeverEnds,
+pub fn outcome(run: &GuideRun, next: Option<Variation>, lang: Lang) -> Verdict {
+    let result = run.outcome();
+    let (sentence, reason) = match run.variation {
+        Variation::None => (OutcomeText::Kept, prompt(next).text(lang)),
+        Variation::Drained => (OutcomeText::DrainedAnyway, OutcomeText::Drained.text(lang)),
+        Variation::Skipped(step) => {
+            let sentence = match result {
+                Outcome::FilesKept => OutcomeText::Unnecessary,
+                Outcome::FilesWiped => OutcomeText::Wiped,
+                Outcome::ConcurrentWriters => OutcomeText::TwoWriters,
+                Outcome::WorkLost => OutcomeText::WorkLost,
+                Outcome::NeverStarted => OutcomeText::NeverStarted,
+                Outcome::NeverTerminates => OutcomeText::StuckTerminating,
             };
-            let why = match step {
-                Step::ClaimFinalizer => Came::ClaimFinalizer,
-                Step::PodFinalizer => Came::PodFinalizer,
-                Step::Mount => Came::Mount,
-                Step::Ready => Came::Ready,
-                Step::StopAgent => Came::StopAgent,
-                Step::Unmount => Came::Unmount,
-                Step::Release => Came::Release,
+            let reason = match step {
+                GuideStep::ClaimFinalizer => OutcomeText::ClaimFinalizer,
+                GuideStep::PodFinalizer => OutcomeText::PodFinalizer,
+                GuideStep::Mount => OutcomeText::Mount,
+                GuideStep::Ready => OutcomeText::Ready,
+                GuideStep::StopAgent => OutcomeText::StopAgent,
+                GuideStep::Unmount => OutcomeText::Unmount,
+                GuideStep::Release => OutcomeText::Release,
             };
-            (came, why.text(lang))
+            (sentence, reason.text(lang))
         }
     };
-    let world = run.end();
+    let world = run.final_state();
     let values = [
         ("pod", world.pod_name(POD).as_str()),
         ("next", world.pod_name(run.next_pod()).as_str()),
         ("volume", world.volumes()[VOLUME.index()].spec.name.as_str()),
     ];
-    let tone = if found == Outcome::Kept { Tone::Works } else { Tone::Danger };
+    let tone = if result == Outcome::FilesKept { Tone::Works } else { Tone::Danger };
     Verdict { tone, sentence: fill(sentence.text(lang), &values), reason: reason.to_owned() }
 }
 
-const fn asks(next: Option<Change>) -> Asks {
+const fn prompt(next: Option<Variation>) -> Prompt {
     match next {
-        Some(Change::LeftOut(Step::StopAgent)) => Asks::StopAgent,
-        Some(Change::LeftOut(Step::PodFinalizer)) => Asks::PodFinalizer,
-        Some(Change::LeftOut(_)) => Asks::Unmount,
-        Some(Change::Drained) => Asks::Drain,
-        Some(Change::None) | None => Asks::Nothing,
+        Some(Variation::Skipped(GuideStep::StopAgent)) => Prompt::StopAgent,
+        Some(Variation::Skipped(GuideStep::PodFinalizer)) => Prompt::PodFinalizer,
+        Some(Variation::Skipped(_)) => Prompt::Unmount,
+        Some(Variation::Drained) => Prompt::Drain,
+        Some(Variation::None) | None => Prompt::Nothing,
     }
 }

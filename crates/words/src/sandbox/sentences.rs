@@ -4,10 +4,10 @@ use crate::texts::texts;
 
 texts! {
     /// The message for each event.
-    pub(crate) enum Happened {
-        Passing: "以降、ガード {guard} を無効にする", "guard {guard} was disabled";
-        Heeding: "ガード {guard} を有効に戻した", "guard {guard} was enabled again";
-        WentPast: "ガード {guard} を無視した", "guard {guard} was bypassed";
+    pub(crate) enum EventText {
+        GuardDisabled: "以降、ガード {guard} を無効にする", "guard {guard} was disabled";
+        GuardEnabled: "ガード {guard} を有効に戻した", "guard {guard} was enabled again";
+        GuardBypassed: "ガード {guard} を無視した", "guard {guard} was bypassed";
         NothingToDo: "変更はない", "there was nothing to do";
         TemplateRolls:
             "テンプレートを変更した。プール内のサンドボックスは古い版になった",
@@ -17,8 +17,8 @@ texts! {
             "a template annotation changed, which leaves the pool's members as they are";
         PoolEdited: "プールのサイズを {count} にした", "the pool was scaled to {count}";
         PoolDeleted: "プール {pool} を削除した", "pool {pool} was deleted";
-        MemberMade: "プールが {sandbox} を作成した", "the pool created {sandbox}";
-        DiskMade:
+        MemberCreated: "プールが {sandbox} を作成した", "the pool created {sandbox}";
+        DiskProvisioned:
             "{sandbox} 専用のディスク {volume} を作成した",
             "{sandbox} got its own disk, {volume}";
         MemberDropped: "プールが {sandbox} を削除した", "the pool removed {sandbox}";
@@ -52,8 +52,8 @@ texts! {
         VolumeDestroyed:
             "{volume} をマウント中のままデータごと削除した",
             "{volume} and its data were deleted while still mounted";
-        PodMade: "{sandbox} の Pod が作成された", "a pod was created for {sandbox}";
-        PodPlaced: "{pod} が {node} にスケジュールされた", "{pod} was scheduled on {node}";
+        PodCreated: "{sandbox} の Pod が作成された", "a pod was created for {sandbox}";
+        PodScheduled: "{pod} が {node} にスケジュールされた", "{pod} was scheduled on {node}";
         PodRuns: "{pod} が起動した", "{pod} is running";
         Protected: "{pod} にファイナライザーを付けた", "the finalizer was added to {pod}";
         PodReleased: "{pod} のファイナライザーを外した", "the finalizer of {pod} was removed";
@@ -164,7 +164,7 @@ texts! {
 
 texts! {
     /// The message for each rejection.
-    pub(crate) enum Refused {
+    pub(crate) enum RejectionText {
         UnknownClaim: "クレーム {claim} はもう存在しない。", "Claim {claim} no longer exists.";
         NoClaim: "そのクレームは存在しない。", "The claim does not exist.";
         UnknownSandbox: "サンドボックス {sandbox} はもう存在しない。", "Sandbox {sandbox} no longer exists.";
@@ -192,8 +192,8 @@ texts! {
         PvcNotBound:
             "{volume} は未バインドで、マウント元のアドレスが分からない。",
             "{volume} is not bound yet, so it has no address to mount.";
-        NodeSilent: "{node} が応答しない。", "{node} is unreachable.";
-        NodeAnswers: "{node} は応答している。", "{node} is reachable.";
+        NodeUnreachable: "{node} が応答しない。", "{node} is unreachable.";
+        NodeReachable: "{node} は応答している。", "{node} is reachable.";
         NoDaemonOnNode: "{node} でデーモンが動いていない。", "No daemon is running on {node}.";
         NoNodeYet: "{pod} はまだスケジュールされていない。", "{pod} is not scheduled yet.";
         StorageUnreachable:
@@ -296,8 +296,8 @@ texts! {
         PvcNotBound:
             "WaitForFirstConsumer は、PVC を参照する Pod がスケジュールされるまでプロビジョニングしない。遅延バインディングにはその Pod がないため、Immediate にする。",
             "WaitForFirstConsumer provisions nothing until a pod that references the PVC is scheduled. Late binding has no such pod, so the StorageClass must use Immediate.";
-        NodeSilent: "マウントもアンマウントも、そのノード上で実行する。", "Mounting and unmounting happen on the node itself.";
-        NodeAnswers:
+        NodeUnreachable: "マウントもアンマウントも、そのノード上で実行する。", "Mounting and unmounting happen on the node itself.";
+        NodeReachable:
             "フェンシングするのは応答しないノードだけ。応答するノードには停止を指示できる。",
             "Only an unreachable node is fenced. A reachable one can simply be asked.";
         NoDaemonOnNode:
@@ -372,7 +372,7 @@ texts! {
 
 texts! {
     /// The message for each harmful outcome.
-    pub(crate) enum Harmed {
+    pub(crate) enum HarmText {
         FilesWiped:
             "{volume} のファイルは kubelet に削除された。アンマウントしても戻らない。",
             "The kubelet deleted the files on {volume}. Unmounting does not bring them back.";
@@ -395,7 +395,7 @@ texts! {
         BesideVolume:
             "{pod} のエージェントは、気づかずにボリュームの外で処理している。",
             "The agent in {pod} is unknowingly working outside its volume.";
-        WaitsForEver:
+        WaitsForever:
             "{pod} のエージェントには .ready が見えず、待ち続ける。",
             "The agent in {pod} cannot see .ready and waits forever.";
         WorkLost:
@@ -409,7 +409,7 @@ texts! {
 
 texts! {
     /// The status messages of a session.
-    pub(crate) enum Stands {
+    pub(crate) enum StatusText {
         Nothing: "クレームはない。", "There is no claim.";
         Claiming: "{claim} はサンドボックスを待っている。", "{claim} is waiting for a sandbox.";
         Starting: "{claim} の {pod} はまだ起動していない。", "{pod} of {claim} is not running yet.";
@@ -443,7 +443,7 @@ texts! {
 
 texts! {
     /// The actor names.
-    pub(crate) enum Acts {
+    pub(crate) enum ActorName {
         Everybody: "該当するコンポーネント", "whichever component is next";
         Person: "ユーザー", "the user";
         Orchestrator: "オーケストレーター", "the orchestrator";
@@ -480,7 +480,7 @@ texts! {
 
 texts! {
     /// The effect of a finalizer on a teardown route.
-    pub(crate) enum Helps {
+    pub(crate) enum FinalizerEffectText {
         Yes: "有効。Pod は動き続ける", "keeps the pod running";
         ObjectOnly: "オブジェクトが残るだけ", "keeps only the object";
         No: "効果なし", "no effect";
@@ -490,7 +490,7 @@ texts! {
 
 texts! {
     /// The phases between creating a claim and using its volume.
-    pub(crate) enum Part {
+    pub(crate) enum PhaseName {
         Schedule: "スケジューリング", "scheduling";
         Provision: "ボリュームのプロビジョニング", "provisioning the volume";
         Pull: "イメージの取得", "pulling the image";
@@ -507,7 +507,7 @@ texts! {
 
 texts! {
     /// The source of a timing figure.
-    pub(crate) enum Rests {
+    pub(crate) enum BasisText {
         Measured: "実測", "measured";
         Reported: "公表値", "published";
         Illustrative: "概算", "estimate";

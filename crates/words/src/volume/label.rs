@@ -32,6 +32,6 @@ texts! {
     pub enum StoryLabel {
         Expected: "期待する結果", "Expected";
         Holds: "一致", "passed";
-        HoldsNot: "不一致", "failed";
+        Fails: "不一致", "failed";
     }
 }

@@ -6,12 +6,12 @@ use tsunagu_model::place::NodeId;
 use tsunagu_model::volume::{ClaimId, VolumeId, World};
 
 /// The name shown for an ID that is not in this simulation.
-const NOBODY: &str = "?";
+const UNKNOWN_NAME: &str = "?";
 
 /// The values that fill the placeholders of an event or rejection message. All messages share this
 /// type, so that there is a single call that fills a template.
 #[derive(Default)]
-pub(super) struct Named<'e> {
+pub(super) struct TemplateArgs<'e> {
     pub(super) claim: Option<ClaimId>,
     pub(super) volume: Option<VolumeId>,
     pub(super) node: Option<NodeId>,
@@ -26,19 +26,19 @@ pub(super) struct Named<'e> {
     pub(super) count: u32,
 }
 
-impl Named<'_> {
+impl TemplateArgs<'_> {
     pub(super) fn fill(&self, template: &str, world: &World) -> String {
         let claim = self.claim.and_then(|id| world.claim(id));
         let volume = self.volume.and_then(|id| world.volume(id));
         let node =
-            |id: Option<NodeId>| id.and_then(|id| world.node(id)).map_or(NOBODY, |node| node.name.as_str());
+            |id: Option<NodeId>| id.and_then(|id| world.node(id)).map_or(UNKNOWN_NAME, |node| node.name.as_str());
         let mode = volume.map_or(self.mode, |volume| volume.mode.as_str());
         fill_in(
             template,
             &["claim", "volume", "node", "holder", "pod", "zone", "mode", "other", "count"],
             [
-                claim.map_or(NOBODY, |claim| claim.spec.name.as_str()),
-                volume.map_or(NOBODY, |volume| volume.name.as_str()),
+                claim.map_or(UNKNOWN_NAME, |claim| claim.spec.name.as_str()),
+                volume.map_or(UNKNOWN_NAME, |volume| volume.name.as_str()),
                 node(self.node),
                 node(self.holder),
                 self.pod,

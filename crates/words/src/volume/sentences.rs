@@ -6,7 +6,7 @@ use crate::texts::texts;
 
 texts! {
     /// The message for each event.
-    pub(crate) enum Happened {
+    pub(crate) enum EventText {
         ClaimCreated:
             "要求 {claim} が {count} GiB、{mode} を求めた",
             "PVC {claim} requested {count} GiB, {mode}";
@@ -72,7 +72,7 @@ texts! {
 
 texts! {
     /// The message for each rejection.
-    pub(crate) enum Refused {
+    pub(crate) enum RejectionText {
         UnknownClass:
             "class {other} は存在しない。",
             "StorageClass {other} does not exist.";
@@ -109,10 +109,10 @@ texts! {
         SinglePodOnly:
             "{pod} には見せられない。{volume} は {other} が使っていて、ReadWriteOncePod は Pod 1 個まで。",
             "{pod} cannot mount {volume}: {other} uses it, and ReadWriteOncePod allows one pod.";
-        SeenByOne:
+        MountedByOne:
             "{volume} は外せない。まだ {count} 個の Pod から見えている。",
             "{volume} cannot be detached: one pod still uses it.";
-        SeenByMany:
+        MountedByMany:
             "{volume} は外せない。まだ {count} 個の Pod から見えている。",
             "{volume} cannot be detached: {count} pods still use it.";
         NotReleased:
@@ -169,7 +169,7 @@ texts! {
 
 texts! {
     /// Status messages for a PVC: full sentences, badges, and pod lists or counts.
-    pub(crate) enum Stands {
+    pub(crate) enum StatusText {
         Nothing: "要求がない。", "There is no PVC.";
         Waiting:
             "要求 {claim} は、使う Pod を待っている。",
@@ -186,28 +186,28 @@ texts! {
         Zoned:
             "{volume} は {zone} にある。",
             "{volume} is in {zone}.";
-        Made:
+        Unattached:
             "{volume} は、どのノードにも繋がっていない。",
             "{volume} is not attached.";
         Attached:
             "{volume} は {nodes} に繋がっている。",
             "{volume} is attached to {nodes}.";
-        Seen:
+        Used:
             "{nodes} の {pods}が {volume} を使っている。",
             "{pods} on {nodes} uses {volume}.";
         Shared:
             "{nodes} の {count} 個の Pod が {volume} を共有している。",
             "{count} pods on {nodes} share {volume}.";
-        SeenOfMany:
+        UsedMultiNode:
             "{volume} は {nodes} に繋がり、{pods}から見えている。",
             "{volume} is attached to {nodes} and used by {pods}.";
-        SharedOfMany:
+        SharedMultiNode:
             "{nodes} の {count} 個の Pod が {volume} を共有している。",
             "{count} pods on {nodes} share {volume}.";
         Gone:
             "要求 {claim} は消え、{volume} も中身ごと消えた。",
             "PVC {claim} was deleted, along with {volume} and its data.";
-        GoneUnmade:
+        GoneUnprovisioned:
             "要求 {claim} は消えた。実体は作られていなかった。",
             "PVC {claim} was deleted. No PV was provisioned.";
         Kept:
@@ -216,13 +216,13 @@ texts! {
         Available:
             "要求 {claim} は消え、{volume} は次の要求を待っている。中身は残っている。",
             "PVC {claim} was deleted, and {volume} is Available for the next PVC, data included.";
-        Silent:
+        UnconfirmedStop:
             "{silent} の {unconfirmed}が止まったかは、確かめられていない。",
             "{unconfirmed} on {silent} may still be running.";
         KeptOnNodes:
             "要求 {claim} は消えた。{volume} は {nodes} に繋がったまま残る。",
             "PVC {claim} was deleted. {volume} stays attached to {nodes}.";
-        GoesLater:
+        DeletedAfterDetach:
             "要求 {claim} は消えた。{volume} は {nodes} が手放すまで消えない。",
             "PVC {claim} was deleted. {volume} stays until it is detached from {nodes}.";
 
@@ -243,7 +243,7 @@ texts! {
 
 texts! {
     /// The reason that follows a [`StatusText`] sentence.
-    pub(crate) enum Because {
+    pub(crate) enum StatusReason {
         Waiting:
             "ノードが決まってから、そこで実体を作る。",
             "The PV is provisioned where it runs.";
@@ -259,7 +259,7 @@ texts! {
         Zoned:
             "どのノードにも繋がっていない。ほかの区画へは移せない。",
             "It is not attached, and it cannot leave its zone.";
-        Made:
+        Unattached:
             "Pod から見えるのは、繋いだノードの上だけ。",
             "Pods can mount it only on an attached node.";
         Attached:
@@ -278,7 +278,7 @@ texts! {
     /// Messages that compare the same actions under two settings.
     pub(crate) enum Changed {
         Allowed: "{before} では拒否され、{after} なら通る。", "Rejected with {before}, allowed with {after}.";
-        Refused: "{before} なら通り、{after} では拒否される。", "Allowed with {before}, rejected with {after}.";
+        Rejected: "{before} なら通り、{after} では拒否される。", "Allowed with {before}, rejected with {after}.";
         OtherRule:
             "{after} でも拒否される。ただし理由が違う。",
             "Also rejected with {after}, for a different reason.";
@@ -300,7 +300,7 @@ texts! {
 
 texts! {
     /// The actor names.
-    pub(super) enum Who {
+    pub(super) enum ActorName {
         Person: "ユーザー", "the user";
         AttachDetach: "attach/detach コントローラー", "the attach/detach controller";
         Kubelet: "kubelet", "the kubelet";

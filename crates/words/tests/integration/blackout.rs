@@ -36,14 +36,14 @@
 
 use expect_test::expect_file;
 use std::fmt::Write;
-use tsunagu_lessons::blackout::{Answer, Back, Command, Example, Layout, Part, Question, Risk, Served, Step};
+use tsunagu_lessons::blackout::{OutageReport, Recovery, Command, Example, Layout, MachineRole, Outage, Risk, Availability, RunbookStep};
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
 use tsunagu_words::{Lang, blackout as words};
 
 /// One minute exceeds the grace period; 15 minutes exceeds the grace period plus the toleration.
-const LENGTHS: [(&str, Option<Millis>); 3] = [
+const DURATIONS: [(&str, Option<Millis>); 3] = [
     ("for a minute", Some(Millis::minutes(1))),
     ("for a quarter of an hour", Some(Millis::minutes(15))),
     ("for good", None),
@@ -57,131 +57,131 @@ fn time(time: Millis) -> String {
     }
 }
 
-fn back(back: Back) -> String {
+fn back(back: Recovery) -> String {
     match back {
-        Back::Kept => "kept".into(),
-        Back::Between(Millis::ZERO, to) => format!("kept..{}", time(to)),
-        Back::Between(from, to) => format!("{}..{}", time(from), time(to)),
-        Back::Perhaps(from) => format!("{}..never", time(from)),
-        Back::Never => "never".into(),
+        Recovery::Unaffected => "kept".into(),
+        Recovery::Between(Millis::ZERO, to) => format!("kept..{}", time(to)),
+        Recovery::Between(from, to) => format!("{}..{}", time(from), time(to)),
+        Recovery::Uncertain(from) => format!("{}..never", time(from)),
+        Recovery::Never => "never".into(),
     }
 }
 
-fn served(served: Served) -> String {
+fn served(served: Availability) -> String {
     served.rule().map_or("all".into(), |rule| format!("{} ({})", served.as_str(), rule.as_str()))
 }
 
 /// Formats everything that changed, one line each.
-fn told(layout: &Layout, answer: &Answer) -> String {
+fn format_changes(layout: &Layout, answer: &OutageReport) -> String {
     let mut text = String::new();
-    let mut line = |what: &str, told: String| writeln!(text, "  {what:<10}{told}").unwrap();
+    let mut line = |label: &str, summary: String| writeln!(text, "  {label:<10}{summary}").unwrap();
     let machine = |at: usize| layout.machines()[at].name.as_str();
     let world = &answer.end.cluster;
     let node = |id: &NodeId| world.node(*id).unwrap().spec.name.to_string();
     // Lists the nodes, with the pod count if it is more than one.
     let nodes = |ids: &[NodeId]| {
-        let mut told: Vec<(String, usize)> = Vec::new();
+        let mut summary: Vec<(String, usize)> = Vec::new();
         for name in ids.iter().map(node) {
-            match told.iter_mut().find(|(other, _)| *other == name) {
+            match summary.iter_mut().find(|(other, _)| *other == name) {
                 Some((_, count)) => *count += 1,
-                None => told.push((name, 1)),
+                None => summary.push((name, 1)),
             }
         }
-        let one = |(name, count): &(String, usize)| {
+        let item = |(name, count): &(String, usize)| {
             if *count == 1 { name.clone() } else { format!("{name} x{count}") }
         };
-        if told.is_empty() { "none".into() } else { told.iter().map(one).collect::<Vec<_>>().join(" ") }
+        if summary.is_empty() { "none".into() } else { summary.iter().map(item).collect::<Vec<_>>().join(" ") }
     };
-    if answer.writes != Back::Kept {
-        line("writes", back(answer.writes));
+    if answer.write_recovery != Recovery::Unaffected {
+        line("writes", back(answer.write_recovery));
     }
-    let lost = |serves: fn(&tsunagu_lessons::blackout::Since<bool>) -> bool| {
-        let at = layout.of(Part::Control).zip(&answer.controls).filter(move |(_, one)| !serves(one));
+    let lost = |serves: fn(&tsunagu_lessons::blackout::AtCheckpoints<bool>) -> bool| {
+        let at = layout.machines_with_role(MachineRole::ControlPlane).zip(&answer.api_servers).filter(move |(_, item)| !serves(item));
         at.map(|(at, _)| machine(at)).collect::<Vec<_>>().join(" ")
     };
-    let (dark, end) = (lost(|one| one.dark), lost(|one| one.end));
+    let (dark, end) = (lost(|item| item.during_outage), lost(|item| item.end));
     if !dark.is_empty() {
         line(
             "api",
             format!("not at {dark}; in the end {}", if end.is_empty() { "at all" } else { "the same" }),
         );
     }
-    for door in &answer.balancers {
-        for (work, course) in layout.works().iter().zip(&door.served) {
-            if course.iter().any(|(_, one)| *one != Served::All) {
-                let all = course.iter().map(|&(at, one)| format!("{} {}", time(at), served(one)));
-                line(machine(door.machine), format!("{}: {}", work.name, all.collect::<Vec<_>>().join(", ")));
+    for balancer in &answer.balancers {
+        for (workload, history) in layout.workloads().iter().zip(&balancer.served) {
+            if history.iter().any(|(_, item)| *item != Availability::All) {
+                let all = history.iter().map(|&(at, item)| format!("{} {}", time(at), served(item)));
+                line(machine(balancer.machine), format!("{}: {}", workload.name, all.collect::<Vec<_>>().join(", ")));
             }
         }
     }
-    for (work, app) in layout.works().iter().zip(&answer.apps) {
-        if app.full == Back::Kept && app.working.len() == 1 {
+    for (workload, app) in layout.workloads().iter().zip(&answer.apps) {
+        if app.all_pods_recovery == Recovery::Unaffected && app.working.len() == 1 {
             continue;
         }
-        let least = app.working.iter().map(|(_, working)| *working).min().unwrap();
-        let mut told = format!("{} of {}", least, work.replicas);
-        if least == 0 {
-            write!(told, ", one again {}", back(app.first)).unwrap();
+        let min_working = app.working.iter().map(|(_, working)| *working).min().unwrap();
+        let mut summary = format!("{} of {}", min_working, workload.replicas);
+        if min_working == 0 {
+            write!(summary, ", one again {}", back(app.first_pod_recovery)).unwrap();
         }
-        write!(told, ", all again {}, then on {}", back(app.full), nodes(&app.on.end)).unwrap();
-        if !app.full.comes() || answer.question.lasts.is_some() {
-            let rules = app.why.dark.iter().map(|link| link.rule.as_str()).collect::<Vec<_>>();
+        write!(summary, ", all again {}, then on {}", back(app.all_pods_recovery), nodes(&app.nodes.end)).unwrap();
+        if !app.all_pods_recovery.is_guaranteed() || answer.outage.duration.is_some() {
+            let rules = app.blockers.during_outage.iter().map(|blocker| blocker.rule.as_str()).collect::<Vec<_>>();
             if !rules.is_empty() {
-                write!(told, "; waits for {}", rules.join(" > ")).unwrap();
+                write!(summary, "; waits for {}", rules.join(" > ")).unwrap();
             }
         }
-        line(work.name.as_str(), told);
+        line(workload.name.as_str(), summary);
     }
     for volume in &answer.volumes {
-        if volume.risk.dark != Risk::None || volume.risk.end != Risk::None {
+        if volume.risk.during_outage != Risk::None || volume.risk.end != Risk::None {
             let name = world.volume(volume.volume).unwrap().spec.name.as_str();
-            let told = |risk: Risk, at: &[NodeId]| format!("{} at {}", risk.as_str(), nodes(at));
+            let summary = |risk: Risk, at: &[NodeId]| format!("{} at {}", risk.as_str(), nodes(at));
             let (dark, end) =
-                (told(volume.risk.dark, &volume.attached.dark), told(volume.risk.end, &volume.attached.end));
+                (summary(volume.risk.during_outage, &volume.attached.during_outage), summary(volume.risk.end, &volume.attached.end));
             line(name, format!("{dark}; in the end {end}"));
         }
     }
     for (at, session) in answer.sessions.iter().enumerate() {
-        let told = |one: tsunagu_lessons::blackout::Standing| match one.rule() {
-            Some(rule) => format!("{} ({})", one.as_str(), rule.as_str()),
-            None => one.as_str().to_string(),
+        let summary = |item: tsunagu_lessons::blackout::SessionStatus| match item.rule() {
+            Some(rule) => format!("{} ({})", item.as_str(), rule.as_str()),
+            None => item.as_str().to_string(),
         };
-        let (dark, end) = (told(session.standing.dark), told(session.standing.end));
+        let (dark, end) = (summary(session.status.during_outage), summary(session.status.end));
         if dark != "works" || end != "works" {
             line(&format!("session-{}", at + 1), format!("{dark}; in the end {end}"));
         }
     }
     for step in &answer.steps {
-        let told = match step {
-            Step::WaitForQuorum => "wait for the quorum".into(),
-            Step::RestoreQuorum { from, whole } => {
-                let from = &layout.votes().member(*from).unwrap().name;
+        let summary = match step {
+            RunbookStep::WaitForQuorum => "wait for the quorum".into(),
+            RunbookStep::RestoreQuorum { from, has_all_writes: whole } => {
+                let from = &layout.etcd_placement().member(*from).unwrap().name;
                 format!("restore from {from}, {}", if *whole { "whole" } else { "perhaps behind" })
             }
-            Step::AnotherDoor => "another door".into(),
-            Step::Taint { node: id, frees, sessions } => {
-                let works = frees.iter().map(|id| world.workload(*id).unwrap().name().to_string());
+            RunbookStep::BypassLoadBalancers => "another door".into(),
+            RunbookStep::Taint { node: id, recovered_workloads: frees, sessions } => {
+                let workloads = frees.iter().map(|id| world.workload(*id).unwrap().name().to_string());
                 let sessions = sessions.iter().map(|at| format!("session-{}", at + 1));
-                format!("taint {}: {}", node(id), works.chain(sessions).collect::<Vec<_>>().join(" "))
+                format!("taint {}: {}", node(id), workloads.chain(sessions).collect::<Vec<_>>().join(" "))
             }
-            Step::LeaveAlone(id) => format!("leave {} alone", node(id)),
-            Step::MendStore { machine: at } => format!("mend {}", machine(*at)),
-            Step::CheckFiles(id) => format!("check {}", world.volume(*id).unwrap().spec.name),
+            RunbookStep::DoNotTaint(id) => format!("leave {} alone", node(id)),
+            RunbookStep::RepairStorage { machine: at } => format!("mend {}", machine(*at)),
+            RunbookStep::CheckFilesystem(id) => format!("check {}", world.volume(*id).unwrap().spec.name),
         };
-        line("do", told);
+        line("do", summary);
     }
     if text.is_empty() { "  nothing changes\n".into() } else { text }
 }
 
-fn table(town: Example) -> String {
+fn table(example: Example) -> String {
     let mut text = String::new();
-    let mut world = town.world();
+    let mut world = example.world();
     for id in world.layout().domain_ids().iter() {
         let name = world.layout().domains()[id.index()].name.clone();
-        for (length, lasts) in LENGTHS {
-            world.apply(&Command::Lose(Question { lost: [id].into_iter().collect(), lasts })).unwrap();
-            assert_eq!(world.broken(), None, "{name} {length}");
-            writeln!(text, "{name} {length}\n{}", told(world.layout(), world.answer().unwrap()).trim_end())
+        for (duration_label, lasts) in DURATIONS {
+            world.apply(&Command::SimulateOutage(Outage { failed: [id].into_iter().collect(), duration: lasts })).unwrap();
+            assert_eq!(world.violated_invariant(), None, "{name} {duration_label}");
+            writeln!(text, "{name} {duration_label}\n{}", format_changes(world.layout(), world.report().unwrap()).trim_end())
                 .unwrap();
         }
     }
@@ -189,28 +189,28 @@ fn table(town: Example) -> String {
 }
 
 #[test]
-fn the_tables_are_as_they_were_reviewed() {
-    for town in Example::ALL {
-        expect_file![format!("blackout/{}.txt", town.as_str())].assert_eq(&table(town));
+fn tables_match_reviewed_snapshots() {
+    for example in Example::ALL {
+        expect_file![format!("blackout/{}.txt", example.as_str())].assert_eq(&table(example));
     }
 }
 
 /// Every text of every result is non-empty in both languages and has no missing names.
 #[test]
-fn every_answer_is_told_in_both_languages() {
-    for town in Example::ALL {
-        let mut world = town.world();
+fn every_result_renders_in_both_languages() {
+    for example in Example::ALL {
+        let mut world = example.world();
         for domain in world.layout().domain_ids().iter() {
             let command =
-                Command::Lose(Question { lost: tsunagu_model::quorum::Domains::one(domain), lasts: None });
-            let moments = world.apply(&command).unwrap();
+                Command::SimulateOutage(Outage { failed: tsunagu_model::quorum::Domains::singleton(domain), duration: None });
+            let events = world.apply(&command).unwrap();
             for lang in Lang::ALL {
-                let answer = world.answer().unwrap();
-                let told = moments.iter().map(|moment| words::moment(&world, moment, lang));
+                let answer = world.report().unwrap();
+                let rendered = events.iter().map(|event| words::moment(&world, event, lang));
                 let steps = answer.steps.iter().map(|step| words::step(&world, answer, step, lang));
                 let verdict = words::verdict(world.layout(), answer, lang);
                 let verdict = [verdict.sentence, verdict.reason];
-                for text in told.chain(words::answer(&world, lang)).chain(steps).chain(verdict) {
+                for text in rendered.chain(words::answer(&world, lang)).chain(steps).chain(verdict) {
                     assert!(!text.is_empty() && !text.contains(['?', '{', '}']), "{text}");
                 }
             }

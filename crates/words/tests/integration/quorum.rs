@@ -2,16 +2,16 @@
 //! the names that it refers to.
 
 use std::collections::BTreeSet;
-use tsunagu_lessons::quorum::Text;
+use tsunagu_lessons::quorum::Preset;
 use tsunagu_model::Model;
 use tsunagu_model::quorum::{
-    Actor, Command, Domains, Event, Kind, Members, Needs, Pause, Refusal, Rule, Work, World,
+    Actor, Command, Domains, Event, DomainKind, Members, Dependencies, WritePause, Rejection, Rule, ClusterFunction, World,
 };
 use tsunagu_tests::placements::{domain, member};
-use tsunagu_words::quorum::{self as words, Departure};
+use tsunagu_words::quorum::{self as words, Discrepancy};
 use tsunagu_words::{Lang, Tone};
 
-fn says_something(text: &str, lang: Lang) {
+fn assert_well_formed(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
     assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
     assert!(!text.contains('?') || text.ends_with('?'), "a name is missing: {text}");
@@ -25,123 +25,123 @@ fn says_something(text: &str, lang: Lang) {
 
 /// Returns every kind of event, with members and domains from the article's placement.
 fn events() -> Vec<Event> {
-    let (one, all) = (member(1), Members::first(3));
-    let added = |learner| Event::Added {
-        member: one,
+    let (m1, all) = (member(1), Members::first_n(3));
+    let added = |learner| Event::MemberAdded {
+        member: m1,
         name: "m1".into(),
-        needs: Needs::default(),
+        dependencies: Dependencies::default(),
         learner,
         links: Vec::new(),
     };
-    let elected = |pause| Event::Elected { leader: one, pause };
+    let elected = |pause| Event::Elected { leader: m1, pause };
     vec![
-        Event::Failed(domain(0)),
+        Event::DomainFailed(domain(0)),
         Event::AlreadyFailed(domain(0)),
-        Event::Repaired(domain(0)),
+        Event::DomainRepaired(domain(0)),
         Event::NotFailed(domain(0)),
-        Event::Down(one),
-        Event::Up(one),
-        Event::DiskLost(one),
-        Event::LeaderDied(one),
-        Event::LeaderCutOff(one),
-        Event::Appended { holders: all },
-        elected(Pause::Free),
-        elected(Pause::LeaseBlocked),
-        elected(Pause::Returned),
-        elected(Pause::Disturbed),
-        elected(Pause::Kept),
+        Event::MemberDown(m1),
+        Event::MemberUp(m1),
+        Event::DiskLost(m1),
+        Event::LeaderDown(m1),
+        Event::LeaderPartitioned(m1),
+        Event::UncommittedAppended { replicas: all },
+        elected(WritePause::Election),
+        elected(WritePause::LeaseBlocked),
+        elected(WritePause::QuorumRestored),
+        elected(WritePause::Disrupted),
+        elected(WritePause::LeaderKept),
         Event::NoQuorum { up: 1, quorum: 2 },
-        Event::LogsBlock { possible: all },
-        Event::Disturbed { by: one },
-        Event::CaughtUp { member: one, dropped: 0 },
-        Event::CaughtUp { member: one, dropped: 2 },
-        Event::Committed { holders: all },
-        Event::HandedOut { holders: Members::one(one) },
+        Event::ElectionBlockedByLogs { candidates: all },
+        Event::LeaderDisrupted { by: m1 },
+        Event::CaughtUp { member: m1, dropped: 0 },
+        Event::CaughtUp { member: m1, dropped: 2 },
+        Event::Committed { replicas: all },
+        Event::ReplicatedUncommitted { replicas: Members::singleton(m1) },
         added(false),
         added(true),
-        Event::Started(one),
-        Event::AlreadyStarted(one),
-        Event::Promoted(one),
-        Event::Removed(one),
-        Event::Moved(one),
-        Event::AlreadyLeads(one),
-        Event::SnapshotTaken { member: one, writes: 3 },
-        Event::Forced { survivor: one, lost: 2 },
-        Event::Restored { onto: all, lost: 2 },
-        Event::TwoHistories { leaders: all },
+        Event::MemberStarted(m1),
+        Event::AlreadyStarted(m1),
+        Event::MemberPromoted(m1),
+        Event::MemberRemoved(m1),
+        Event::LeaderTransferred(m1),
+        Event::AlreadyLeader(m1),
+        Event::SnapshotTaken { member: m1, writes: 3 },
+        Event::NewClusterForced { survivor: m1, lost_writes: 2 },
+        Event::SnapshotRestored { members: all, lost_writes: 2 },
+        Event::SplitBrain { leaders: all },
     ]
 }
 
-fn refusals() -> Vec<Refusal> {
-    let one = member(1);
+fn rejections() -> Vec<Rejection> {
+    let m1 = member(1);
     vec![
-        Refusal::UnknownDomain { name: Some("hall-9".into()) },
-        Refusal::UnknownDomain { name: None },
-        Refusal::UnknownMember { name: Some("m9".into()) },
-        Refusal::UnknownMember { name: None },
-        Refusal::MemberExists { member: one },
-        Refusal::TooManyMembers,
-        Refusal::MemberDown { member: one },
-        Refusal::LearnerOnlyReads { member: one },
-        Refusal::NoLeader { up: 1, voters: 3 },
-        Refusal::LeaderNotReached { member: one, leader: member(3) },
-        Refusal::NotALearner { member: one },
-        Refusal::NotAVoter { member: one },
-        Refusal::TooManyLearners { learner: one },
-        Refusal::LearnerNotReady { member: one },
-        Refusal::NotEnoughStarted { started: 1, quorum: 2 },
-        Refusal::UnhealthyCluster { silent: Members::first(2) },
-        Refusal::NoSnapshot,
+        Rejection::UnknownDomain { name: Some("hall-9".into()) },
+        Rejection::UnknownDomain { name: None },
+        Rejection::UnknownMember { name: Some("m9".into()) },
+        Rejection::UnknownMember { name: None },
+        Rejection::MemberExists { member: m1 },
+        Rejection::TooManyMembers,
+        Rejection::MemberDown { member: m1 },
+        Rejection::LearnerOnlyReads { member: m1 },
+        Rejection::NoLeader { up: 1, voters: 3 },
+        Rejection::LeaderUnreachable { member: m1, leader: member(3) },
+        Rejection::NotALearner { member: m1 },
+        Rejection::NotAVoter { member: m1 },
+        Rejection::TooManyLearners { learner: m1 },
+        Rejection::LearnerNotReady { member: m1 },
+        Rejection::NotEnoughStartedMembers { started: 1, quorum: 2 },
+        Rejection::UnhealthyCluster { unreachable: Members::first_n(2) },
+        Rejection::NoSnapshot,
     ]
 }
 
 #[test]
-fn every_event_and_refusal_is_a_sentence_of_its_own_that_names_what_it_is_about() {
-    let world = Text::TwoSites.world();
+fn events_and_rejections_have_distinct_messages() {
+    let world = Preset::TwoSites.world();
     for lang in Lang::ALL {
         let mut sentences = BTreeSet::new();
         for event in events() {
             let sentence = words::event(&world, &event, lang);
-            says_something(&sentence, lang);
-            let about = ["m1", "site-a", "過半数", "quorum"];
-            assert!(about.iter().any(|name| sentence.contains(name)), "{event:?}: {sentence}");
+            assert_well_formed(&sentence, lang);
+            let subjects = ["m1", "site-a", "過半数", "quorum"];
+            assert!(subjects.iter().any(|name| sentence.contains(name)), "{event:?}: {sentence}");
             println!("{sentence}");
             sentences.insert(sentence);
         }
         // `Free` and `Disturbed` have the same text with different times; `Kept` and `Returned` are
         // identical.
         assert_eq!(sentences.len(), events().len() - 1, "messages are distinct");
-        for refusal in refusals() {
-            let sentence = words::refusal(&world, &refusal, lang);
-            says_something(&sentence, lang);
+        for rejection in rejections() {
+            let sentence = words::rejection(&world, &rejection, lang);
+            assert_well_formed(&sentence, lang);
             println!("{sentence}");
-            assert!(sentences.insert(sentence), "{refusal:?} duplicates another message");
+            assert!(sentences.insert(sentence), "{rejection:?} duplicates another message");
         }
     }
-    let rules: BTreeSet<Rule> = refusals().iter().map(Refusal::rule).collect();
+    let rules: BTreeSet<Rule> = rejections().iter().map(Rejection::rule).collect();
     assert_eq!(rules.len(), Rule::ALL.len(), "a rule is missing from the list of rejections");
 }
 
 #[test]
-fn every_fixed_text_speaks_its_language() {
+fn fixed_texts_are_in_the_right_language() {
     for lang in Lang::ALL {
         for &rule in Rule::ALL {
-            says_something(words::rule(rule, lang), lang);
+            assert_well_formed(words::rule(rule, lang), lang);
         }
-        for kind in Kind::ALL {
-            says_something(words::kind(kind, lang), lang);
+        for kind in DomainKind::ALL {
+            assert_well_formed(words::kind(kind, lang), lang);
         }
-        for work in Work::ALL {
-            says_something(words::work(work, lang), lang);
+        for work in ClusterFunction::ALL {
+            assert_well_formed(words::work(work, lang), lang);
         }
-        for text in Text::ALL {
-            says_something(words::picture(text, lang), lang);
+        for text in Preset::ALL {
+            assert_well_formed(words::placement_name(text, lang), lang);
         }
-        for actor in [Actor::Fate, Actor::Client, Actor::Operator] {
-            says_something(words::actor(actor, lang), lang);
+        for actor in [Actor::Environment, Actor::Client, Actor::Operator] {
+            assert_well_formed(words::actor(actor, lang), lang);
         }
-        for correction in Departure::ALL {
-            says_something(correction.text(lang), lang);
+        for correction in Discrepancy::ALL {
+            assert_well_formed(correction.text(lang), lang);
         }
     }
 }
@@ -149,73 +149,73 @@ fn every_fixed_text_speaks_its_language() {
 /// Every state after one or two failures has a verdict, and a lost quorum is shown as a danger.
 #[test]
 fn every_state_has_a_verdict() {
-    let mut seen = BTreeSet::new();
-    for text in Text::ALL {
+    let mut verdicts = BTreeSet::new();
+    for text in Preset::ALL {
         let start = text.world();
         let domains: Vec<_> = start.placement().domain_ids().iter().collect();
-        for &one in &domains {
-            for &other in &domains {
+        for &first in &domains {
+            for &second in &domains {
                 let mut world: World = start.clone();
-                world.apply(&Command::Fail(Domains::one(one).with(other))).unwrap();
+                world.apply(&Command::Fail(Domains::singleton(first).with(second))).unwrap();
                 for lang in Lang::ALL {
                     let verdict = words::verdict(&world, lang);
-                    says_something(&verdict.sentence, lang);
-                    says_something(&verdict.reason, lang);
+                    assert_well_formed(&verdict.sentence, lang);
+                    assert_well_formed(&verdict.reason, lang);
                     assert_eq!(verdict.tone == Tone::Danger, world.leader().is_none(), "{verdict:?}");
                     if let Some(points) = words::single_points(&world, lang) {
-                        says_something(&points, lang);
+                        assert_well_formed(&points, lang);
                         assert!(world.leader().is_some());
                     }
-                    seen.insert(verdict.whole(lang));
+                    verdicts.insert(verdict.full_text(lang));
                 }
             }
         }
-        for kind in Kind::ALL {
-            let change = start.placement().change_for(kind);
+        for kind in DomainKind::ALL {
+            let change = start.placement().recommend_change(kind);
             for lang in Lang::ALL {
-                says_something(&words::change(&start, kind, change, lang), lang);
+                assert_well_formed(&words::change(&start, kind, change, lang), lang);
             }
         }
     }
-    assert!(seen.len() >= 20, "{seen:#?}");
+    assert!(verdicts.len() >= 20, "{verdicts:#?}");
 }
 
 #[test]
-fn the_article_s_rows_read_well() {
-    let mut world = Text::TwoSites.world();
-    let said = |world: &World, lang| words::verdict(world, lang).whole(lang);
-    assert_eq!(said(&world, Lang::Ja), "etcd は、3 票のうち 2 票がそろえば書ける。あと 1 票なら失える。");
+fn article_rows_render_as_expected() {
+    let mut world = Preset::TwoSites.world();
+    let verdict_text = |world: &World, lang| words::verdict(world, lang).full_text(lang);
+    assert_eq!(verdict_text(&world, Lang::Ja), "etcd は、3 票のうち 2 票がそろえば書ける。あと 1 票なら失える。");
     assert_eq!(words::single_points(&world, Lang::Ja).unwrap(), "単一障害点：site-a、switch-a と ups-a。");
-    let vpn = Domains::one(world.domain_named("vpn").unwrap());
+    let vpn = Domains::singleton(world.domain_named("vpn").unwrap());
     world.apply(&Command::Fail(vpn)).unwrap();
     assert_eq!(
-        said(&world, Lang::Ja),
+        verdict_text(&world, Lang::Ja),
         "書けるのは m1 と m2 だけ。m3 から読めるのは、古いかもしれない値だけ。"
     );
     assert_eq!(
-        said(&world, Lang::En),
+        verdict_text(&world, Lang::En),
         "Only m1 and m2 can write. m3 can still answer reads, but maybe with old data."
     );
-    let site = world.placement().change_for(Kind::Site);
+    let site = world.placement().recommend_change(DomainKind::Site);
     assert_eq!(
-        words::change(&world, Kind::Site, site, Lang::En),
+        words::change(&world, DomainKind::Site, site, Lang::En),
         "So that any one site may be lost: Move 1 of the voters to another site. A new site is needed: 1."
     );
 }
 
 /// Checks the four questions and the runbook for every built-in placement and every leader.
 #[test]
-fn every_placement_gets_its_answers_and_its_runbook() {
-    for text in Text::ALL {
+fn every_placement_has_answers_and_a_runbook() {
+    for text in Preset::ALL {
         for leader in 1..=3 {
             let mut world = text.world();
             world.apply(&Command::MoveLeader(member(leader))).unwrap();
             for lang in Lang::ALL {
                 let answers = words::answers(&world, lang);
                 assert!(answers.iter().all(|lines| !lines.is_empty()));
-                answers.iter().flatten().for_each(|line| says_something(line, lang));
+                answers.iter().flatten().for_each(|line| assert_well_formed(line, lang));
                 let runbook = words::runbook(&world, lang);
-                runbook.lines().for_each(|line| says_something(line, lang));
+                runbook.lines().for_each(|line| assert_well_formed(line, lang));
                 assert!(runbook.lines().count() >= 8, "{runbook}");
             }
         }
@@ -223,14 +223,14 @@ fn every_placement_gets_its_answers_and_its_runbook() {
 }
 
 #[test]
-fn the_article_s_placement_is_answered() {
-    let mut world = Text::TwoSites.world();
-    let [_, sites, lines, left] = words::answers(&world, Lang::En);
+fn article_placement_has_the_expected_answers() {
+    let mut world = Preset::TwoSites.world();
+    let [_, sites, lines, remaining] = words::answers(&world, Lang::En);
     assert_eq!(sites[0], "Sites that may be lost while a quorum is left: site-b.");
     assert_eq!(sites[1], "Sites that take all writes with them: site-a.");
     assert_eq!(lines, ["When vpn is cut the leader m1 stays."]);
-    assert!(left[0].starts_with("Without site-a nobody can write. m3 can only return"), "{left:?}");
-    assert_eq!(left[1], "Without site-b writes go through m1 and m2.");
+    assert!(remaining[0].starts_with("Without site-a nobody can write. m3 can only return"), "{remaining:?}");
+    assert_eq!(remaining[1], "Without site-b writes go through m1 and m2.");
     assert!(words::runbook(&world, Lang::En).contains("m3, may lack committed writes"));
     world.apply(&Command::MoveLeader(member(3))).unwrap();
     let [_, _, lines, _] = words::answers(&world, Lang::En);

@@ -3,30 +3,30 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
+use tsunagu_lessons::volumes::{NODE_A, NODE_B, UserAction, Settings};
 use tsunagu_model::place::Name;
-use tsunagu_model::volume::{AccessMode, Binding, Event, Given, Reclaim, Refusal, Rule, World};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode, Event, InitialState, ReclaimPolicy, Rejection, Rule, World};
 use tsunagu_model::{Model, Timeline};
-use tsunagu_tests::volume_fixture::Stage;
-use tsunagu_words::volume::{self, Departure};
-use tsunagu_words::{Label, Lang, Tone, bad_link, unknown_lesson};
+use tsunagu_tests::volume_fixture::Fixture;
+use tsunagu_words::volume::{self, Discrepancy};
+use tsunagu_words::{Label, Lang, Tone, invalid_link, unknown_lesson};
 
 /// Click sequences that reach interesting states. Each is extended with every possible click.
-const ROADS: [&[Press]; 8] = [
+const PREFIXES: [&[UserAction]; 8] = [
     &[],
-    &[Press::Attach(NODE_A)],
-    &[Press::Attach(NODE_A), Press::Mount(NODE_A)],
-    &[Press::Attach(NODE_A), Press::Mount(NODE_A), Press::Mount(NODE_A), Press::DeleteClaim],
-    &[Press::Attach(NODE_A), Press::Mount(NODE_A), Press::ForceDetach],
-    &[Press::Attach(NODE_A), Press::Mount(NODE_A), Press::ForceDetach, Press::Attach(NODE_B)],
-    &[Press::Attach(NODE_A), Press::Attach(NODE_B), Press::Mount(NODE_A), Press::Mount(NODE_B)],
-    &[Press::Attach(NODE_A), Press::DeleteClaim],
+    &[UserAction::Attach(NODE_A)],
+    &[UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)],
+    &[UserAction::Attach(NODE_A), UserAction::Mount(NODE_A), UserAction::Mount(NODE_A), UserAction::DeleteClaim],
+    &[UserAction::Attach(NODE_A), UserAction::Mount(NODE_A), UserAction::ForceDetach],
+    &[UserAction::Attach(NODE_A), UserAction::Mount(NODE_A), UserAction::ForceDetach, UserAction::Attach(NODE_B)],
+    &[UserAction::Attach(NODE_A), UserAction::Attach(NODE_B), UserAction::Mount(NODE_A), UserAction::Mount(NODE_B)],
+    &[UserAction::Attach(NODE_A), UserAction::DeleteClaim],
 ];
 
 fn every_setting() -> impl Iterator<Item = Settings> {
     AccessMode::ALL.into_iter().flat_map(|mode| {
-        Binding::ALL.into_iter().flat_map(move |binding| {
-            Reclaim::ALL.into_iter().flat_map(move |reclaim| {
+        VolumeBindingMode::ALL.into_iter().flat_map(move |binding| {
+            ReclaimPolicy::ALL.into_iter().flat_map(move |reclaim| {
                 [false, true].map(move |zones| Settings { mode, binding, zones, reclaim })
             })
         })
@@ -34,20 +34,20 @@ fn every_setting() -> impl Iterator<Item = Settings> {
 }
 
 /// Visits every state that is two clicks beyond a prefix.
-fn walk(mut see: impl FnMut(&Timeline<World, Given>)) {
+fn walk(mut observe: impl FnMut(&Timeline<World, InitialState>)) {
     for settings in every_setting() {
-        for road in ROADS {
-            for first in Press::ALL {
-                for second in Press::ALL {
-                    let presses = road.iter().copied().chain([first, second]);
-                    see(&Press::replay(settings, presses));
+        for prefix in PREFIXES {
+            for first in UserAction::ALL {
+                for second in UserAction::ALL {
+                    let clicks = prefix.iter().copied().chain([first, second]);
+                    observe(&UserAction::replay(settings, clicks));
                 }
             }
         }
     }
 }
 
-fn says_something(text: &str, lang: Lang) {
+fn assert_well_formed(text: &str, lang: Lang) {
     let japanese = |c: char| matches!(c, '\u{3040}'..='\u{30ff}' | '\u{4e00}'..='\u{9fff}');
     assert!(!text.trim().is_empty(), "empty sentence in {}", lang.tag());
     assert!(!text.contains('?') || text.ends_with('?'), "a name is missing: {text}");
@@ -59,25 +59,25 @@ fn says_something(text: &str, lang: Lang) {
     }
 }
 
-fn name(event: &Event) -> &'static str {
+fn event_name(event: &Event) -> &'static str {
     match event {
         Event::ClaimCreated { .. } => "ClaimCreated",
-        Event::WaitsForFirstConsumer { .. } => "WaitsForFirstConsumer",
+        Event::WaitForFirstConsumer { .. } => "WaitsForFirstConsumer",
         Event::Provisioned { .. } => "Provisioned",
         Event::Bound { .. } => "Bound",
         Event::Attached { .. } => "Attached",
         Event::AlreadyAttached { .. } => "AlreadyAttached",
         Event::Mounted { .. } => "Mounted",
         Event::AlreadyMounted { .. } => "AlreadyMounted",
-        Event::TwoMayWrite { .. } => "TwoMayWrite",
-        Event::Answered { .. } => "Answered",
+        Event::ConcurrentWritersPossible { .. } => "TwoMayWrite",
+        Event::PodConfirmed { .. } => "Answered",
         Event::Unmounted { .. } => "Unmounted",
         Event::NothingMounted { .. } => "NothingMounted",
         Event::Detached { .. } => "Detached",
         Event::ForceDetached { .. } => "ForceDetached",
-        Event::LeftUnconfirmed { .. } => "LeftUnconfirmed",
+        Event::PodUnconfirmed { .. } => "LeftUnconfirmed",
         Event::NothingAttached { .. } => "NothingAttached",
-        Event::Terminating { .. } => "Terminating",
+        Event::ClaimTerminating { .. } => "Terminating",
         Event::ClaimDeleted { .. } => "ClaimDeleted",
         Event::Released { .. } => "Released",
         Event::VolumeDeleted { .. } => "VolumeDeleted",
@@ -86,19 +86,19 @@ fn name(event: &Event) -> &'static str {
 }
 
 #[test]
-fn every_event_of_the_page_is_a_sentence_in_both_languages() {
-    let mut told = BTreeSet::new();
+fn page_events_render_in_both_languages() {
+    let mut covered = BTreeSet::new();
     let mut check = |world: &World, events: &[Event]| {
         for event in events {
-            told.insert(name(event));
+            covered.insert(event_name(event));
             for lang in Lang::ALL {
-                says_something(&volume::event(world, event, lang), lang);
-                says_something(&volume::events(world, events, lang), lang);
+                assert_well_formed(&volume::event(world, event, lang), lang);
+                assert_well_formed(&volume::events(world, events, lang), lang);
             }
         }
     };
     for settings in every_setting() {
-        check(&settings.world().0, &settings.given().opening());
+        check(&settings.world().0, &settings.initial_state().initial_events());
     }
     walk(|timeline| {
         for step in timeline.past() {
@@ -109,24 +109,24 @@ fn every_event_of_the_page_is_a_sentence_in_both_languages() {
     });
     // The page always creates a new pod and never unmounts a single one, so these two events occur
     // only in the model. They are tested below.
-    assert_eq!(told.len(), 21 - 2, "covered: {told:?}");
-    assert!(!told.contains("AlreadyMounted") && !told.contains("Answered"));
+    assert_eq!(covered.len(), 21 - 2, "covered: {covered:?}");
+    assert!(!covered.contains("AlreadyMounted") && !covered.contains("Answered"));
 }
 
 #[test]
-fn every_refusal_of_the_page_is_a_sentence_in_both_languages() {
-    let mut told = BTreeMap::new();
+fn page_rejections_render_in_both_languages() {
+    let mut covered = BTreeMap::new();
     walk(|timeline| {
-        for refusal in timeline.past().iter().filter_map(|step| step.refusal()) {
+        for rejection in timeline.past().iter().filter_map(|step| step.rejection()) {
             for lang in Lang::ALL {
-                says_something(&volume::refusal(timeline.now(), refusal, lang), lang);
+                assert_well_formed(&volume::rejection(timeline.now(), rejection, lang), lang);
             }
-            *told.entry(World::slug(refusal)).or_insert(0) += 1;
+            *covered.entry(World::slug(rejection)).or_insert(0) += 1;
         }
     });
-    let told: Vec<&str> = told.into_keys().collect();
+    let covered: Vec<&str> = covered.into_keys().collect();
     assert_eq!(
-        told,
+        covered,
         [
             "attached-elsewhere",
             "claim-exists",
@@ -144,49 +144,49 @@ fn every_refusal_of_the_page_is_a_sentence_in_both_languages() {
 }
 
 #[test]
-fn what_only_the_model_can_tell_is_a_sentence_too() {
-    let mut stage = Stage::after(false, &["request data now ReadWriteOnce", "attach data node-a"]);
-    stage.ok("mount data node-a web-1");
-    let again = stage.ok("mount data node-a web-1");
-    stage.ok("force-detach data");
-    let answered = stage.ok("unmount data node-a web-1");
-    let told: Vec<&str> = again.iter().chain(&answered).map(name).collect();
-    assert_eq!(told, ["AlreadyMounted", "Answered", "Unmounted"]);
-    for event in again.iter().chain(&answered) {
+fn model_only_events_render() {
+    let mut fixture = Fixture::after(false, &["request data now ReadWriteOnce", "attach data node-a"]);
+    fixture.ok("mount data node-a web-1");
+    let repeated = fixture.ok("mount data node-a web-1");
+    fixture.ok("force-detach data");
+    let answered = fixture.ok("unmount data node-a web-1");
+    let names: Vec<&str> = repeated.iter().chain(&answered).map(event_name).collect();
+    assert_eq!(names, ["AlreadyMounted", "Answered", "Unmounted"]);
+    for event in repeated.iter().chain(&answered) {
         for lang in Lang::ALL {
-            let sentence = volume::event(&stage.world, event, lang);
-            says_something(&sentence, lang);
+            let sentence = volume::event(&fixture.world, event, lang);
+            assert_well_formed(&sentence, lang);
             assert!(sentence.contains("web-1"), "{sentence}");
         }
     }
 }
 
 #[test]
-fn refusals_of_what_a_page_cannot_ask_name_what_was_asked_for() {
-    let stage = Stage::new(false);
-    let asked = || Name::new("something").unwrap();
-    let refusals = [
-        (Refusal::UnknownClass { class: asked() }, true),
-        (Refusal::InvalidSize { claim: asked() }, true),
-        (Refusal::UnknownNode { node: Some(asked()) }, true),
-        (Refusal::UnknownNode { node: None }, false),
-        (Refusal::UnknownClaim { claim: Some(asked()) }, true),
-        (Refusal::UnknownClaim { claim: None }, false),
-        (Refusal::UnknownVolume { volume: Some(asked()) }, true),
-        (Refusal::UnknownVolume { volume: None }, false),
+fn story_only_rejections_include_the_requested_name() {
+    let fixture = Fixture::new(false);
+    let requested = || Name::new("something").unwrap();
+    let rejections = [
+        (Rejection::UnknownStorageClass { class: requested() }, true),
+        (Rejection::InvalidSize { claim: requested() }, true),
+        (Rejection::UnknownNode { node: Some(requested()) }, true),
+        (Rejection::UnknownNode { node: None }, false),
+        (Rejection::UnknownClaim { claim: Some(requested()) }, true),
+        (Rejection::UnknownClaim { claim: None }, false),
+        (Rejection::UnknownVolume { volume: Some(requested()) }, true),
+        (Rejection::UnknownVolume { volume: None }, false),
     ];
-    for (refusal, named) in refusals {
+    for (rejection, named) in rejections {
         for lang in Lang::ALL {
-            let sentence = volume::refusal(&stage.world, &refusal, lang);
-            says_something(&sentence, lang);
+            let sentence = volume::rejection(&fixture.world, &rejection, lang);
+            assert_well_formed(&sentence, lang);
             assert_eq!(sentence.contains("something"), named, "{sentence}");
         }
     }
 }
 
 #[test]
-fn every_fault_of_a_link_is_a_sentence_with_its_number() {
-    let faults = [
+fn link_errors_render_with_their_numbers() {
+    let errors = [
         (LinkError::NotALink, None),
         (LinkError::UnsupportedVersion { version: 7 }, Some("7")),
         (LinkError::TooLong, Some("8192")),
@@ -194,17 +194,17 @@ fn every_fault_of_a_link_is_a_sentence_with_its_number() {
         (LinkError::InvalidState, None),
     ];
     let mut sentences = BTreeSet::new();
-    for (fault, number) in faults {
+    for (error, number) in errors {
         for lang in Lang::ALL {
-            let sentence = bad_link(&fault, lang);
-            says_something(&sentence, lang);
+            let sentence = invalid_link(&error, lang);
+            assert_well_formed(&sentence, lang);
             assert!(number.is_none_or(|number| sentence.contains(number)), "{sentence}");
             sentences.insert(sentence);
         }
     }
     assert_eq!(sentences.len(), 10, "messages are distinct");
     for lang in Lang::ALL {
-        says_something(&unknown_lesson("nowhere", lang), lang);
+        assert_well_formed(&unknown_lesson("nowhere", lang), lang);
         assert!(unknown_lesson("nowhere", lang).contains("nowhere"));
     }
 }
@@ -217,9 +217,9 @@ fn every_state_has_a_verdict_and_a_badge() {
         for claim in world.claim_ids() {
             for lang in Lang::ALL {
                 let verdict = volume::verdict(world, claim, lang);
-                says_something(&verdict.sentence, lang);
+                assert_well_formed(&verdict.sentence, lang);
                 tones.insert(verdict.tone as u8);
-                says_something(&volume::badge(world, claim, lang), lang);
+                assert_well_formed(&volume::badge(world, claim, lang), lang);
             }
         }
     });
@@ -227,11 +227,11 @@ fn every_state_has_a_verdict_and_a_badge() {
 }
 
 #[test]
-fn two_writers_are_always_called_a_danger() {
+fn two_writers_always_have_the_danger_tone() {
     walk(|timeline| {
         let world = timeline.now();
         for claim in world.claim_ids() {
-            if world.volume_of(claim).is_ok_and(|volume| volume.two_may_write()) {
+            if world.volume_of(claim).is_ok_and(|volume| volume.may_have_concurrent_writers()) {
                 assert_eq!(volume::verdict(world, claim, Lang::En).tone, Tone::Danger);
             }
         }
@@ -239,13 +239,13 @@ fn two_writers_are_always_called_a_danger() {
 }
 
 #[test]
-fn every_fixed_text_speaks_its_language() {
+fn fixed_texts_are_in_the_right_language() {
     for lang in Lang::ALL {
         for &rule in Rule::ALL {
-            says_something(volume::rule(rule, lang), lang);
+            assert_well_formed(volume::rule(rule, lang), lang);
         }
-        for departure in Departure::ALL {
-            says_something(departure.text(lang), lang);
+        for deviation in Discrepancy::ALL {
+            assert_well_formed(deviation.text(lang), lang);
         }
     }
     for label in Label::ALL {
@@ -254,7 +254,7 @@ fn every_fixed_text_speaks_its_language() {
 }
 
 #[test]
-fn a_language_is_chosen_by_its_tag() {
+fn language_is_selected_by_tag() {
     let tags = [
         ("ja", Lang::Ja),
         ("en", Lang::En),
@@ -272,18 +272,18 @@ fn a_language_is_chosen_by_its_tag() {
 /// The small build of the lesson has no messages for these rejections; see `FOREIGN` in
 /// `crates/words/src/texts.rs`.
 #[test]
-fn the_chapter_never_comes_to_what_only_a_story_can_be_refused() {
+fn chapter_never_triggers_story_only_rejections() {
     walk(|timeline| {
-        let refusal = timeline.last().and_then(|step| step.refusal());
+        let rejection = timeline.last().and_then(|step| step.rejection());
         let foreign = matches!(
-            refusal,
+            rejection,
             Some(
-                Refusal::UnknownClass { .. }
-                    | Refusal::InvalidSize { .. }
-                    | Refusal::UnknownClaim { claim: None }
-                    | Refusal::UnknownNode { .. }
+                Rejection::UnknownStorageClass { .. }
+                    | Rejection::InvalidSize { .. }
+                    | Rejection::UnknownClaim { claim: None }
+                    | Rejection::UnknownNode { .. }
             )
         );
-        assert!(!foreign, "{refusal:?}");
+        assert!(!foreign, "{rejection:?}");
     });
 }

@@ -9,7 +9,7 @@ use tsunagu_lessons::blackout::state::{Lasts, Press};
 /// Losing the etcd majority leaves the apps up. Losing the load balancer takes them all down, even
 /// with etcd healthy. Losing the site does both. Three sites protect etcd, but still not the disks.
 /// Finally, a single node is enough to take an app down.
-const WAY: [Press; 6] = [
+const TOUR: [Press; 6] = [
     Press::Lose("hv-a"),
     Press::Lose("lb-a"),
     Press::Lose("site-a"),
@@ -21,15 +21,15 @@ const WAY: [Press; 6] = [
 /// Returns the next step of the tour, after the last of its failures that the reader has tried.
 #[must_use]
 pub(super) fn next(demo: &Demo) -> Option<Press> {
-    let asked = demo.asked();
-    let lost = |press: &Press| matches!(press, Press::Lose(_)) && demo.presses().contains(press);
-    let from = WAY.iter().rposition(lost).map_or(0, |at| at + 1);
-    let so_already = |press: &&Press| match **press {
-        Press::Example(example) => asked.example == example,
-        Press::Lasts(lasts) => asked.lasts == lasts,
+    let scenario = demo.scenario();
+    let lost = |click: &Press| matches!(click, Press::Lose(_)) && demo.clicks().contains(click);
+    let from = TOUR.iter().rposition(lost).map_or(0, |index| index + 1);
+    let already_set = |click: &&Press| match **click {
+        Press::Example(example) => scenario.example == example,
+        Press::Lasts(lasts) => scenario.lasts == lasts,
         Press::Lose(_) => false,
     };
-    WAY[from..].iter().find(|press| !so_already(press)).copied()
+    TOUR[from..].iter().find(|click| !already_set(click)).copied()
 }
 
 #[cfg(test)]
@@ -42,14 +42,14 @@ mod tests {
     use yew::Reducible;
 
     #[test]
-    fn the_press_that_stands_out_leads_to_every_surprise() {
+    fn suggested_clicks_reach_every_outcome() {
         let mut demo = Rc::new(Demo::open(""));
-        let mut seen = Vec::new();
-        while let Some(press) = next(&demo) {
-            demo = demo.reduce(Action::Press(press));
+        let mut observed = Vec::new();
+        while let Some(click) = next(&demo) {
+            demo = demo.reduce(Action::Click(click));
             let verdict =
                 demo.answer().map(|answer| words::verdict(demo.layout(), answer, Lang::En).sentence);
-            seen.push((demo.outcome(), verdict.unwrap_or_default()));
+            observed.push((demo.outcome(), verdict.unwrap_or_default()));
         }
         let down = "Changes still work, but db and wiki cannot be used.";
         let expected = [
@@ -60,6 +60,6 @@ mod tests {
             ("service-in-part", down),
             ("service-in-part", "Changes still work, but wiki cannot be used."),
         ];
-        assert_eq!(seen, expected.map(|(outcome, verdict)| (outcome, verdict.to_owned())));
+        assert_eq!(observed, expected.map(|(outcome, verdict)| (outcome, verdict.to_owned())));
     }
 }

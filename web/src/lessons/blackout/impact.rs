@@ -1,5 +1,5 @@
 use super::reducer::Demo;
-use tsunagu_lessons::blackout::Served;
+use tsunagu_lessons::blackout::Availability;
 use tsunagu_model::quorum::Members;
 use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
@@ -16,28 +16,28 @@ pub(super) struct ImpactProps {
 }
 
 /// The status of etcd or of one app.
-struct Standing<'a> {
+struct Status<'a> {
     name: &'a str,
     /// The number of running members or pods, and the total.
     count: [usize; 2],
     shape: Shape,
     /// The tone, as named in the style sheet.
     tone: &'static str,
-    says: AttrValue,
-    back: AttrValue,
+    label: AttrValue,
+    recovery: AttrValue,
 }
 
 /// Shows whether etcd accepts writes, which apps are available, and when each recovers.
 #[component]
 pub(super) fn Impact(ImpactProps { lang, demo }: &ImpactProps) -> Html {
     let lang = *lang;
-    let apps = (0..demo.layout().works().len()).map(|at| app(demo, at, lang));
-    let card = |Standing { name, count: [up, all], shape, tone, says, back }: Standing<'_>| {
+    let apps = (0..demo.layout().workloads().len()).map(|index| app(demo, index, lang));
+    let card = |Status { name, count: [up, total], shape, tone, label, recovery }: Status<'_>| {
         html! {
             <li key={name.to_owned()} data-name={name.to_owned()} data-tone={tone}>
-                <header><b>{ name }</b><span>{ format!("{up}/{all}") }</span></header>
-                <strong><Icon {shape} />{ says }</strong>
-                <span>{ back }</span>
+                <header><b>{ name }</b><span>{ format!("{up}/{total}") }</span></header>
+                <strong><Icon {shape} />{ label }</strong>
+                <span>{ recovery }</span>
             </li>
         }
     };
@@ -48,45 +48,45 @@ pub(super) fn Impact(ImpactProps { lang, demo }: &ImpactProps) -> Html {
     }
 }
 
-fn etcd(demo: &Demo, lang: Lang) -> Standing<'static> {
+fn etcd(demo: &Demo, lang: Lang) -> Status<'static> {
     let quorum = &demo.now().quorum;
     let voters = quorum.placement().voters();
     let writes = quorum.leader().is_some();
-    let (shape, tone, says) = match writes {
+    let (shape, tone, label) = match writes {
         true => (Shape::Check, "works", Label::Writable),
         false => (Shape::Cross, "refused", Label::ReadOnly),
     };
-    let back = demo.answer().map(|answer| words::again(answer.writes, writes, lang));
-    Standing {
+    let recovery = demo.answer().map(|answer| words::recovery(answer.write_recovery, writes, lang));
+    Status {
         name: "etcd",
-        count: [quorum.reach().up.within(voters), voters].map(Members::len),
+        count: [quorum.reachability().up.intersection(voters), voters].map(Members::len),
         shape,
         tone,
-        says: says.text(lang).into(),
-        back: back.unwrap_or_default().into(),
+        label: label.text(lang).into(),
+        recovery: recovery.unwrap_or_default().into(),
     }
 }
 
-fn app(demo: &Demo, at: usize, lang: Lang) -> Standing<'_> {
-    let work = &demo.layout().works()[at];
+fn app(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
+    let workload = &demo.layout().workloads()[index];
     let answer = demo.answer();
     // A partitioned pod may still be running after it was replaced, so cap the count.
-    let working = answer.map_or(work.replicas, |answer| answer.working(at).min(work.replicas));
-    let served = answer.map_or(Served::All, |answer| answer.service(at));
-    let missing = work.replicas - working;
+    let working = answer.map_or(workload.replicas, |answer| answer.working(index).min(workload.replicas));
+    let served = answer.map_or(Availability::All, |answer| answer.service(index));
+    let missing = workload.replicas - working;
     let (shape, tone) = match served {
-        Served::All if missing == 0 => (Shape::Check, "works"),
-        Served::All => (Shape::Dot, "plain"),
-        Served::Some(_) => (Shape::Question, "danger"),
-        Served::None(_) => (Shape::Cross, "refused"),
+        Availability::All if missing == 0 => (Shape::Check, "works"),
+        Availability::All => (Shape::Dot, "plain"),
+        Availability::Some(_) => (Shape::Question, "danger"),
+        Availability::None(_) => (Shape::Cross, "refused"),
     };
-    let whole = answer.and_then(|answer| answer.apps.get(at)).map(|app| app.whole);
-    Standing {
-        name: work.name.as_str(),
-        count: [working, work.replicas].map(|count| count as usize),
+    let full_recovery = answer.and_then(|answer| answer.apps.get(index)).map(|app| app.service_recovery);
+    Status {
+        name: workload.name.as_str(),
+        count: [working, workload.replicas].map(|count| count as usize),
         shape,
         tone,
-        says: words::service(served, missing, lang).into(),
-        back: whole.map(|back| words::again(back, tone == "works", lang)).unwrap_or_default().into(),
+        label: words::service(served, missing, lang).into(),
+        recovery: full_recovery.map(|back| words::recovery(back, tone == "works", lang)).unwrap_or_default().into(),
     }
 }

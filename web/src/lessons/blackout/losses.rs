@@ -1,6 +1,6 @@
 use crate::article::code;
 use tsunagu_lessons::blackout::state::Lasts;
-use tsunagu_lessons::blackout::{Command, Example, Question};
+use tsunagu_lessons::blackout::{Command, Example, Outage};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::Domains;
 use tsunagu_words::Lang;
@@ -23,8 +23,8 @@ pub(super) fn Losses(LossesProps { lang }: &LossesProps) -> Html {
         let mut world = Example::TwoSites.world();
         // The domain belongs to this cluster, so the command is never rejected.
         let _ =
-            world.apply(&Command::Lose(Question { lost: Domains::one(id), lasts: Lasts::Quarter.time() }));
-        let answer = world.answer()?;
+            world.apply(&Command::SimulateOutage(Outage { failed: Domains::singleton(id), duration: Lasts::Quarter.time() }));
+        let answer = world.report()?;
         let steps = answer
             .steps
             .iter()

@@ -1,9 +1,9 @@
-use tsunagu_lessons::late_binding::latency::{self, Part};
-use tsunagu_lessons::late_binding::matrix::{Route, Row};
-use tsunagu_model::sandbox::{Access, Mark};
+use tsunagu_lessons::late_binding::latency::{self, PhaseLatency};
+use tsunagu_lessons::late_binding::matrix::{TerminationPath, MatrixRow};
+use tsunagu_model::sandbox::{MountMethod, ReadyLocation};
 use tsunagu_model::time::{Millis, Timing};
 use tsunagu_words::Lang;
-use tsunagu_words::sandbox::{self as words, Departure, Note};
+use tsunagu_words::sandbox::{self as words, Discrepancy, Note};
 use yew::prelude::*;
 
 /// Properties for [`Notes`].
@@ -18,9 +18,9 @@ pub(super) struct NotesProps {
 #[component]
 pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
     let lang = *lang;
-    let head = |columns: &[Note]| html! { <thead><tr>{ for columns.iter().map(|one| html! { <th>{ one.text(lang) }</th> }) }</tr></thead> };
-    let route = |route: Route| {
-        let Row { claim, pod, wiped, wiped_unmounted, .. } = route.row();
+    let head = |columns: &[Note]| html! { <thead><tr>{ for columns.iter().map(|item| html! { <th>{ item.text(lang) }</th> }) }</tr></thead> };
+    let route = |route: TerminationPath| {
+        let MatrixRow { claim, pod, wiped, wiped_unmounted, .. } = route.row();
         let files = match (wiped, wiped_unmounted) {
             (false, _) => Note::Kept,
             (true, false) => Note::Lost,
@@ -29,23 +29,23 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
         html! {
             <tr>
                 <td>{ words::route(route, lang) }</td>
-                <td data-head={Note::OfClaim.text(lang)}>{ words::help(claim, lang) }</td>
-                <td data-head={Note::OfPod.text(lang)}>{ words::help(pod, lang) }</td>
+                <td data-head={Note::ClaimFinalizer.text(lang)}>{ words::help(claim, lang) }</td>
+                <td data-head={Note::PodFinalizer.text(lang)}>{ words::help(pod, lang) }</td>
                 <td data-head={Note::Files.text(lang)}>{ files.text(lang) }</td>
             </tr>
         }
     };
-    let part = |Part { stretch, takes, basis, source }: Part| {
+    let part = |PhaseLatency { phase: stretch, duration: takes, basis, source }: PhaseLatency| {
         html! {
             <tr>
                 <td>{ words::stretch(stretch, lang) }</td>
                 <td>{ range(takes) }</td>
-                <td>{ words::basis(basis, lang) }{ ": " }{ source.document }{ ", " }{ source.place }</td>
+                <td>{ words::basis(basis, lang) }{ ": " }{ source.document }{ ", " }{ source.location }</td>
             </tr>
         }
     };
-    let way = |name: Note, parts: Vec<Part>| {
-        let sum = range(latency::sum(&parts));
+    let section = |name: Note, parts: Vec<PhaseLatency>| {
+        let sum = range(latency::total(&parts));
         html! {
             <tbody>
                 <tr><th>{ name.text(lang) }</th><th>{ sum }</th><th /></tr>
@@ -56,17 +56,17 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
     html! {
         <>
             <h2>{ Note::Differs.text(lang) }</h2>
-            <ul>{ for Departure::ALL.iter().map(|one| html! { <li>{ one.text(lang) }</li> }) }</ul>
+            <ul>{ for Discrepancy::ALL.iter().map(|item| html! { <li>{ item.text(lang) }</li> }) }</ul>
             <h2>{ Note::Ends.text(lang) }</h2>
             <table>
-                { head(&[Note::End, Note::OfClaim, Note::OfPod, Note::Files]) }
-                <tbody>{ for Route::ALL.map(route) }</tbody>
+                { head(&[Note::End, Note::ClaimFinalizer, Note::PodFinalizer, Note::Files]) }
+                <tbody>{ for TerminationPath::ALL.map(route) }</tbody>
             </table>
             <h2>{ Note::Speed.text(lang) }</h2>
             <table>
-                { head(&[Note::Part, Note::Takes, Note::Basis]) }
-                { way(Note::Warm, latency::warm(Access::Nfs, 0, Mark::Directory)) }
-                { way(Note::Cold, latency::cold()) }
+                { head(&[Note::Part, Note::Duration, Note::Basis]) }
+                { section(Note::Warm, latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Directory)) }
+                { section(Note::Cold, latency::cold_start()) }
             </table>
         </>
     }
@@ -74,7 +74,7 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
 
 /// Formats a timing in seconds, as the typical value followed by its range.
 fn range(takes: Timing) -> String {
-    let [early, usual, late] =
-        [takes.earliest, takes.usual, takes.latest].map(|Millis(time)| time as f64 / 1000.0);
-    format!("{usual} s ({early} – {late})")
+    let [early, typical, late] =
+        [takes.earliest, takes.typical, takes.latest].map(|Millis(time)| time as f64 / 1000.0);
+    format!("{typical} s ({early} – {late})")
 }

@@ -1,7 +1,7 @@
 //! The state of the lesson: the runs that the reader has viewed.
 
 use std::rc::Rc;
-use tsunagu_lessons::late_binding::{Change, Run, Step};
+use tsunagu_lessons::late_binding::{Variation, GuideRun, GuideStep};
 use tsunagu_model::Timeline;
 use yew::Reducible;
 
@@ -9,7 +9,7 @@ use yew::Reducible;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     /// Selects a run. Selecting the current one again returns to the run with every step.
-    Change(Change),
+    Change(Variation),
     /// Returns to the previous run.
     Undo,
     /// Redoes the last undone selection.
@@ -20,7 +20,7 @@ pub(super) enum Action {
 
 /// The history of runs.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Demo(pub(super) Timeline<Run>);
+pub(super) struct Demo(pub(super) Timeline<GuideRun>);
 
 impl Reducible for Demo {
     type Action = Action;
@@ -29,8 +29,8 @@ impl Reducible for Demo {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
             Action::Change(change) => {
-                let again = change == demo.run().change;
-                demo.0.apply(if again { Change::None } else { change });
+                let already_selected = change == demo.run().variation;
+                demo.0.apply(if already_selected { Variation::None } else { change });
             }
             Action::Undo => drop(demo.0.undo()),
             Action::Redo => drop(demo.0.redo()),
@@ -43,37 +43,37 @@ impl Reducible for Demo {
 /// The suggested runs, in order: the omission that a persistent volume is assumed to survive, the
 /// step that the guide lacks, the step that it relies on, and finally the drain, which loses data
 /// even with every step.
-const TOUR: [Change; 4] = [
-    Change::LeftOut(Step::Unmount),
-    Change::LeftOut(Step::StopAgent),
-    Change::LeftOut(Step::PodFinalizer),
-    Change::Drained,
+const TOUR: [Variation; 4] = [
+    Variation::Skipped(GuideStep::Unmount),
+    Variation::Skipped(GuideStep::StopAgent),
+    Variation::Skipped(GuideStep::PodFinalizer),
+    Variation::Drained,
 ];
 
 impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let change = Change::read(body).unwrap_or_default();
-        Demo(Timeline::replay(Run::default(), Some(change).filter(|&change| change != Change::None)))
+        let change = Variation::parse(body).unwrap_or_default();
+        Demo(Timeline::replay(GuideRun::default(), Some(change).filter(|&change| change != Variation::None)))
     }
 
     /// Returns the current run.
     #[must_use]
-    pub(super) fn run(&self) -> &Run {
+    pub(super) fn run(&self) -> &GuideRun {
         self.0.now()
     }
 
     /// Returns whether a run is in the history.
     #[must_use]
-    pub(super) fn saw(&self, change: Change) -> bool {
+    pub(super) fn has_visited(&self, change: Variation) -> bool {
         self.0.past().iter().any(|step| step.command == change)
     }
 
     /// Returns the suggested next run.
     #[must_use]
-    pub(super) fn next(&self) -> Option<Change> {
-        TOUR.into_iter().find(|&change| !self.saw(change))
+    pub(super) fn next(&self) -> Option<Variation> {
+        TOUR.into_iter().find(|&change| !self.has_visited(change))
     }
 }
 
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn the_press_that_stands_out_leads_to_every_surprise() {
+    fn suggested_clicks_reach_every_outcome() {
         let mut demo = Rc::new(Demo::open(""));
         let mut outcomes = vec![demo.run().outcome()];
         while let Some(change) = demo.next() {
@@ -97,27 +97,27 @@ mod tests {
             outcomes.push(demo.run().outcome());
         }
         let expected =
-            [Outcome::Kept, Outcome::FilesWiped, Outcome::TwoWriters, Outcome::Kept, Outcome::FilesWiped];
+            [Outcome::FilesKept, Outcome::FilesWiped, Outcome::ConcurrentWriters, Outcome::FilesKept, Outcome::FilesWiped];
         assert_eq!(outcomes, expected);
-        assert_eq!(demo.run().change, Change::Drained, "the tour should end with the drain");
+        assert_eq!(demo.run().variation, Variation::Drained, "the tour should end with the drain");
     }
 
     #[test]
-    fn a_step_that_is_left_out_is_put_back_by_the_same_press() {
-        let unmount = Action::Change(Change::LeftOut(Step::Unmount));
-        assert_eq!(after([unmount]).run().change, Change::LeftOut(Step::Unmount));
-        assert_eq!(after([unmount, unmount]).run().change, Change::None);
+    fn clicking_a_skipped_step_restores_it() {
+        let unmount = Action::Change(Variation::Skipped(GuideStep::Unmount));
+        assert_eq!(after([unmount]).run().variation, Variation::Skipped(GuideStep::Unmount));
+        assert_eq!(after([unmount, unmount]).run().variation, Variation::None);
         assert_eq!(after([unmount, unmount, Action::Undo]).run().outcome(), Outcome::FilesWiped);
         assert_eq!(after([unmount, Action::Undo, Action::Redo]).run().outcome(), Outcome::FilesWiped);
         assert_eq!(after([unmount, Action::Reset]), Demo::open(""));
     }
 
     #[test]
-    fn a_link_opens_at_its_run() {
-        for change in Change::all() {
-            let link = change.link();
+    fn permalink_opens_its_run() {
+        for change in Variation::all() {
+            let link = change.permalink();
             let (_, body) = permalink::decode(&link).expect("a valid link");
-            assert_eq!(Demo::open(body).run().change, change);
+            assert_eq!(Demo::open(body).run().variation, change);
         }
     }
 }

@@ -14,8 +14,8 @@ pub(super) struct VolumeProps {
 pub(super) fn Volume(VolumeProps { name, files }: &VolumeProps) -> Html {
     // The files are centered in a row.
     let left = 28.5 - f64::from(*files) * 5.5;
-    let file = |at: u32| {
-        let x = left + f64::from(at) * 11.0;
+    let file = |index: u32| {
+        let x = left + f64::from(index) * 11.0;
         html! { <path class="file" d={format!("M{x} 18h6l4 4v9h-10z")} /> }
     };
     html! {

@@ -1,5 +1,5 @@
-use tsunagu_lessons::node_death::history::{Course, Scenes, Wait};
-use tsunagu_model::cluster::small::{Failure, Outage, Remedy};
+use tsunagu_lessons::node_death::history::{TimeSeries, OutageTrace, WaitReason};
+use tsunagu_model::cluster::small::{Failure, Outage, Fix};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
 use tsunagu_words::Lang;
@@ -8,13 +8,13 @@ use yew::prelude::*;
 
 /// The horizontal scale, in minutes: before the failure, after it, and for states that never end.
 /// The style sheet uses the same values to position the controls.
-const BEFORE: f64 = 3.0;
-const SHOWN: f64 = 20.0;
-const EVER: f64 = 2.0;
+const MINUTES_BEFORE: f64 = 3.0;
+const MINUTES_AFTER: f64 = 20.0;
+const MINUTES_FOREVER: f64 = 2.0;
 
 /// The y coordinates of the bars for node-a and node-b. The node names are drawn above them.
-const BARS: [f64; 2] = [20.0, 76.0];
-const THICK: f64 = 28.0;
+const BAR_TOPS: [f64; 2] = [20.0, 76.0];
+const BAR_HEIGHT: f64 = 28.0;
 
 /// The width of the diagram in a book and on a phone, in pixels. Labels that do not fit are
 /// omitted.
@@ -28,7 +28,7 @@ pub(super) struct PictureProps {
     /// The outage to draw.
     pub(super) outage: Outage,
     /// The timelines to draw, or `None` until the reader has guessed.
-    pub(super) scenes: Option<Scenes>,
+    pub(super) scenes: Option<OutageTrace>,
     /// The name of the pod.
     pub(super) pod: AttrValue,
 }
@@ -39,101 +39,101 @@ pub(super) struct PictureProps {
 pub(super) fn Picture(props: &PictureProps) -> Html {
     let PictureProps { lang, outage, scenes, pod } = props;
     let lang = *lang;
-    let running = words::of_pod(Label::Runs, pod, lang);
+    let running = words::with_pod(Label::Runs, pod, lang);
     let name = |at: usize, name: &'static str| {
-        html! { <text class="name" x="0" y={(BARS[at] - 7.0).to_string()}>{ name }</text> }
+        html! { <text class="name" x="0" y={(BAR_TOPS[at] - 7.0).to_string()}>{ name }</text> }
     };
     html! {
-        <svg class="lanes" role="img" aria-label={told(scenes.as_ref(), lang)}>
+        <svg class="lanes" role="img" aria-label={alt_text(scenes.as_ref(), lang)}>
             { name(0, "node-a") }
             { name(1, "node-b") }
             { bar("free", 0, 0.0, None, "") }
-            { bar("free", 1, -BEFORE, None, "") }
-            { bar("runs", 0, -BEFORE, Some(0.0), &running) }
+            { bar("free", 1, -MINUTES_BEFORE, None, "") }
+            { bar("runs", 0, -MINUTES_BEFORE, Some(0.0), &running) }
             if let Some(scenes) = scenes {
                 { mark(outage, lang) }
                 { lane(0, outage, scenes, pod, lang) }
-                { for spans(&scenes.waits).map(|span| waits(span, lang)) }
+                { for spans(&scenes.wait_reasons).map(|span| waits(span, lang)) }
                 { lane(1, outage, scenes, pod, lang) }
                 if !outage.shared {
-                    { rivals(scenes, lang) }
+                    { two_writers(scenes, lang) }
                 }
             } else {
-                { bar("free", 0, 0.0, None, words::left(outage.failure, false).text(lang)) }
-                { bar("free", 1, 0.0, None, &words::of_pod(Label::Free, pod, lang)) }
+                { bar("free", 0, 0.0, None, words::failed_node_label(outage.failure, false).text(lang)) }
+                { bar("free", 1, 0.0, None, &words::with_pod(Label::Free, pod, lang)) }
             }
         </svg>
     }
 }
 
 /// Returns the text alternative of the diagram: each wait, in order.
-fn told(scenes: Option<&Scenes>, lang: Lang) -> String {
-    let waits = scenes.into_iter().flat_map(|scenes| spans(&scenes.waits));
+fn alt_text(scenes: Option<&OutageTrace>, lang: Lang) -> String {
+    let waits = scenes.into_iter().flat_map(|scenes| spans(&scenes.wait_reasons));
     let waits = waits.map(|(from, to, wait)| words::wait(wait, to.map(|to| to - from), lang));
-    let told =
+    let alt_text =
         [Label::Picture.text(lang).to_owned()].into_iter().chain(waits).filter(|text| !text.is_empty());
-    told.collect::<Vec<_>>().join(" → ")
+    alt_text.collect::<Vec<_>>().join(" → ")
 }
 
 /// What a node currently hosts.
 #[derive(Clone, Copy, PartialEq)]
-enum There {
+enum NodeContents {
     Pod,
     /// The volume, without a running pod.
     Disk,
     Nothing,
 }
 
-fn lane(node: u32, outage: &Outage, scenes: &Scenes, pod: &str, lang: Lang) -> Html {
-    let runs = &scenes.runs[node as usize];
-    let mut moments: Vec<Millis> =
-        runs.iter().map(|one| one.0).chain(scenes.disk.iter().map(|one| one.0)).collect();
-    moments.sort();
-    moments.dedup();
-    let there = |moment| match (at(runs, moment), at(&scenes.disk, moment)) {
-        (Some(true), _) => There::Pod,
-        (_, Some(Some(has))) if has == NodeId::nth(node) => There::Disk,
-        _ => There::Nothing,
+fn lane(node: u32, outage: &Outage, scenes: &OutageTrace, pod: &str, lang: Lang) -> Html {
+    let runs = &scenes.running[node as usize];
+    let mut times: Vec<Millis> =
+        runs.iter().map(|entry| entry.0).chain(scenes.attached_to.iter().map(|entry| entry.0)).collect();
+    times.sort();
+    times.dedup();
+    let contents = |time| match (at(runs, time), at(&scenes.attached_to, time)) {
+        (Some(true), _) => NodeContents::Pod,
+        (_, Some(Some(holder))) if holder == NodeId::from_index(node) => NodeContents::Disk,
+        _ => NodeContents::Nothing,
     };
-    let mut states: Course<There> = moments.into_iter().map(|moment| (moment, there(moment))).collect();
+    let mut states: TimeSeries<NodeContents> = times.into_iter().map(|time| (time, contents(time))).collect();
     states.dedup_by_key(|state| state.1);
-    let drawn = spans(&states).map(|(from, to, there)| {
+    let bars = spans(&states).map(|(from, to, contents)| {
         let (start, end) = (minutes(from), to.map(minutes));
-        let unseen = node == 0 && from == Millis::ZERO;
-        match there {
-            There::Pod if unseen && outage.failure == Failure::Network => {
-                bar("runs", 0, start, end, &words::of_pod(Label::RunsOn, pod, lang))
+        let since_failure = node == 0 && from == Millis::ZERO;
+        match contents {
+            NodeContents::Pod if since_failure && outage.failure == Failure::Network => {
+                bar("runs", 0, start, end, &words::with_pod(Label::RunsOn, pod, lang))
             }
-            There::Pod => bar("runs", node as usize, start, end, &words::of_pod(Label::Runs, pod, lang)),
-            There::Disk if node == 0 => {
-                bar("holds", 0, start, end, words::left(outage.failure, true).text(lang))
+            NodeContents::Pod => bar("runs", node as usize, start, end, &words::with_pod(Label::Runs, pod, lang)),
+            NodeContents::Disk if node == 0 => {
+                bar("holds", 0, start, end, words::failed_node_label(outage.failure, true).text(lang))
             }
-            There::Nothing if unseen => {
-                bar("free", 0, start, end, words::left(outage.failure, false).text(lang))
+            NodeContents::Nothing if since_failure => {
+                bar("free", 0, start, end, words::failed_node_label(outage.failure, false).text(lang))
             }
-            There::Disk | There::Nothing => html! {},
+            NodeContents::Disk | NodeContents::Nothing => html! {},
         }
     });
-    drawn.collect()
+    bars.collect()
 }
 
 /// Highlights the period in which a pod runs on both nodes.
-fn rivals(scenes: &Scenes, lang: Lang) -> Html {
-    let [one, other] = &scenes.runs;
-    let both = other.iter().find(|(from, runs)| *runs && at(one, *from) == Some(true));
+fn two_writers(scenes: &OutageTrace, lang: Lang) -> Html {
+    let [node_a, node_b] = &scenes.running;
+    let both = node_b.iter().find(|(from, runs)| *runs && at(node_a, *from) == Some(true));
     let Some(from) = both.map(|both| minutes(both.0)) else { return html! {} };
     html! {
         <g class="rivals">
-            <rect x={x(from)} width={percent(SHOWN + EVER - from)} y={(BARS[0] - 4.0).to_string()} height={(BARS[1] - BARS[0] + THICK + 8.0).to_string()} rx="6" />
-            <text x="100%" dx="-8" y={(BARS[1] - 9.0).to_string()}>{ Label::Both.text(lang) }</text>
+            <rect x={x(from)} width={percent(MINUTES_AFTER + MINUTES_FOREVER - from)} y={(BAR_TOPS[0] - 4.0).to_string()} height={(BAR_TOPS[1] - BAR_TOPS[0] + BAR_HEIGHT + 8.0).to_string()} rx="6" />
+            <text x="100%" dx="-8" y={(BAR_TOPS[1] - 9.0).to_string()}>{ Label::Both.text(lang) }</text>
         </g>
     }
 }
 
-fn waits((from, to, wait): (Millis, Option<Millis>, Wait), lang: Lang) -> Html {
+fn waits((from, to, wait): (Millis, Option<Millis>, WaitReason), lang: Lang) -> Html {
     let label = words::wait(wait, to.map(|to| to - from), lang);
     match (wait, to) {
-        (Wait::Over, _) => html! {},
+        (WaitReason::Ready, _) => html! {},
         (_, None) => bar("stuck", 1, minutes(from), None, &label),
         _ => bar("waits", 1, minutes(from), to.map(minutes), &label),
     }
@@ -141,25 +141,25 @@ fn waits((from, to, wait): (Millis, Option<Millis>, Wait), lang: Lang) -> Html {
 
 /// Renders the marker for the time of the fix. Until a fix is selected, only its handle is shown.
 fn mark(outage: &Outage, lang: Lang) -> Html {
-    let at = x(minutes(outage.acts));
-    let top = if outage.remedy == Remedy::Wait { BARS[1] + THICK } else { BARS[0] - 6.0 };
+    let at = x(minutes(outage.fix_delay));
+    let top = if outage.fix == Fix::Wait { BAR_TOPS[1] + BAR_HEIGHT } else { BAR_TOPS[0] - 6.0 };
     html! {
         <g class="mark">
             <line x1={at.clone()} x2={at.clone()} y1={top.to_string()} y2="116" />
             <circle cx={at.clone()} cy="130" r="13" />
             <text class="handle" x={at.clone()} y="134.5">{ "‹ ›" }</text>
-            <text x={at} dx="22" y="134.5">{ words::acts(outage.acts, lang) }</text>
+            <text x={at} dx="22" y="134.5">{ words::action_time(outage.fix_delay, lang) }</text>
         </g>
     }
 }
 
 /// Returns the state at the given time.
-fn at<T: Copy>(course: &Course<T>, moment: Millis) -> Option<T> {
-    course.iter().rfind(|one| one.0 <= moment).map(|one| one.1)
+fn at<T: Copy>(course: &TimeSeries<T>, time: Millis) -> Option<T> {
+    course.iter().rfind(|one| one.0 <= time).map(|one| one.1)
 }
 
 /// Iterates over the states with their start and end times. The last state has no end.
-fn spans<T: Copy>(course: &Course<T>) -> impl Iterator<Item = (Millis, Option<Millis>, T)> {
+fn spans<T: Copy>(course: &TimeSeries<T>) -> impl Iterator<Item = (Millis, Option<Millis>, T)> {
     let ends = course.iter().skip(1).map(|next| Some(next.0)).chain([None]);
     course.iter().zip(ends).map(|(&(from, state), to)| (from, to, state))
 }
@@ -170,32 +170,32 @@ fn minutes(time: Millis) -> f64 {
 
 /// Returns the x coordinate of a minute.
 fn x(minute: f64) -> String {
-    percent(minute + BEFORE)
+    percent(minute + MINUTES_BEFORE)
 }
 
 fn percent(minutes: f64) -> String {
-    format!("{:.2}%", minutes / (BEFORE + SHOWN + EVER) * 100.0)
+    format!("{:.2}%", minutes / (MINUTES_BEFORE + MINUTES_AFTER + MINUTES_FOREVER) * 100.0)
 }
 
 /// Renders a labeled bar in a node's lane, between two minutes or open-ended.
 fn bar(class: &'static str, node: usize, from: f64, to: Option<f64>, label: &str) -> Html {
-    let wide = to.unwrap_or(SHOWN + EVER) - from;
+    let duration = to.unwrap_or(MINUTES_AFTER + MINUTES_FOREVER) - from;
     // Estimate the width of the text.
-    let needed: f64 =
-        14.0 + label.chars().map(|letter| if letter.is_ascii() { 6.6 } else { 12.0 }).sum::<f64>();
-    let [book, phone] = WIDTHS.map(|width| needed <= width * wide / (BEFORE + SHOWN + EVER));
-    let (y, middle) = ((BARS[node] + 18.5).to_string(), (BARS[node] + THICK / 2.0).to_string());
+    let label_width: f64 =
+        14.0 + label.chars().map(|ch| if ch.is_ascii() { 6.6 } else { 12.0 }).sum::<f64>();
+    let [fits_book, fits_phone] = WIDTHS.map(|width| label_width <= width * duration / (MINUTES_BEFORE + MINUTES_AFTER + MINUTES_FOREVER));
+    let (y, middle) = ((BAR_TOPS[node] + 18.5).to_string(), (BAR_TOPS[node] + BAR_HEIGHT / 2.0).to_string());
     html! {
         <g {class}>
-            <rect x={x(from)} width={percent(wide)} y={BARS[node].to_string()} height={THICK.to_string()} rx="4" />
+            <rect x={x(from)} width={percent(duration)} y={BAR_TOPS[node].to_string()} height={BAR_HEIGHT.to_string()} rx="4" />
             if class == "stuck" {
                 <line x1={x(from)} x2="100%" y1={middle.clone()} y2={middle} />
             }
-            if book && !label.is_empty() {
-                <text class={(!phone).then_some("wide")} x={x(from)} dx="8" y={y.clone()}>{ label }</text>
+            if fits_book && !label.is_empty() {
+                <text class={(!fits_phone).then_some("wide")} x={x(from)} dx="8" y={y.clone()}>{ label }</text>
             }
-            if !phone && label.starts_with(['✓', '✕']) {
-                <text class={book.then_some("narrow")} x={x(from)} dx="8" {y}>{ label.chars().next() }</text>
+            if !fits_phone && label.starts_with(['✓', '✕']) {
+                <text class={fits_book.then_some("narrow")} x={x(from)} dx="8" {y}>{ label.chars().next() }</text>
             }
         </g>
     }

@@ -1,9 +1,9 @@
 //! The state of the lesson, its simulated outcome, and the suggested next click.
 
 use std::rc::Rc;
-use tsunagu_lessons::node_death::history::{self, Scenes, Wait};
+use tsunagu_lessons::node_death::history::{self, OutageTrace, WaitReason};
 use tsunagu_lessons::node_death::{GUESSES, Saved};
-use tsunagu_model::cluster::small::{Failure, Outage, Outcome, Remedy, Workload};
+use tsunagu_model::cluster::small::{Failure, Outage, Outcome, Fix, Workload};
 use tsunagu_model::time::{Millis, Pace};
 use yew::Reducible;
 
@@ -51,11 +51,11 @@ impl Reducible for Demo {
             }
         };
         // Consecutive slider movements count as a single undo step.
-        let at = |one: &Saved| Saved { outage: Outage { acts: Millis::ZERO, ..one.outage }, ..*one };
-        let moved = next != saved
-            && at(&next) == at(&saved)
-            && past.last().is_some_and(|last| at(last) == at(&saved));
-        if next != saved && !moved {
+        let without_time = |state: &Saved| Saved { outage: Outage { fix_delay: Millis::ZERO, ..state.outage }, ..*state };
+        let slider_moved = next != saved
+            && without_time(&next) == without_time(&saved)
+            && past.last().is_some_and(|last| without_time(last) == without_time(&saved));
+        if next != saved && !slider_moved {
             past.push(saved);
         }
         if next != saved {
@@ -81,62 +81,62 @@ impl Demo {
 
 /// The result of simulating an outage.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Answer {
+pub(super) struct Simulation {
     /// The timelines to draw.
-    pub(super) scenes: Scenes,
+    pub(super) scenes: OutageTrace,
     /// For each fix, its outcome and the outcome if the node were still running.
-    pub(super) remedies: [[Outcome; 2]; Remedy::ALL.len()],
+    pub(super) fixes: [[Outcome; 2]; Fix::ALL.len()],
     /// The name of the pod on node-a, and of what should run again. They differ for a Deployment,
     /// whose replacement pod gets a new name.
     pub(super) names: [String; 2],
     /// Whether the reader's guess is correct.
-    pub(super) right: bool,
+    pub(super) correct: bool,
 }
 
-impl Answer {
+impl Simulation {
     #[must_use]
-    pub(super) fn of(saved: &Saved) -> Answer {
+    pub(super) fn new(saved: &Saved) -> Simulation {
         let outage = saved.outage;
-        let remedies = Remedy::ALL.map(|remedy| {
-            let unseen = Outage { remedy, failure: Failure::Network, ..outage };
-            [Outage { remedy, ..outage }.outcome(), unseen.outcome()]
+        let fixes = Fix::ALL.map(|fix| {
+            let partitioned = Outage { fix, failure: Failure::Network, ..outage };
+            [Outage { fix, ..outage }.outcome(), partitioned.outcome()]
         });
-        let world = outage.world(Pace::Usual);
+        let world = outage.world(Pace::Typical);
         let pod = world.pods().next().map(|(_, pod)| pod.name.to_string()).unwrap_or_default();
-        let kept = match outage.workload {
+        let replacement = match outage.workload {
             Workload::Deployment => world.workloads().next().map(|(_, workload)| workload.name().to_string()),
             Workload::StatefulSet | Workload::Pod => None,
         };
-        let back = remedies[Remedy::Wait as usize][0].back;
-        let right = saved.guess.is_some_and(|guess| match (GUESSES[guess].map(Millis::minutes), back) {
+        let back = fixes[Fix::Wait as usize][0].recovery;
+        let correct = saved.guess.is_some_and(|guess| match (GUESSES[guess].map(Millis::minutes), back) {
             (None, None) => true,
             (Some(guess), Some((from, to))) => {
                 from <= guess + Millis::minutes(1) && guess <= to + Millis::minutes(1)
             }
             _ => false,
         });
-        Answer {
-            scenes: history::scenes(&outage),
-            remedies,
-            names: [pod.clone(), kept.unwrap_or(pod)],
-            right,
+        Simulation {
+            scenes: history::trace_outage(&outage),
+            fixes,
+            names: [pod.clone(), replacement.unwrap_or(pod)],
+            correct,
         }
     }
 
     /// Returns the outcome of the selected fix.
     #[must_use]
     pub(super) fn outcome(&self, saved: &Saved) -> &Outcome {
-        &self.remedies[saved.outage.remedy as usize][0]
+        &self.fixes[saved.outage.fix as usize][0]
     }
 
     /// Returns the slug of the outcome: `ok`, the kind of damage, or the rule that blocks recovery.
     #[must_use]
     pub(super) fn slug(&self, saved: &Saved) -> &'static str {
         let outcome = self.outcome(saved);
-        match (outcome.damage, outcome.back, self.scenes.waits.last()) {
+        match (outcome.damage, outcome.recovery, self.scenes.wait_reasons.last()) {
             _ if saved.guess.is_none() => "ok",
             (Some(damage), ..) => damage.as_str(),
-            (None, None, Some((_, Wait::For(rule)))) => rule.as_str(),
+            (None, None, Some((_, WaitReason::Blocked(rule)))) => rule.as_str(),
             (None, None, _) => "unmanaged",
             (None, Some(_), _) => "ok",
         }
@@ -149,18 +149,18 @@ impl Answer {
         let outage = saved.outage;
         let next = |outage| Some(Saved { outage, ..*saved });
         saved.guess?;
-        match (outage.remedy, outage.failure) {
+        match (outage.fix, outage.failure) {
             _ if outage.workload == Workload::Pod => {
                 next(Outage { workload: Workload::StatefulSet, ..outage })
             }
-            (Remedy::Wait, _) if self.outcome(saved).back.is_some() => None,
-            (Remedy::Wait, _) => next(Outage { remedy: Remedy::ForceDelete, ..outage }),
-            (Remedy::Repair, _) => None,
+            (Fix::Wait, _) if self.outcome(saved).recovery.is_some() => None,
+            (Fix::Wait, _) => next(Outage { fix: Fix::ForceDelete, ..outage }),
+            (Fix::Repair, _) => None,
             _ if self.outcome(saved).damage.is_some() || self.outcome(saved).writers > 1 => {
-                next(Outage { remedy: Remedy::Repair, ..outage })
+                next(Outage { fix: Fix::Repair, ..outage })
             }
-            (Remedy::Taint, Failure::Power) => next(Outage { failure: Failure::Network, ..outage }),
-            _ => next(Outage { remedy: Remedy::Taint, ..outage }),
+            (Fix::Taint, Failure::Power) => next(Outage { failure: Failure::Network, ..outage }),
+            _ => next(Outage { fix: Fix::Taint, ..outage }),
         }
     }
 }
@@ -171,11 +171,11 @@ mod tests {
     use crate::lessons::terminal;
     use tsunagu_diagnose::Cause;
     use tsunagu_model::cluster::small::Failure::{Network, Power};
-    use tsunagu_model::cluster::small::Remedy::{ForceDelete, Wait};
+    use tsunagu_model::cluster::small::Fix::{ForceDelete, Wait};
     use tsunagu_model::cluster::small::Workload::{self, Deployment, Pod, StatefulSet};
 
-    fn state(workload: Workload, failure: Failure, remedy: Remedy, guess: usize) -> Saved {
-        Saved { outage: Outage::new(workload, failure, remedy), guess: Some(guess) }
+    fn state(workload: Workload, failure: Failure, fix: Fix, guess: usize) -> Saved {
+        Saved { outage: Outage::new(workload, failure, fix), guess: Some(guess) }
     }
 
     fn shared(state: Saved) -> Saved {
@@ -184,10 +184,10 @@ mod tests {
 
     /// Follows the suggested clicks and returns the outcome of each.
     fn follow(mut saved: Saved) -> Vec<&'static str> {
-        let mut slugs = vec![Answer::of(&saved).slug(&saved)];
-        while let Some(next) = Answer::of(&saved).next(&saved) {
+        let mut slugs = vec![Simulation::new(&saved).slug(&saved)];
+        while let Some(next) = Simulation::new(&saved).next(&saved) {
             saved = next;
-            slugs.push(Answer::of(&saved).slug(&saved));
+            slugs.push(Simulation::new(&saved).slug(&saved));
             assert_eq!(terminal::cause(&saved.link()), Some(Cause::NodeDead));
             assert!(slugs.len() < 10, "the suggestions loop: {slugs:?}");
         }
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn the_press_that_stands_out_leads_from_never_over_two_writers_to_a_repair() {
+    fn suggested_clicks_lead_through_two_writers_to_a_repair() {
         assert_eq!(
             follow(state(StatefulSet, Power, Wait, 2)),
             ["unconfirmed-end", "ok", "ok", "two-writers", "ok"]
@@ -205,21 +205,21 @@ mod tests {
     }
 
     #[test]
-    fn each_guess_is_right_somewhere_but_the_first_and_the_sum() {
-        let right = |state: Saved| Answer::of(&state).right;
-        assert!(right(state(StatefulSet, Power, Wait, 3)));
-        assert!(right(state(Deployment, Power, Wait, 3)));
-        assert!(right(shared(state(Deployment, Power, Wait, 1))));
-        assert!(!right(state(StatefulSet, Power, Wait, 2)));
-        assert!(!right(shared(state(Deployment, Power, Wait, 3))));
-        assert!(!right(state(Pod, Power, Wait, 0)));
+    fn only_six_minutes_and_never_can_be_correct() {
+        let correct = |state: Saved| Simulation::new(&state).correct;
+        assert!(correct(state(StatefulSet, Power, Wait, 3)));
+        assert!(correct(state(Deployment, Power, Wait, 3)));
+        assert!(correct(shared(state(Deployment, Power, Wait, 1))));
+        assert!(!correct(state(StatefulSet, Power, Wait, 2)));
+        assert!(!correct(shared(state(Deployment, Power, Wait, 3))));
+        assert!(!correct(state(Pod, Power, Wait, 0)));
     }
 
     #[test]
-    fn moving_the_mark_is_one_step() {
+    fn dragging_the_slider_is_one_undo_step() {
         let at = |minute| {
             let saved = state(StatefulSet, Power, ForceDelete, 3);
-            Saved { outage: Outage { acts: Millis::minutes(minute), ..saved.outage }, ..saved }
+            Saved { outage: Outage { fix_delay: Millis::minutes(minute), ..saved.outage }, ..saved }
         };
         let mut demo = Rc::new(Demo::default());
         for saved in [at(10), at(9), at(8), at(2)] {

@@ -1,6 +1,6 @@
-use super::reducer::Answer;
+use super::reducer::Simulation;
 use tsunagu_lessons::node_death::Saved;
-use tsunagu_model::cluster::small::{Outage, Remedy};
+use tsunagu_model::cluster::small::{Outage, Fix};
 use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::node_death::{self as words, Label};
@@ -8,28 +8,28 @@ use yew::prelude::*;
 
 /// Properties for [`Fixes`].
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct RemediesProps {
+pub(super) struct FixesProps {
     /// The display language.
     pub(super) lang: Lang,
     /// The current state of the lesson.
     pub(super) saved: Saved,
     /// The simulation result.
-    pub(super) answer: std::rc::Rc<Answer>,
+    pub(super) answer: std::rc::Rc<Simulation>,
     /// The fix to highlight as the suggested click.
-    pub(super) next: Option<Remedy>,
+    pub(super) next: Option<Fix>,
     /// Called with the new state when a fix is selected.
     pub(super) onact: Callback<Saved>,
 }
 
 /// A card for each fix, showing when the pod runs again and what the fix risks.
 #[component]
-pub(super) fn Remedies(props: &RemediesProps) -> Html {
-    let RemediesProps { lang, saved, answer, next, onact } = props;
-    let card = |remedy: Remedy| {
-        let taken = saved.outage.remedy == remedy;
-        let [outcome, unseen] = &answer.remedies[remedy as usize];
-        let act = Saved { outage: Outage { remedy, ..saved.outage }, ..*saved };
-        let risk = words::risk(outcome, unseen);
+pub(super) fn Fixes(props: &FixesProps) -> Html {
+    let FixesProps { lang, saved, answer, next, onact } = props;
+    let card = |fix: Fix| {
+        let selected = saved.outage.fix == fix;
+        let [outcome, if_partitioned] = &answer.fixes[fix as usize];
+        let act = Saved { outage: Outage { fix, ..saved.outage }, ..*saved };
+        let risk = words::risk(outcome, if_partitioned);
         let shape = match risk {
             Label::Safe => Shape::Check,
             Label::SafeIfOff | Label::TwoPods => Shape::Question,
@@ -37,18 +37,18 @@ pub(super) fn Remedies(props: &RemediesProps) -> Html {
         };
         html! {
             <button
-                key={remedy.as_str()}
+                key={fix.as_str()}
                 type="button"
-                class={classes!("remedy", (*next == Some(remedy)).then_some("next"))}
+                class={classes!("remedy", (*next == Some(fix)).then_some("next"))}
                 data-action="remedy"
-                data-value={remedy.as_str()}
-                data-back={outcome.back.is_some().to_string()}
+                data-value={fix.as_str()}
+                data-back={outcome.recovery.is_some().to_string()}
                 data-damage={outcome.damage.map(|damage| damage.as_str())}
-                aria-pressed={taken.to_string()}
+                aria-pressed={selected.to_string()}
                 onclick={onact.reform(move |_: MouseEvent| act)}
             >
-                <strong>{ words::back(&act, outcome, *lang) }</strong>
-                <span>{ words::remedy(remedy, saved.outage.failure).text(*lang) }</span>
+                <strong>{ words::recovery_time(&act, outcome, *lang) }</strong>
+                <span>{ words::fix(fix, saved.outage.failure).text(*lang) }</span>
                 <small class={classes!(outcome.damage.is_some().then_some("damage"))}>
                     <Icon {shape} />{ risk.text(*lang) }
                 </small>
@@ -56,8 +56,8 @@ pub(super) fn Remedies(props: &RemediesProps) -> Html {
         }
     };
     html! {
-        <div class="remedies" role="group" aria-label={Label::Remedies.text(*lang)}>
-            { for Remedy::ALL.map(card) }
+        <div class="remedies" role="group" aria-label={Label::Fixes.text(*lang)}>
+            { for Fix::ALL.map(card) }
         </div>
     }
 }

@@ -1,8 +1,8 @@
-use tsunagu_lessons::quorum::{Plan, Text};
-use tsunagu_model::quorum::{Command, Domains, Kind, Work};
+use tsunagu_lessons::quorum::{Plan, Preset};
+use tsunagu_model::quorum::{Command, Domains, DomainKind, ClusterFunction};
 use tsunagu_model::{Model, Start};
 use tsunagu_words::Lang;
-use tsunagu_words::quorum::{self as words, Departure, Label};
+use tsunagu_words::quorum::{self as words, Discrepancy, Label};
 use yew::prelude::*;
 
 /// Properties for [`Background`].
@@ -17,30 +17,30 @@ pub(super) struct BackgroundProps {
 #[component]
 pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
     let lang = *lang;
-    let row = |&text: &Text| {
+    let row = |&text: &Preset| {
         let world = text.world();
-        let spared = world.placement().spared(Domains::EMPTY, Kind::Site);
+        let spared = world.placement().tolerated_domains(Domains::EMPTY, DomainKind::Site);
         let votes = world.votes();
         html! {
             <tr key={text.as_str()}>
-                <td><a href={format!("#{}", Plan::text(text).link([]))}>{ words::picture(text, lang) }</a></td>
-                <td data-head={Label::NeededOfAll.text(lang)}>{ votes.needed }{ " / " }{ votes.all }</td>
+                <td><a href={format!("#{}", Plan::text(text).link([]))}>{ words::placement_name(text, lang) }</a></td>
+                <td data-head={Label::NeededOfAll.text(lang)}>{ votes.needed }{ " / " }{ votes.total }</td>
                 <td data-head={Label::SmallestCut.text(lang)}>{ words::weakness(&world, lang) }</td>
                 <td data-head={Label::SparedSites.text(lang)}>{ words::domains(&world, spared, lang) }</td>
             </tr>
         }
     };
-    let whole = Text::TwoSites.world();
-    let questions = [Label::QuestionPower, Label::QuestionSite, Label::QuestionLine, Label::QuestionLeft];
+    let two_sites = Preset::TwoSites.world();
+    let questions = [Label::QuestionPower, Label::QuestionSite, Label::QuestionLink, Label::QuestionSurvivors];
     let answer = |(question, answers): (Label, Vec<String>)| {
         let answers = answers.into_iter().map(|answer| html! { <div>{ answer }</div> });
         html! { <li><strong>{ question.text(lang) }</strong>{ for answers }</li> }
     };
-    let mut dark = Plan::text(Text::OneHypervisor).afresh();
+    let mut all_failed = Plan::text(Preset::OneHypervisor).initial_state();
     // Failing the domains of a placement is never rejected.
-    let _ = dark.apply(&Command::Fail(dark.placement().domain_ids()));
-    let work = |&work: &Work| {
-        let mark = if dark.goes_on(work) { "✓ " } else { "✕ " };
+    let _ = all_failed.apply(&Command::Fail(all_failed.placement().domain_ids()));
+    let work = |&work: &ClusterFunction| {
+        let mark = if all_failed.is_available(work) { "✓ " } else { "✕ " };
         html! { <li>{ mark }{ words::work(work, lang) }</li> }
     };
     html! {
@@ -56,16 +56,16 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
                         <th>{ Label::SparedSites.text(lang) }</th>
                     </tr>
                 </thead>
-                <tbody>{ for Text::ALL.iter().map(row) }</tbody>
+                <tbody>{ for Preset::ALL.iter().map(row) }</tbody>
             </table>
             <h2>{ Label::Questions.text(lang) }</h2>
-            <ul>{ for questions.into_iter().zip(words::answers(&whole, lang)).map(answer) }</ul>
-            <h2>{ Label::GoesOn.text(lang) }</h2>
-            <ul class="marked">{ for Work::ALL.iter().map(work) }</ul>
+            <ul>{ for questions.into_iter().zip(words::answers(&two_sites, lang)).map(answer) }</ul>
+            <h2>{ Label::KeepsWorking.text(lang) }</h2>
+            <ul class="marked">{ for ClusterFunction::ALL.iter().map(work) }</ul>
             <h2>{ Label::Runbook.text(lang) }</h2>
-            <pre>{ words::runbook(&whole, lang) }</pre>
-            <h2>{ Label::Loose.text(lang) }</h2>
-            <ul>{ for Departure::ALL.iter().map(|one| html! { <li>{ one.text(lang) }</li> }) }</ul>
+            <pre>{ words::runbook(&two_sites, lang) }</pre>
+            <h2>{ Label::Discrepancies.text(lang) }</h2>
+            <ul>{ for Discrepancy::ALL.iter().map(|item| html! { <li>{ item.text(lang) }</li> }) }</ul>
         </>
     }
 }

@@ -1,8 +1,8 @@
-use super::diagram::{Diagram, Group, Thing};
-use super::site::{Loss, Site};
+use super::diagram::{Diagram, Group, ClickTarget};
+use super::site::{DomainSwitch, Site};
 use super::votes::VoteBar;
 use std::rc::Rc;
-use tsunagu_model::quorum::{DomainId, Needs, World};
+use tsunagu_model::quorum::{DomainId, Dependencies, World};
 use tsunagu_words::Lang;
 use yew::prelude::*;
 
@@ -17,26 +17,26 @@ pub(crate) struct PictureProps {
     #[prop_or_default]
     pub(crate) next: Option<DomainId>,
     /// Called with the clicked domain and its dependencies.
-    pub(crate) onpress: Callback<(DomainId, Needs)>,
+    pub(crate) onclick: Callback<(DomainId, Dependencies)>,
 }
 
 /// A diagram of the sites with their members, the links between them, and the remaining votes.
 #[component]
 pub(crate) fn Picture(props: &PictureProps) -> Html {
-    let PictureProps { lang, world, next, onpress } = props.clone();
-    let onpress = onpress.reform(|Thing { domain, needs }| (domain, needs));
-    let line = |thing: &Thing| {
-        html! { <Loss world={world.clone()} thing={thing.clone()} next={next == Some(thing.domain)} onpress={onpress.clone()} /> }
+    let PictureProps { lang, world, next, onclick } = props.clone();
+    let onclick = onclick.reform(|ClickTarget { domain, needs }| (domain, needs));
+    let line = |target: &ClickTarget| {
+        html! { <DomainSwitch world={world.clone()} target={target.clone()} next={next == Some(target.domain)} onclick={onclick.clone()} /> }
     };
     let group = |group: &Group| {
         html! {
             <>
-                <Site {lang} world={world.clone()} group={group.clone()} {next} onpress={onpress.clone()} />
-                if let Some(thing) = &group.line { <div class="line">{ line(thing) }</div> }
+                <Site {lang} world={world.clone()} group={group.clone()} {next} onclick={onclick.clone()} />
+                if let Some(target) = &group.line { <div class="line">{ line(target) }</div> }
             </>
         }
     };
-    let diagram = Diagram::of(world.placement());
+    let diagram = Diagram::new(world.placement());
     html! {
         <>
             <div class="sites">{ for diagram.groups.iter().map(group) }</div>

@@ -1,24 +1,24 @@
 //! The state of the lesson: the placement, its failed domains, and the effect of switching
 //! placements.
 
-use super::hint::Next;
+use super::hint::Suggestion;
 use std::rc::Rc;
-use tsunagu_lessons::quorum::{Plan, Text};
-use tsunagu_model::quorum::{Command, DomainId, Domains, Event, Needs, World};
+use tsunagu_lessons::quorum::{Plan, Preset};
+use tsunagu_model::quorum::{Command, DomainId, Domains, Event, Dependencies, World};
 use tsunagu_model::{Start, Step, Timeline};
 use yew::Reducible;
 
 /// The selectable placements, from a single host to three sites, plus one with a member too many.
-pub(super) const PLACEMENTS: [Text; 4] =
-    [Text::OneHypervisor, Text::TwoSites, Text::ThreeSites, Text::FourVoters];
+pub(super) const PLACEMENTS: [Preset; 4] =
+    [Preset::OneHypervisor, Preset::TwoSites, Preset::ThreeSites, Preset::FourVoters];
 
 /// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Action {
     /// Fails a domain or, if it is down, repairs whatever it depends on.
-    Press(DomainId, Needs),
+    Click(DomainId, Dependencies),
     /// Switches to another placement, keeping the same failures.
-    Choose(Text),
+    Choose(Preset),
     /// Undoes the last step.
     Undo,
     /// Redoes the last undone step.
@@ -28,9 +28,9 @@ pub(super) enum Action {
 }
 
 /// Returns the command for a click on a domain.
-pub(crate) fn toggle(domain: DomainId, needs: &Needs, failed: Domains) -> Command {
+pub(crate) fn toggle(domain: DomainId, needs: &Dependencies, failed: Domains) -> Command {
     let missing = needs.missing(failed);
-    if missing.is_empty() { Command::Fail(Domains::one(domain)) } else { Command::Repair(missing) }
+    if missing.is_empty() { Command::Fail(Domains::singleton(domain)) } else { Command::Repair(missing) }
 }
 
 /// A placement and its history.
@@ -39,9 +39,9 @@ pub(super) struct Demo {
     /// The commands and their outcomes.
     pub(super) timeline: Timeline<World, Plan>,
     /// The previous placement and its final state, kept until the next click.
-    pub(super) before: Option<(Text, World)>,
+    pub(super) before: Option<(Preset, World)>,
     /// The placements in which the reader has already caused a failure.
-    pub(super) tried: Vec<Text>,
+    pub(super) tried: Vec<Preset>,
 }
 
 impl Reducible for Demo {
@@ -50,12 +50,12 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Press(domain, needs) => demo.apply(toggle(domain, &needs, demo.world().failed())),
+            Action::Click(domain, needs) => demo.apply(toggle(domain, &needs, demo.world().failed())),
             Action::Choose(text) if demo.picture() == Some(text) => return Rc::new(demo),
             Action::Choose(text) => {
                 let before = demo.picture().map(|before| (before, demo.world().clone()));
-                let lost = demo.lost_in(text);
-                demo.timeline = Timeline::of(Plan::text(text));
+                let lost = demo.failed_in(text);
+                demo.timeline = Timeline::from_start(Plan::text(text));
                 if !lost.is_empty() {
                     demo.apply(Command::Fail(lost));
                     demo.before = before;
@@ -75,9 +75,9 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let (plan, done) = Plan::read(body).unwrap_or_else(|_| (Plan::text(Text::TwoSites), Vec::new()));
-        let mut demo = Demo { timeline: Timeline::of(plan), before: None, tried: Vec::new() };
-        for command in done {
+        let (plan, commands) = Plan::read(body).unwrap_or_else(|_| (Plan::text(Preset::TwoSites), Vec::new()));
+        let mut demo = Demo { timeline: Timeline::from_start(plan), before: None, tried: Vec::new() };
+        for command in commands {
             demo.apply(command);
         }
         demo
@@ -91,7 +91,7 @@ impl Demo {
     }
 
     /// Maps the currently failed domains to another placement by name.
-    fn lost_in(&self, text: Text) -> Domains {
+    fn failed_in(&self, text: Preset) -> Domains {
         let (old, new) = (self.world().placement(), text.placement());
         let lost = self.world().failed().iter().filter_map(|id| old.domain(id));
         lost.filter_map(|domain| new.domain_named(&domain.name)).collect()
@@ -105,7 +105,7 @@ impl Demo {
 
     /// Returns which of the article's placements this is, if any.
     #[must_use]
-    pub(super) fn picture(&self) -> Option<Text> {
+    pub(super) fn picture(&self) -> Option<Preset> {
         self.timeline.start().picture()
     }
 
@@ -123,29 +123,29 @@ impl Demo {
 
     /// Returns the suggested next click.
     #[must_use]
-    pub(super) fn next(&self) -> Option<Next> {
-        Next::of(self)
+    pub(super) fn next(&self) -> Option<Suggestion> {
+        Suggestion::for_demo(self)
     }
 
     /// Returns the state before any failure.
     #[must_use]
-    pub(super) fn whole(&self) -> World {
-        self.timeline.start().afresh()
+    pub(super) fn initial_world(&self) -> World {
+        self.timeline.start().initial_state()
     }
 
     /// Returns the events that the diagram does not already show.
-    pub(super) fn told(events: &[Event]) -> Vec<Event> {
-        let shown = |event: &&Event| {
+    pub(super) fn events_to_log(events: &[Event]) -> Vec<Event> {
+        let is_logged = |event: &&Event| {
             !matches!(
                 event,
-                Event::Down(_)
-                    | Event::Up(_)
-                    | Event::LeaderDied(_)
+                Event::MemberDown(_)
+                    | Event::MemberUp(_)
+                    | Event::LeaderDown(_)
                     | Event::NoQuorum { .. }
                     | Event::CaughtUp { dropped: 0, .. }
             )
         };
-        events.iter().filter(shown).cloned().collect()
+        events.iter().filter(is_logged).cloned().collect()
     }
 }
 
@@ -153,47 +153,47 @@ impl Demo {
 mod tests {
     use super::*;
 
-    fn press(demo: Rc<Demo>, name: &str) -> Rc<Demo> {
+    fn click(demo: Rc<Demo>, name: &str) -> Rc<Demo> {
         let domain = demo.world().domain_named(name).expect("the domain should exist");
-        demo.reduce(Action::Press(domain, Needs::all([domain])))
+        demo.reduce(Action::Click(domain, Dependencies::all([domain])))
     }
 
     #[test]
-    fn what_is_pressed_is_lost_and_comes_back() {
-        let demo = press(Rc::new(Demo::open("")), "site-a");
+    fn clicking_a_domain_toggles_its_failure() {
+        let demo = click(Rc::new(Demo::open("")), "site-a");
         assert_eq!(demo.world().leader(), None);
-        let demo = press(demo, "site-a");
+        let demo = click(demo, "site-a");
         assert!(demo.world().leader().is_some() && demo.world().failed().is_empty());
     }
 
     #[test]
-    fn a_machine_in_a_dark_site_comes_back_with_the_site() {
-        let demo = press(Rc::new(Demo::open("")), "site-a");
+    fn repairing_a_host_also_repairs_its_site() {
+        let demo = click(Rc::new(Demo::open("")), "site-a");
         let placement = demo.world().placement();
-        let (host, first) = (placement.domain_named("host-1"), placement.members()[0].needs.clone());
-        let demo = demo.clone().reduce(Action::Press(host.expect("host-1 should exist"), first));
+        let (host, first) = (placement.domain_named("host-1"), placement.members()[0].dependencies.clone());
+        let demo = demo.clone().reduce(Action::Click(host.expect("host-1 should exist"), first));
         assert!(demo.world().failed().is_empty());
     }
 
     #[test]
-    fn what_is_lost_stays_lost_when_the_votes_are_placed_otherwise() {
-        let demo = press(Rc::new(Demo::open("")), "site-a").reduce(Action::Choose(Text::ThreeSites));
+    fn failures_carry_over_to_another_placement() {
+        let demo = click(Rc::new(Demo::open("")), "site-a").reduce(Action::Choose(Preset::ThreeSites));
         let site = demo.world().domain_named("site-a").expect("site-a should exist");
-        assert_eq!(demo.world().failed(), Domains::one(site));
+        assert_eq!(demo.world().failed(), Domains::singleton(site));
         assert!(demo.world().leader().is_some());
         assert!(
             demo.before
                 .as_ref()
-                .is_some_and(|(text, world)| *text == Text::TwoSites && world.leader().is_none())
+                .is_some_and(|(text, world)| *text == Preset::TwoSites && world.leader().is_none())
         );
         // A failure is dropped if the new placement has no such domain.
-        let demo = press(Rc::new(Demo::open("")), "vpn").reduce(Action::Choose(Text::ThreeSites));
+        let demo = click(Rc::new(Demo::open("")), "vpn").reduce(Action::Choose(Preset::ThreeSites));
         assert!(demo.world().failed().is_empty() && demo.before.is_none());
     }
 
     #[test]
-    fn reset_brings_all_back_and_redo_loses_it_again() {
-        let demo = press(Rc::new(Demo::open("")), "ups-a").reduce(Action::Reset);
+    fn reset_can_be_redone() {
+        let demo = click(Rc::new(Demo::open("")), "ups-a").reduce(Action::Reset);
         assert!(demo.world().failed().is_empty());
         assert_eq!(demo.reduce(Action::Redo).world().leader(), None);
     }

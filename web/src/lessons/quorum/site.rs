@@ -1,6 +1,6 @@
-use super::diagram::{Group, Place, Thing};
+use super::diagram::{Group, MemberSlot, ClickTarget};
 use std::rc::Rc;
-use tsunagu_model::quorum::{DomainId, MemberId, Process, Role, World};
+use tsunagu_model::quorum::{DomainId, MemberId, ProcessState, Role, World};
 use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::quorum::Label;
@@ -18,26 +18,26 @@ pub(super) struct SiteProps {
     /// The domain to highlight as the suggested click.
     pub(super) next: Option<DomainId>,
     /// Called with the clicked domain.
-    pub(super) onpress: Callback<Thing>,
+    pub(super) onclick: Callback<ClickTarget>,
 }
 
 /// A site with its members. The reader can fail one member, a shared dependency, or the whole site.
 #[component]
 pub(super) fn Site(props: &SiteProps) -> Html {
-    let SiteProps { lang, world, group, next, onpress } = props;
-    let dark = group.site.as_ref().is_some_and(|site| !site.needs.met(world.failed()));
+    let SiteProps { lang, world, group, next, onclick } = props;
+    let is_down = group.site.as_ref().is_some_and(|site| !site.needs.is_satisfied(world.failed()));
     let next_here = group.site.as_ref().is_some_and(|site| Some(site.domain) == *next);
-    let place = |place: &Place| html! { <Voter lang={*lang} {world} place={place.clone()} {onpress} /> };
-    let shared = |thing: &Thing| {
-        html! { <Loss {world} thing={thing.clone()} next={Some(thing.domain) == *next} {onpress} /> }
+    let slot = |slot: &MemberSlot| html! { <Voter lang={*lang} {world} slot={slot.clone()} {onclick} /> };
+    let shared = |target: &ClickTarget| {
+        html! { <DomainSwitch {world} target={target.clone()} next={Some(target.domain) == *next} {onclick} /> }
     };
     html! {
-        <section class={classes!("site", format!("of-{}", group.places.len().max(1)), dark.then_some("dark"), next_here.then_some("next"))}>
+        <section class={classes!("site", format!("of-{}", group.slots.len().max(1)), is_down.then_some("dark"), next_here.then_some("next"))}>
             if let Some(site) = &group.site {
                 // This button lies behind everything else in the site.
-                <Loss {world} thing={site.clone()} {onpress}><i class="switch" /></Loss>
+                <DomainSwitch {world} target={site.clone()} {onclick}><i class="switch" /></DomainSwitch>
             }
-            <div class="voters">{ for group.places.iter().map(place) }</div>
+            <div class="voters">{ for group.slots.iter().map(slot) }</div>
             if !group.shared.is_empty() {
                 <div class="shared">{ for group.shared.iter().map(shared) }</div>
             }
@@ -53,16 +53,16 @@ pub(super) fn name(world: &World, domain: DomainId) -> String {
 
 /// Properties for [`DomainSwitch`].
 #[derive(Clone, PartialEq, Properties)]
-pub(super) struct LossProps {
+pub(super) struct DomainSwitchProps {
     /// The state of the etcd cluster.
     pub(super) world: Rc<World>,
     /// The domain to toggle.
-    pub(super) thing: Thing,
+    pub(super) target: ClickTarget,
     /// Whether to highlight it as the suggested click.
     #[prop_or_default]
     pub(super) next: bool,
     /// Called when the switch is clicked.
-    pub(super) onpress: Callback<Thing>,
+    pub(super) onclick: Callback<ClickTarget>,
     /// The content shown after the name.
     #[prop_or_default]
     pub(super) children: Html,
@@ -70,25 +70,25 @@ pub(super) struct LossProps {
 
 /// A switch that fails a domain, and repairs it on the next click.
 #[component]
-pub(super) fn Loss(props: &LossProps) -> Html {
-    let LossProps { world, thing, next, onpress, children } = props;
-    let runs = thing.needs.met(world.failed());
-    let name = name(world, thing.domain);
+pub(super) fn DomainSwitch(props: &DomainSwitchProps) -> Html {
+    let DomainSwitchProps { world, target, next, onclick, children } = props;
+    let is_up = target.needs.is_satisfied(world.failed());
+    let name = name(world, target.domain);
     let onclick = {
-        let thing = thing.clone();
-        onpress.reform(move |_: MouseEvent| thing.clone())
+        let target = target.clone();
+        onclick.reform(move |_: MouseEvent| target.clone())
     };
     html! {
         <button
             type="button"
             class={classes!("loss", next.then_some("next"))}
             role="switch"
-            aria-checked={runs.to_string()}
+            aria-checked={is_up.to_string()}
             data-action="lose"
             data-domain={name.clone()}
             {onclick}
         >
-            if !runs { <Icon shape={Shape::Cross} /> }
+            if !is_up { <Icon shape={Shape::Cross} /> }
             <b>{ name }</b>
             { children.clone() }
         </button>
@@ -100,44 +100,44 @@ pub(super) fn Loss(props: &LossProps) -> Html {
 struct VoterProps {
     lang: Lang,
     world: Rc<World>,
-    place: Place,
-    onpress: Callback<Thing>,
+    slot: MemberSlot,
+    onclick: Callback<ClickTarget>,
 }
 
 /// A member and its status. Clicking it fails its machine.
 #[component]
-fn Voter(VoterProps { lang, world, place, onpress }: &VoterProps) -> Html {
-    let (state, shape, label) = answers(world, place.member);
+fn Voter(VoterProps { lang, world, slot, onclick }: &VoterProps) -> Html {
+    let (state, shape, label) = member_status(world, slot.member);
     let name =
-        world.placement().member(place.member).map_or_else(String::new, |member| member.name.to_string());
-    let inside = html! { <><span class="vote"><Icon {shape} /></span><b>{ name.clone() }</b><small>{ label.text(*lang) }</small></> };
-    let Some(own) = place.own.clone() else {
-        return html! { <div class="voter" data-member={name} data-state={state}>{ inside }</div> };
+        world.placement().member(slot.member).map_or_else(String::new, |member| member.name.to_string());
+    let content = html! { <><span class="vote"><Icon {shape} /></span><b>{ name.clone() }</b><small>{ label.text(*lang) }</small></> };
+    let Some(own) = slot.own.clone() else {
+        return html! { <div class="voter" data-member={name} data-state={state}>{ content }</div> };
     };
-    let runs = own.needs.met(world.failed());
+    let is_up = own.needs.is_satisfied(world.failed());
     html! {
         <button
             type="button"
             class="voter"
             role="switch"
-            aria-checked={runs.to_string()}
+            aria-checked={is_up.to_string()}
             data-action="lose"
             data-member={name}
             data-state={state}
             data-domain={self::name(world, own.domain)}
-            onclick={onpress.reform(move |_: MouseEvent| own.clone())}
+            onclick={onclick.reform(move |_: MouseEvent| own.clone())}
         >
-            { inside }
+            { content }
         </button>
     }
 }
 
 /// Returns the status of a member as a stable name, an icon and a label.
-fn answers(world: &World, id: MemberId) -> (&'static str, Shape, Label) {
+fn member_status(world: &World, id: MemberId) -> (&'static str, Shape, Label) {
     let endpoint = world.endpoint(id);
     let member = world.placement().member(id);
     if !endpoint.up {
-        let unstarted = member.is_some_and(|member| member.process == Process::Unstarted);
+        let unstarted = member.is_some_and(|member| member.process == ProcessState::Unstarted);
         return ("down", Shape::Cross, if unstarted { Label::NeverStarted } else { Label::Down });
     }
     if endpoint.writes {
@@ -147,6 +147,6 @@ fn answers(world: &World, id: MemberId) -> (&'static str, Shape, Label) {
     if learner {
         ("learner", Shape::Dot, Label::Learner)
     } else {
-        ("stale", Shape::Question, Label::OldReads)
+        ("stale", Shape::Question, Label::StaleReads)
     }
 }

@@ -1,4 +1,4 @@
-use tsunagu_model::quorum::Votes;
+use tsunagu_model::quorum::VoteCount;
 use tsunagu_ui::components::{Icon, Shape};
 use tsunagu_words::Lang;
 use tsunagu_words::quorum::{self as words, Label};
@@ -10,28 +10,28 @@ pub(super) struct VoteBarProps {
     /// The display language.
     pub(super) lang: Lang,
     /// The current vote counts.
-    pub(super) votes: Votes,
+    pub(super) votes: VoteCount,
 }
 
 /// A bar with one cell per voting member (connected, partitioned or down) and a marker at the
 /// quorum size.
 #[component]
 pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
-    let (together, apart) = (votes.together.len(), votes.apart.len());
-    let field = |at: usize| {
-        let (state, shape) = match at {
-            _ if at < together => ("together", Some(Shape::Check)),
-            _ if at < together + apart => ("apart", Some(Shape::Question)),
+    let (connected, partitioned) = (votes.connected.len(), votes.isolated.len());
+    let cell = |index: usize| {
+        let (state, shape) = match index {
+            _ if index < connected => ("together", Some(Shape::Check)),
+            _ if index < connected + partitioned => ("apart", Some(Shape::Question)),
             _ => ("gone", None),
         };
-        let needed = (at + 1 == votes.needed).then(|| words::needed(*votes, *lang));
+        let needed = (index + 1 == votes.needed).then(|| words::needed(*votes, *lang));
         html! {
-            <li key={at} class={state}>
+            <li key={index} class={state}>
                 if let Some(shape) = shape { <Icon {shape} /> }
                 if let Some(needed) = needed { <span class="needed">{ needed }</span> }
             </li>
         }
     };
-    let short = (together < votes.needed).then_some("short");
-    html! { <ol class={classes!("votes", short)} aria-label={Label::Votes.text(*lang)}>{ for (0..votes.all).map(field) }</ol> }
+    let short = (connected < votes.needed).then_some("short");
+    html! { <ol class={classes!("votes", short)} aria-label={Label::Votes.text(*lang)}>{ for (0..votes.total).map(cell) }</ol> }
 }

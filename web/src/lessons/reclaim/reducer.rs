@@ -1,19 +1,19 @@
 //! The state of the lesson: the reclaim policy, the reader's clicks, and the resulting cluster.
 
-use crate::lessons::history::Presses;
+use crate::lessons::history::ClickHistory;
 use std::rc::Rc;
-use tsunagu_lessons::reclaim::{self as link, Data, Press};
+use tsunagu_lessons::reclaim::{self as link, DataLocation, UserAction};
 use tsunagu_model::cluster::World;
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 use yew::Reducible;
 
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     /// Deletes or recreates an object.
-    Press(Press),
+    Click(UserAction),
     /// Replays the same clicks under another policy.
-    Choose(Reclaim),
+    Choose(ReclaimPolicy),
     /// Undoes the last click.
     Undo,
     /// Redoes the last undone click.
@@ -24,19 +24,19 @@ pub(super) enum Action {
 
 /// A suggested click or selection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Next {
+pub(super) enum Suggestion {
     /// Click a button in the diagram.
-    Press(Press),
+    Click(UserAction),
     /// Select a policy.
-    Choose(Reclaim),
+    Choose(ReclaimPolicy),
 }
 
 /// The reclaim policy, the click history, and the resulting state.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Demo {
     /// What happens to a PV after its PVC is deleted.
-    pub(super) reclaim: Reclaim,
-    presses: Presses<Press>,
+    pub(super) reclaim: ReclaimPolicy,
+    clicks: ClickHistory<UserAction>,
     /// The current state of the cluster.
     pub(super) world: World,
 }
@@ -45,15 +45,15 @@ impl Reducible for Demo {
     type Action = Action;
 
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
-        let Demo { mut reclaim, mut presses, .. } = Rc::unwrap_or_clone(self);
+        let Demo { mut reclaim, mut clicks, .. } = Rc::unwrap_or_clone(self);
         match action {
-            Action::Press(press) => presses.press(press),
+            Action::Click(click) => clicks.click(click),
             Action::Choose(other) => reclaim = other,
-            Action::Undo => presses.undo(),
-            Action::Redo => presses.redo(),
+            Action::Undo => clicks.undo(),
+            Action::Redo => clicks.redo(),
             Action::Reset => return Rc::new(Demo::open("")),
         }
-        Rc::new(Demo::after(reclaim, presses))
+        Rc::new(Demo::replay(reclaim, clicks))
     }
 }
 
@@ -61,54 +61,54 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let (reclaim, presses) = link::read(body).unwrap_or((Reclaim::Delete, Vec::new()));
-        Demo::after(reclaim, presses.into())
+        let (reclaim, clicks) = link::parse_permalink(body).unwrap_or((ReclaimPolicy::Delete, Vec::new()));
+        Demo::replay(reclaim, clicks.into())
     }
 
-    fn after(reclaim: Reclaim, presses: Presses<Press>) -> Demo {
+    fn replay(reclaim: ReclaimPolicy, clicks: ClickHistory<UserAction>) -> Demo {
         let mut world = link::world(reclaim);
-        for press in presses.done() {
-            press.play(&mut world);
+        for click in clicks.applied() {
+            click.apply(&mut world);
         }
-        Demo { reclaim, presses, world }
+        Demo { reclaim, clicks, world }
     }
 
     /// Returns the applied clicks.
     #[must_use]
-    pub(super) fn presses(&self) -> &[Press] {
-        self.presses.done()
+    pub(super) fn clicks(&self) -> &[UserAction] {
+        self.clicks.applied()
     }
 
     /// Returns `ok` while the PVC has the data, and otherwise a slug for where the data is.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
-        match Data::of(&self.world) {
-            Data::Claimed => "ok",
-            Data::Terminating => "claim-in-use",
-            Data::Deleted => "deleted",
-            Data::Released => "released",
-            Data::Available => "available",
+        match DataLocation::from_world(&self.world) {
+            DataLocation::Claimed => "ok",
+            DataLocation::Terminating => "claim-in-use",
+            DataLocation::Deleted => "deleted",
+            DataLocation::Released => "released",
+            DataLocation::Available => "available",
         }
     }
 
     /// Returns the next step of the tour: delete the PVC, lose the data, retain it instead, get an
     /// empty disk, and finally recover the data.
     #[must_use]
-    pub(super) fn next(&self) -> Option<Next> {
-        let claim = link::claim_now(&self.world).is_some();
-        let pod = link::pod_now(&self.world).is_some();
-        Some(match Data::of(&self.world) {
-            Data::Claimed if self.world.claims().count() > 1 => {
-                return (!pod).then_some(Next::Press(Press::Pod));
+    pub(super) fn next(&self) -> Option<Suggestion> {
+        let claim = link::current_claim(&self.world).is_some();
+        let pod = link::current_pod(&self.world).is_some();
+        Some(match DataLocation::from_world(&self.world) {
+            DataLocation::Claimed if self.world.claims().count() > 1 => {
+                return (!pod).then_some(Suggestion::Click(UserAction::TogglePod));
             }
-            Data::Claimed => Next::Press(Press::Claim),
-            Data::Terminating => Next::Press(Press::Pod),
-            Data::Deleted => Next::Choose(Reclaim::Retain),
-            Data::Released if claim => Next::Press(Press::ClearClaimRef),
-            Data::Released => Next::Press(Press::Claim),
+            DataLocation::Claimed => Suggestion::Click(UserAction::ToggleClaim),
+            DataLocation::Terminating => Suggestion::Click(UserAction::TogglePod),
+            DataLocation::Deleted => Suggestion::Choose(ReclaimPolicy::Retain),
+            DataLocation::Released if claim => Suggestion::Click(UserAction::ClearClaimRef),
+            DataLocation::Released => Suggestion::Click(UserAction::ToggleClaim),
             // A PVC that is bound to another PV must be deleted first, and so must its pod.
-            Data::Available if claim && pod => Next::Press(Press::Pod),
-            Data::Available => Next::Press(Press::Claim),
+            DataLocation::Available if claim && pod => Suggestion::Click(UserAction::TogglePod),
+            DataLocation::Available => Suggestion::Click(UserAction::ToggleClaim),
         })
     }
 }
@@ -120,20 +120,20 @@ mod tests {
     use tsunagu_diagnose::Cause;
 
     #[test]
-    fn the_press_that_stands_out_leads_to_every_surprise() {
+    fn suggested_clicks_reach_every_outcome() {
         let mut demo = Rc::new(Demo::open(""));
         let mut outcomes = Vec::new();
         while let Some(next) = demo.next() {
             demo = demo.reduce(match next {
-                Next::Press(press) => Action::Press(press),
-                Next::Choose(reclaim) => Action::Choose(reclaim),
+                Suggestion::Click(click) => Action::Click(click),
+                Suggestion::Choose(reclaim) => Action::Choose(reclaim),
             });
             outcomes.push(demo.outcome());
-            let there = link::claim_now(&demo.world).is_some() || link::pod_now(&demo.world).is_some();
+            let exists = link::current_claim(&demo.world).is_some() || link::current_pod(&demo.world).is_some();
             let cause =
                 if demo.outcome() == "claim-in-use" { Cause::InUseProtection } else { Cause::Healthy };
-            let code = link::link(demo.reclaim, demo.presses());
-            assert_eq!(terminal::cause(&code), there.then_some(cause));
+            let code = link::permalink_for(demo.reclaim, demo.clicks());
+            assert_eq!(terminal::cause(&code), exists.then_some(cause));
             assert!(outcomes.len() < 20, "the suggestions should terminate");
         }
         let expected =

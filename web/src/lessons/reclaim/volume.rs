@@ -33,13 +33,13 @@ pub(super) fn VolumeCard(props: &VolumeCardProps) -> Html {
         VolumePhase::Failed => "Failed",
         VolumePhase::Deleted => "",
     };
-    let there = !phase.is_empty();
+    let exists = !phase.is_empty();
     html! {
         <section class={classes!("volume", claimed.then_some("claimed"))} aria-label={name} data-volume={name} data-phase={phase}>
-            <Disk volume={there.then(|| name.clone())} empty={Label::NoDisk.text(*lang)} />
+            <Disk volume={exists.then(|| name.clone())} empty={Label::NoDisk.text(*lang)} />
             <div>
-                <span class="phase">{ if there { phase } else { name.as_str() } }</span>
-                if !there {
+                <span class="phase">{ if exists { phase } else { name.as_str() } }</span>
+                if !exists {
                     <span class="contents">{ Label::Lost.text(*lang) }</span>
                 } else if contents.is_empty() {
                     <span class="contents">{ Label::Empty.text(*lang) }</span>

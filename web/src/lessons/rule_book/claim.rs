@@ -1,5 +1,5 @@
-use tsunagu_lessons::rule_book::Press;
-use tsunagu_lessons::rule_book::static_provisioning::{Answer, Field, Outcome, Request};
+use tsunagu_lessons::rule_book::UserAction;
+use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, Field, Outcome, Request};
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Shape};
 use tsunagu_words::Lang;
@@ -20,23 +20,23 @@ pub(super) struct ClaimCardProps {
     /// The current spec of the PVC and its pod.
     pub(super) request: Request,
     /// The binding result, or `None` before the first click.
-    pub(super) answer: Option<Answer>,
+    pub(super) answer: Option<MatchResult>,
     /// The click to highlight as the suggestion.
-    pub(super) next: Option<Press>,
+    pub(super) next: Option<UserAction>,
     /// Called when the reader changes a field.
-    pub(super) onpress: Callback<Press>,
+    pub(super) onclick: Callback<UserAction>,
 }
 
 /// The PVC as an editable manifest, and the pod that uses it.
 #[component]
 pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
-    let ClaimCardProps { lang, request, answer, next, onpress } = props;
-    let line = |control: &'static str, name: &'static str, options: Vec<(ChoiceOption, Press)>| {
-        let (options, presses): (Vec<_>, Vec<_>) = options.into_iter().unzip();
-        let chosen = presses.iter().position(|press| written(request, press)).unwrap_or(presses.len());
+    let ClaimCardProps { lang, request, answer, next, onclick } = props;
+    let line = |control: &'static str, name: &'static str, options: Vec<(ChoiceOption, UserAction)>| {
+        let (options, clicks): (Vec<_>, Vec<_>) = options.into_iter().unzip();
+        let chosen = clicks.iter().position(|click| is_current(request, click)).unwrap_or(clicks.len());
         let next =
-            presses.iter().position(|press| next.as_ref() == Some(press)).filter(|&next| next != chosen);
-        let onchoose = onpress.reform(move |option: usize| presses[option].clone());
+            clicks.iter().position(|click| next.as_ref() == Some(click)).filter(|&next| next != chosen);
+        let onchoose = onclick.reform(move |option: usize| clicks[option].clone());
         html! {
             <div class="line">
                 <code aria-hidden="true">{ name }</code>
@@ -45,31 +45,31 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
         }
     };
     let field = |control, field: Field| {
-        let option = |(at, &written): (usize, &&'static str)| {
-            let option = match written {
-                "" => ChoiceOption { value: "absent".into(), label: Label::LeftOut.text(*lang).into() },
-                "\"\"" => ChoiceOption { value: "empty".into(), label: written.into() },
-                _ => ChoiceOption { value: written.into(), label: written.into() },
+        let option = |(index, &value): (usize, &&'static str)| {
+            let option = match value {
+                "" => ChoiceOption { value: "absent".into(), label: Label::Omitted.text(*lang).into() },
+                "\"\"" => ChoiceOption { value: "empty".into(), label: value.into() },
+                _ => ChoiceOption { value: value.into(), label: value.into() },
             };
-            (option, Press::Choose(field, at))
+            (option, UserAction::SelectOption(field, index))
         };
         // Selecting `standard` is equivalent to omitting the class, so it is shown only if a link
         // sets it.
-        let shown =
-            |(option, press): &(ChoiceOption, Press)| option.value != "standard" || written(request, press);
-        line(control, field.as_str(), field.options().iter().enumerate().map(option).filter(shown).collect())
+        let is_visible =
+            |(option, click): &(ChoiceOption, UserAction)| option.value != "standard" || is_current(request, click);
+        line(control, field.as_str(), field.options().iter().enumerate().map(option).filter(is_visible).collect())
     };
     let size = |value: &'static str, size: &str| {
-        (ChoiceOption { value: value.into(), label: size.to_owned().into() }, Press::Size(size.to_owned()))
+        (ChoiceOption { value: value.into(), label: size.to_owned().into() }, UserAction::SetSize(size.to_owned()))
     };
-    let mut sizes: Vec<_> = SIZES.iter().map(|one| size(one, one)).collect();
+    let mut sizes: Vec<_> = SIZES.iter().map(|text| size(text, text)).collect();
     if !SIZES.contains(&&*request.size) {
         sizes.push(size("own", &request.size));
     }
     let mode = |mode: AccessMode| {
         (
             ChoiceOption { value: mode.as_str().into(), label: mode.as_str().into() },
-            Press::Mode(mode as usize),
+            UserAction::SetAccessMode(mode as usize),
         )
     };
     // Values that only a link can set.
@@ -80,19 +80,19 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
             if modes.is_empty() { "[]" } else { &*modes },
             MODES.iter().all(|mode| mode.as_str() != modes),
         ),
-        ("volumeMode", request.written(Field::VolumeMode), request.chosen[Field::VolumeMode as usize] > 0),
-        ("selector", request.written(Field::Selector), request.chosen[Field::Selector as usize] > 0),
+        ("volumeMode", request.value_of(Field::VolumeMode), request.selected_options[Field::VolumeMode as usize] > 0),
+        ("selector", request.value_of(Field::Selector), request.selected_options[Field::Selector as usize] > 0),
     ];
     let claim = answer.as_ref().map(|answer| match answer.outcome {
         Outcome::Bound(_) | Outcome::Provisioned => (true, "Bound"),
         Outcome::Pending(_) => (false, "Pending"),
-        Outcome::Invalid(_) | Outcome::Unreadable(_) => (false, "Invalid"),
+        Outcome::Invalid(_) | Outcome::InvalidQuantity(_) => (false, "Invalid"),
     });
     let pod =
         answer.as_ref().map(|answer| if answer.pod.is_ok() { (true, "Running") } else { (false, "Pending") });
     html! {
         <div class="claim" data-role="claim">
-            <header><span>{ Label::Claim.text(*lang) }{ " " }<b>{ request.written(Field::Name) }</b></span>{ status(claim) }</header>
+            <header><span>{ Label::Claim.text(*lang) }{ " " }<b>{ request.value_of(Field::Name) }</b></span>{ status(claim) }</header>
             { line("size", "storage", sizes) }
             { line("mode", "accessModes", MODES.map(mode).into()) }
             { field("class", Field::Class) }
@@ -104,9 +104,9 @@ pub(super) fn ClaimCard(props: &ClaimCardProps) -> Html {
 }
 
 /// Returns whether a click would leave the request unchanged.
-fn written(request: &Request, press: &Press) -> bool {
+fn is_current(request: &Request, click: &UserAction) -> bool {
     let mut after = request.clone();
-    after.press(press);
+    after.apply(click);
     after == *request
 }
 

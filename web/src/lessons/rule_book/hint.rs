@@ -1,47 +1,47 @@
 //! Suggests the most instructive next click.
 
-use tsunagu_lessons::rule_book::Press;
+use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{Field, Outcome, Request};
 use tsunagu_model::cluster::Rule;
 use tsunagu_model::volume::AccessMode;
 
 /// The index of the option that omits the class, which selects the default, `standard`.
-const LEFT_OUT: usize = 3;
+const CLASS_OMITTED: usize = 3;
 
 /// Returns the next step of the tour: 10G is less than 10Gi, a shared volume, an omitted
 /// StorageClass, and finally a bound PVC whose pod cannot start.
 #[must_use]
-pub(super) fn next(presses: &[Press]) -> Option<Press> {
-    if presses.is_empty() {
-        return Some(Press::Ask(0));
+pub(super) fn next(clicks: &[UserAction]) -> Option<UserAction> {
+    if clicks.is_empty() {
+        return Some(UserAction::Guess(0));
     }
-    let request = Request::after(presses);
-    let answer = request.answer();
+    let request = Request::from_actions(clicks);
+    let answer = request.evaluate();
     match answer.outcome {
-        Outcome::Unreadable(_) | Outcome::Invalid(Rule::InvalidSize) => {
-            return Some(Press::Size("10Gi".into()));
+        Outcome::InvalidQuantity(_) | Outcome::Invalid(Rule::InvalidSize) => {
+            return Some(UserAction::SetSize("10Gi".into()));
         }
-        Outcome::Invalid(_) | Outcome::Pending(Rule::ManyNodesUnsupported | Rule::EmptyReadOnly) => {
-            return Some(Press::Mode(AccessMode::ReadWriteOnce as usize));
+        Outcome::Invalid(_) | Outcome::Pending(Rule::MultiNodeUnsupported | Rule::ReadOnlyWithoutSource) => {
+            return Some(UserAction::SetAccessMode(AccessMode::ReadWriteOnce as usize));
         }
         Outcome::Pending(Rule::SelectorUnsupported) => return None,
-        Outcome::Pending(_) => return Some(Press::Choose(Field::Class, LEFT_OUT)),
-        Outcome::Bound(_) if answer.pod.is_err() => return Some(Press::Choose(Field::Binding, 1)),
+        Outcome::Pending(_) => return Some(UserAction::SelectOption(Field::Class, CLASS_OMITTED)),
+        Outcome::Bound(_) if answer.pod.is_err() => return Some(UserAction::SelectOption(Field::Binding, 1)),
         Outcome::Provisioned => {
-            let back = Press::Choose(Field::Class, 0);
+            let restore_class = UserAction::SelectOption(Field::Class, 0);
             let mut request = request;
-            request.press(&back);
-            return matches!(request.answer().outcome, Outcome::Bound(_)).then_some(back);
+            request.apply(&restore_class);
+            return matches!(request.evaluate().outcome, Outcome::Bound(_)).then_some(restore_class);
         }
         Outcome::Bound(_) => {}
     }
-    let surprises = [
-        Press::Size("10G".into()),
-        Press::Mode(AccessMode::ReadWriteMany as usize),
-        Press::Choose(Field::Class, LEFT_OUT),
-        Press::Choose(Field::Node, 1),
+    let tour = [
+        UserAction::SetSize("10G".into()),
+        UserAction::SetAccessMode(AccessMode::ReadWriteMany as usize),
+        UserAction::SelectOption(Field::Class, CLASS_OMITTED),
+        UserAction::SelectOption(Field::Node, 1),
     ];
-    surprises.into_iter().find(|press| !presses.contains(press))
+    tour.into_iter().find(|click| !clicks.contains(click))
 }
 
 #[cfg(test)]
@@ -50,22 +50,22 @@ mod tests {
     use crate::lessons::terminal;
     use std::rc::Rc;
     use tsunagu_diagnose::Cause;
-    use tsunagu_lessons::rule_book::link;
+    use tsunagu_lessons::rule_book::permalink_for;
     use yew::Reducible;
 
     #[test]
-    fn the_press_that_stands_out_leads_to_every_surprise() {
+    fn suggested_clicks_reach_every_outcome() {
         let mut demo = Rc::new(Demo::open(""));
         let mut outcomes = Vec::new();
-        while let Some(press) = demo.next() {
-            demo = demo.reduce(Action::Press(press));
+        while let Some(click) = demo.next() {
+            demo = demo.reduce(Action::Click(click));
             outcomes.push(demo.outcome());
             let cause = match demo.outcome() {
                 "many-nodes-unsupported" => Cause::ProvisioningFailed,
                 "volume-affinity" => Cause::ZoneConflict,
                 _ => Cause::Healthy,
             };
-            assert_eq!(terminal::cause(&link(demo.presses())), Some(cause));
+            assert_eq!(terminal::cause(&permalink_for(demo.clicks())), Some(cause));
             assert!(outcomes.len() < 20, "the suggestions should terminate");
         }
         let expected =

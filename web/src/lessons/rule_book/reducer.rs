@@ -1,17 +1,17 @@
 //! The state of the lesson: the reader's clicks, and the PVC that they produce.
 
 use super::hint;
-use crate::lessons::history::Presses;
+use crate::lessons::history::ClickHistory;
 use std::rc::Rc;
-use tsunagu_lessons::rule_book::static_provisioning::{Answer, Fit, Outcome, Request};
-use tsunagu_lessons::rule_book::{self as link, Press};
+use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, VolumeMatch, Outcome, Request};
+use tsunagu_lessons::rule_book::{self as link, UserAction};
 use yew::Reducible;
 
 /// An action that the reader can take.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     /// Asks about a PV, or changes a field.
-    Press(Press),
+    Click(UserAction),
     /// Undoes the last click.
     Undo,
     /// Redoes the last undone click.
@@ -22,7 +22,7 @@ pub(super) enum Action {
 
 /// The click history.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Demo(Presses<Press>);
+pub(super) struct Demo(ClickHistory<UserAction>);
 
 impl Reducible for Demo {
     type Action = Action;
@@ -30,7 +30,7 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Press(press) => demo.0.press(press),
+            Action::Click(click) => demo.0.click(click),
             Action::Undo => demo.0.undo(),
             Action::Redo => demo.0.redo(),
             Action::Reset => demo = Demo::open(""),
@@ -43,43 +43,43 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        Demo(link::read(body).unwrap_or_default().into())
+        Demo(link::parse_permalink(body).unwrap_or_default().into())
     }
 
     /// Returns the applied clicks.
     #[must_use]
-    pub(super) fn presses(&self) -> &[Press] {
-        self.0.done()
+    pub(super) fn clicks(&self) -> &[UserAction] {
+        self.0.applied()
     }
 
     /// Returns the current spec of the PVC and its pod.
     #[must_use]
     pub(super) fn request(&self) -> Request {
-        Request::after(self.presses())
+        Request::from_actions(self.clicks())
     }
 
     /// Returns the binding result.
     #[must_use]
-    pub(super) fn answer(&self) -> Answer {
-        self.request().answer()
+    pub(super) fn answer(&self) -> MatchResult {
+        self.request().evaluate()
     }
 
     /// Returns the suggested next click.
     #[must_use]
-    pub(super) fn next(&self) -> Option<Press> {
-        hint::next(self.presses())
+    pub(super) fn next(&self) -> Option<UserAction> {
+        hint::next(self.clicks())
     }
 
     /// Returns `ok`, or the slug of the rule that rejects the PV that was asked about, the PVC or
     /// its pod.
     #[must_use]
     pub(super) fn outcome(&self) -> &'static str {
-        let Answer { outcome, fits, pod } = self.answer();
-        match (self.presses().last(), outcome) {
+        let MatchResult { outcome, matches: fits, pod } = self.answer();
+        match (self.clicks().last(), outcome) {
             (None, _) => "ok",
-            (_, Outcome::Unreadable(_)) => "invalid-quantity",
-            (Some(&Press::Ask(at)), _) if fits[at] != Fit::Unseen => match fits[at] {
-                Fit::Mismatch(rule) => rule.as_str(),
+            (_, Outcome::InvalidQuantity(_)) => "invalid-quantity",
+            (Some(&UserAction::Guess(index)), _) if fits[index] != VolumeMatch::NotChecked => match fits[index] {
+                VolumeMatch::Mismatch(rule) => rule.as_str(),
                 _ => "ok",
             },
             (_, Outcome::Invalid(rule)) => rule.as_str(),

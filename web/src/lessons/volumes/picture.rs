@@ -1,10 +1,10 @@
 //! The diagram of the nodes, with the disk and pods of one PVC, and its buttons.
 
-use super::hint::Next;
+use super::hint::Suggestion;
 use tsunagu_diagnose::{PodPicture, PodState};
-use tsunagu_lessons::volumes::Press;
+use tsunagu_lessons::volumes::UserAction;
 use tsunagu_model::place::{Name, NodeId};
-use tsunagu_model::volume::{ClaimId, Event, Refusal, Volume, World};
+use tsunagu_model::volume::{ClaimId, Event, Rejection, Volume, World};
 use tsunagu_model::{Start, Step, Timeline};
 use tsunagu_ui::components::{Barrier, Button, NodeCard, Wire};
 use tsunagu_words::Lang;
@@ -16,15 +16,15 @@ pub(super) struct Picture<'t, S> {
     pub(super) timeline: &'t Timeline<World, S>,
     pub(super) claim: ClaimId,
     /// The click to highlight as the suggestion.
-    pub(super) next: Option<Next>,
-    pub(super) on_press: Callback<Press>,
+    pub(super) next: Option<Suggestion>,
+    pub(super) on_click: Callback<UserAction>,
     pub(super) lang: Lang,
 }
 
 impl<S: Start<World>> Picture<'_, S> {
-    pub(super) fn draw(&self) -> Html {
+    pub(super) fn render(&self) -> Html {
         let world = self.timeline.now();
-        let barrier = self.timeline.last().and_then(Step::refusal).and_then(barrier);
+        let barrier = self.timeline.last().and_then(Step::rejection).and_then(barrier);
         html! {
             <>
                 <div class="nodes">
@@ -34,20 +34,20 @@ impl<S: Start<World>> Picture<'_, S> {
                     }
                 </div>
                 <div class="moves">
-                    { self.button("unmount-all", Press::UnmountAll, Label::UnmountAll) }
-                    { self.button("detach", Press::Detach, Label::Detach) }
-                    { self.button("force-detach", Press::ForceDetach, Label::ForceDetach) }
+                    { self.button("unmount-all", UserAction::UnmountAll, Label::UnmountAll) }
+                    { self.button("detach", UserAction::Detach, Label::Detach) }
+                    { self.button("force-detach", UserAction::ForceDetach, Label::ForceDetach) }
                 </div>
             </>
         }
     }
 
-    fn button(&self, action: &'static str, press: Press, label: Label) -> Html {
+    fn button(&self, action: &'static str, click: UserAction, label: Label) -> Html {
         let world = self.timeline.now();
-        let note = self.idle(press).map(|events| AttrValue::from(words::events(world, events, self.lang)));
-        let next = self.next == Some(Next::Press(press));
+        let note = self.noop(click).map(|events| AttrValue::from(words::events(world, events, self.lang)));
+        let next = self.next == Some(Suggestion::Click(click));
         html! {
-            <PressButton {action} {note} {next} {press} onpress={&self.on_press} label={label.text(self.lang)} />
+            <ActionButton {action} {note} {next} {click} onclick={&self.on_click} label={label.text(self.lang)} />
         }
     }
 
@@ -55,7 +55,7 @@ impl<S: Start<World>> Picture<'_, S> {
         let world = self.timeline.now();
         let node = world.node(id)?;
         let volume = world.volume_of(self.claim).ok();
-        let attachment = volume.and_then(|volume| volume.attachments.iter().find(|at| at.node == id));
+        let attachment = volume.and_then(|volume| volume.attachments.iter().find(|entry| entry.node == id));
         Some(html! {
             <NodeCard
                 key={node.name.as_str()}
@@ -65,57 +65,57 @@ impl<S: Start<World>> Picture<'_, S> {
                 volume={volume.filter(|_| attachment.is_some()).map(|volume| volume.name.to_string())}
                 pods={volume.map(|volume| pods(volume, id)).unwrap_or_default()}
             >
-                { self.button("attach", Press::Attach(id), Label::Attach) }
-                { self.button("mount", Press::Mount(id), Label::Mount) }
+                { self.button("attach", UserAction::Attach(id), Label::Attach) }
+                { self.button("mount", UserAction::Mount(id), Label::Mount) }
             </NodeCard>
         })
     }
 
     /// Returns the events of the last step if it was this click and changed nothing.
-    fn idle(&self, press: Press) -> Option<&[Event]> {
+    fn noop(&self, click: UserAction) -> Option<&[Event]> {
         let step = self.timeline.last()?;
         let events = step.outcome.as_ref().ok()?;
-        let idle = |event: &Event| {
+        let noop = |event: &Event| {
             matches!(
                 event,
                 Event::AlreadyAttached { .. } | Event::NothingMounted { .. } | Event::NothingAttached { .. }
             )
         };
-        (Press::of(&step.command) == Some(press) && events.iter().all(idle)).then_some(events)
+        (UserAction::from_command(&step.command) == Some(click) && events.iter().all(noop)).then_some(events)
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct PressButtonProps {
+struct ActionButtonProps {
     action: &'static str,
     label: &'static str,
     note: Option<AttrValue>,
     next: bool,
-    press: Press,
-    onpress: Callback<Press>,
+    click: UserAction,
+    onclick: Callback<UserAction>,
 }
 
 /// A button that takes a comparable action instead of a closure, so that it re-renders only when
 /// its appearance changes.
 #[component]
-fn PressButton(props: &PressButtonProps) -> Html {
-    let PressButtonProps { action, label, next, press, .. } = *props;
-    html! { <Button {action} note={&props.note} {next} onpress={props.onpress.reform(move |()| press)}>{ label }</Button> }
+fn ActionButton(props: &ActionButtonProps) -> Html {
+    let ActionButtonProps { action, label, next, click, .. } = *props;
+    html! { <Button {action} note={&props.note} {next} onclick={props.onclick.reform(move |()| click)}>{ label }</Button> }
 }
 
 /// Returns the pods on a node that mount the volume, and those whose termination is unconfirmed.
 fn pods(volume: &Volume, node: NodeId) -> Vec<PodPicture> {
-    let here = volume.attachments.iter().filter(|at| at.node == node).flat_map(|at| &at.pods);
-    let lost = volume.unconfirmed.iter().filter(|at| at.node == node).map(|at| &at.pod);
+    let mounted = volume.attachments.iter().filter(|entry| entry.node == node).flat_map(|entry| &entry.pods);
+    let unconfirmed = volume.unconfirmed.iter().filter(|entry| entry.node == node).map(|entry| &entry.pod);
     let pod = |state| move |name: &Name| PodPicture { name: name.to_string(), state };
-    here.map(pod(PodState::Uses)).chain(lost.map(pod(PodState::Unconfirmed))).collect()
+    mounted.map(pod(PodState::Uses)).chain(unconfirmed.map(pod(PodState::Unconfirmed))).collect()
 }
 
 /// Returns the barrier to draw between the nodes for a rejection, if any.
-fn barrier(refusal: &Refusal) -> Option<Barrier> {
-    match refusal {
-        Refusal::AttachedElsewhere { .. } => Some(Barrier::Mode),
-        Refusal::ZoneMismatch { .. } => Some(Barrier::Zone),
+fn barrier(rejection: &Rejection) -> Option<Barrier> {
+    match rejection {
+        Rejection::AttachedElsewhere { .. } => Some(Barrier::Mode),
+        Rejection::ZoneMismatch { .. } => Some(Barrier::Zone),
         _ => None,
     }
 }

@@ -1,21 +1,21 @@
 //! The state of the lesson: the settings, a timeline of clicks, and the effect of changing a
 //! setting.
 
-use super::hint::Next;
+use super::hint::Suggestion;
 use std::rc::Rc;
-use tsunagu_lessons::volumes::{self, NODE_A, Press, Settings};
-use tsunagu_model::volume::{ClaimId, Given, Refusal, Volume, World};
+use tsunagu_lessons::volumes::{self, NODE_A, UserAction, Settings};
+use tsunagu_model::volume::{ClaimId, InitialState, Rejection, Volume, World};
 use tsunagu_model::{Step, Timeline};
 use yew::Reducible;
 
 /// The clicks that set up the initial state: a pod on node-a with the disk mounted.
-const OPENING: [Press; 2] = [Press::Attach(NODE_A), Press::Mount(NODE_A)];
+const INITIAL_CLICKS: [UserAction; 2] = [UserAction::Attach(NODE_A), UserAction::Mount(NODE_A)];
 
 /// An action that the reader can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
     /// Sends a command to the model.
-    Press(Press),
+    Click(UserAction),
     /// Replays the same clicks under other settings.
     Choose(Settings),
     /// Undoes the last step.
@@ -32,7 +32,7 @@ pub(super) struct Demo {
     /// The current settings.
     pub(super) settings: Settings,
     /// The clicks and their outcomes.
-    pub(super) timeline: Timeline<World, Given>,
+    pub(super) timeline: Timeline<World, InitialState>,
     /// The effect of the last settings change, kept until the next click.
     pub(super) change: Option<Change>,
 }
@@ -52,13 +52,13 @@ impl Reducible for Demo {
     fn reduce(self: Rc<Demo>, action: Action) -> Rc<Demo> {
         let mut demo = Rc::unwrap_or_clone(self);
         match action {
-            Action::Press(press) => {
-                demo.timeline.apply(press.command(demo.timeline.now()));
+            Action::Click(click) => {
+                demo.timeline.apply(click.command(demo.timeline.now()));
             }
-            Action::Choose(settings) => return Rc::new(demo.under(settings)),
+            Action::Choose(settings) => return Rc::new(demo.with_settings(settings)),
             Action::Undo => drop(demo.timeline.undo()),
             Action::Redo => drop(demo.timeline.redo()),
-            Action::Reset => demo.timeline = Timeline::of(demo.settings.given()),
+            Action::Reset => demo.timeline = Timeline::from_start(demo.settings.initial_state()),
         }
         demo.change = None;
         Rc::new(demo)
@@ -69,17 +69,17 @@ impl Demo {
     /// Restores the state from a permalink body. An invalid body gives the initial state.
     #[must_use]
     pub(super) fn open(body: &str) -> Demo {
-        let (settings, presses) =
-            Settings::read(body).unwrap_or_else(|_| (Settings::default(), OPENING.to_vec()));
-        Demo { settings, timeline: Press::replay(settings, presses), change: None }
+        let (settings, clicks) =
+            Settings::parse_permalink(body).unwrap_or_else(|_| (Settings::default(), INITIAL_CLICKS.to_vec()));
+        Demo { settings, timeline: UserAction::replay(settings, clicks), change: None }
     }
 
     /// Replays the same clicks under other settings.
-    fn under(&self, settings: Settings) -> Demo {
+    fn with_settings(&self, settings: Settings) -> Demo {
         if settings == self.settings {
             return self.clone();
         }
-        let timeline = Press::replay(settings, self.presses());
+        let timeline = UserAction::replay(settings, self.clicks());
         let steps = self.timeline.past().iter().zip(timeline.past());
         let step = steps
             .filter(|(before, after)| before.slug() != after.slug())
@@ -89,14 +89,14 @@ impl Demo {
     }
 
     /// Returns the applied clicks.
-    pub(super) fn presses(&self) -> impl Iterator<Item = Press> + '_ {
-        self.timeline.past().iter().filter_map(|step| Press::of(&step.command))
+    pub(super) fn clicks(&self) -> impl Iterator<Item = UserAction> + '_ {
+        self.timeline.past().iter().filter_map(|step| UserAction::from_command(&step.command))
     }
 
     /// Returns the permalink code for the current state.
     #[must_use]
     pub(super) fn link(&self) -> String {
-        self.settings.link(self.presses())
+        self.settings.permalink(self.clicks())
     }
 
     /// Returns the current state.
@@ -108,7 +108,7 @@ impl Demo {
     /// Returns the PVC that the lesson is about.
     #[must_use]
     pub(super) fn claim(&self) -> ClaimId {
-        volumes::newest(self.world())
+        volumes::latest_claim(self.world())
     }
 
     /// Returns the PV of that PVC, if it has one.
@@ -125,13 +125,13 @@ impl Demo {
 
     /// Returns why the last click was rejected, if it was.
     #[must_use]
-    pub(super) fn refusal(&self) -> Option<&Refusal> {
-        self.timeline.last().and_then(Step::refusal)
+    pub(super) fn rejection(&self) -> Option<&Rejection> {
+        self.timeline.last().and_then(Step::rejection)
     }
 
     /// Returns the suggested next click.
     #[must_use]
-    pub(super) fn next(&self) -> Option<Next> {
-        Next::of(self)
+    pub(super) fn next(&self) -> Option<Suggestion> {
+        Suggestion::for_demo(self)
     }
 }

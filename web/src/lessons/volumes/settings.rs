@@ -26,29 +26,29 @@ pub(super) struct SettingsRowsProps {
 #[component]
 pub(super) fn SettingsRows(props: &SettingsRowsProps) -> Html {
     let SettingsRowsProps { lang, settings, next, onchoose, claim, badge } = props;
-    let chosen = settings.chosen();
-    let next = next.map(Settings::chosen);
+    let chosen = settings.selected_indices();
+    let next = next.map(Settings::selected_indices);
     // `index` is the position in `Settings::CHOICES`.
     let callbacks = use_memo((chosen, onchoose.clone()), |_| {
-        [0, 1, 2].map(|at: usize| {
+        [0, 1, 2].map(|index: usize| {
             onchoose.reform(move |option| {
                 let mut chosen = chosen;
-                chosen[at] = option;
-                Settings::choose(chosen).unwrap_or_default()
+                chosen[index] = option;
+                Settings::from_indices(chosen).unwrap_or_default()
             })
         })
     });
-    let choice = |at: usize,
+    let choice = |index: usize,
                   control: &'static str,
                   legend: Label,
                   label: fn(&'static str, Lang) -> &'static str| {
-        let options = Settings::CHOICES[at].iter();
+        let options = Settings::CHOICES[index].iter();
         let options = options
             .map(|&value| ChoiceOption { value: value.into(), label: label(value, *lang).into() })
             .collect::<Vec<_>>();
-        let onchoose = &callbacks[at];
-        let next = next.map(|next| next[at]).filter(|&option| option != chosen[at]);
-        html! { <Choice {control} legend={legend.text(*lang)} {options} chosen={chosen[at]} {onchoose} {next} /> }
+        let onchoose = &callbacks[index];
+        let next = next.map(|next| next[index]).filter(|&option| option != chosen[index]);
+        html! { <Choice {control} legend={legend.text(*lang)} {options} chosen={chosen[index]} {onchoose} {next} /> }
     };
     html! {
         <div class="settings">

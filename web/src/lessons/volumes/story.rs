@@ -7,8 +7,8 @@ use crate::lesson::{LessonEvent, LessonProps, use_change};
 use std::rc::Rc;
 use tsunagu_lessons::volumes::LESSON;
 use tsunagu_lessons::volumes::script::{Expectation, Script, Title};
-use tsunagu_lessons::volumes::{Press, newest};
-use tsunagu_model::volume::{ClaimId, Event, Given, World};
+use tsunagu_lessons::volumes::{UserAction, latest_claim};
+use tsunagu_model::volume::{ClaimId, Event, InitialState, World};
 use tsunagu_model::{Step, Timeline};
 use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Log, Shape, Tools, Verdict};
 use tsunagu_words::volume::{self as words, Label, StoryLabel};
@@ -17,8 +17,8 @@ use yew::prelude::*;
 
 /// An action that the reader can take.
 enum Action {
-    Press(Press),
-    Look(ClaimId),
+    Click(UserAction),
+    Select(ClaimId),
     Undo,
     Redo,
     Reset,
@@ -28,7 +28,7 @@ enum Action {
 struct Playback {
     title: Title,
     expectations: Vec<Expectation>,
-    timeline: Timeline<World, Given>,
+    timeline: Timeline<World, InitialState>,
     /// The number of steps that still match the story. If the reader diverges after step three, the
     /// expectations for step four are hidden.
     own_steps: usize,
@@ -40,23 +40,23 @@ impl Playback {
     /// Opens the story at its last step.
     fn open(body: &str) -> Playback {
         // `LESSON.read` has already validated the body.
-        let Script { title, given, steps, expectations } = Script::read(body).unwrap_or_default();
-        let mut timeline = Timeline::of(given);
+        let Script { title, initial_state: given, steps, expectations } = Script::read(body).unwrap_or_default();
+        let mut timeline = Timeline::from_start(given);
         for command in steps {
             timeline.apply(command);
         }
-        let (own_steps, claim) = (timeline.past().len(), touched(&timeline));
+        let (own_steps, claim) = (timeline.past().len(), current_claim(&timeline));
         Playback { title, expectations, timeline, own_steps, claim }
     }
 
     fn link(&self) -> String {
         let script = Script {
             title: self.title.clone(),
-            given: self.timeline.start().clone(),
+            initial_state: self.timeline.start().clone(),
             steps: self.timeline.past().iter().map(|step| step.command.clone()).collect(),
             expectations: self.expectations.clone(),
         };
-        script.diverged_after(self.own_steps).link()
+        script.diverged_after(self.own_steps).permalink()
     }
 }
 
@@ -66,13 +66,13 @@ impl Reducible for Playback {
     fn reduce(self: Rc<Playback>, action: Action) -> Rc<Playback> {
         let mut story = Rc::unwrap_or_clone(self);
         match action {
-            Action::Look(claim) => {
+            Action::Select(claim) => {
                 story.claim = claim;
                 return Rc::new(story);
             }
-            Action::Press(press) => {
+            Action::Click(click) => {
                 story.own_steps = story.own_steps.min(story.timeline.past().len());
-                let command = press.about(story.claim, story.timeline.now());
+                let command = click.command_for(story.claim, story.timeline.now());
                 story.timeline.apply(command);
                 return Rc::new(story);
             }
@@ -81,19 +81,19 @@ impl Reducible for Playback {
             // The story's steps are kept, so that they can be redone one by one.
             Action::Reset => story.timeline.seek(0),
         }
-        story.claim = touched(&story.timeline);
+        story.claim = current_claim(&story.timeline);
         Rc::new(story)
     }
 }
 
 /// Returns the PVC that the most recent step referred to, or else the newest PVC.
-fn touched(timeline: &Timeline<World, Given>) -> ClaimId {
+fn current_claim(timeline: &Timeline<World, InitialState>) -> ClaimId {
     let world = timeline.now();
-    let of = |step: &Step<World>| match step.outcome.as_deref() {
+    let claim_of = |step: &Step<World>| match step.outcome.as_deref() {
         Ok([Event::ClaimCreated { claim, .. }, ..]) => Some(*claim),
         _ => step.command.claim().filter(|&claim| world.claim(claim).is_some()),
     };
-    timeline.past().iter().rev().find_map(of).unwrap_or_else(|| newest(world))
+    timeline.past().iter().rev().find_map(claim_of).unwrap_or_else(|| latest_claim(world))
 }
 
 /// The root component for a story.
@@ -115,25 +115,25 @@ pub(super) fn Story(props: &LessonProps) -> Html {
     let claims: Vec<ClaimId> = world
         .claim_ids()
         .filter(|&id| {
-            let lives = world.claim(id).is_some_and(|claim| claim.phase.lives());
-            lives || world.left_on_a_node(id).is_some() || id == story.claim
+            let exists = world.claim(id).is_some_and(|claim| claim.phase.exists());
+            exists || world.attached_leftover_volume(id).is_some() || id == story.claim
         })
         .collect();
-    let verdict = match story.timeline.last().and_then(Step::refusal) {
+    let verdict = match story.timeline.last().and_then(Step::rejection) {
         None => words::verdict(world, story.claim, lang),
-        Some(refusal) => words::Verdict {
+        Some(rejection) => words::Verdict {
             tone: Tone::Plain,
-            sentence: words::refusal(world, refusal, lang),
-            reason: words::rule(refusal.rule(), lang).to_owned(),
+            sentence: words::rejection(world, rejection, lang),
+            reason: words::rule(rejection.rule(), lang).to_owned(),
         },
     };
     let picture = Picture {
         timeline: &story.timeline,
         claim: story.claim,
         next: None,
-        on_press: {
+        on_click: {
             let story = dispatcher.clone();
-            Callback::from(move |press| story.dispatch(Action::Press(press)))
+            Callback::from(move |click| story.dispatch(Action::Click(click)))
         },
         lang,
     };
@@ -165,8 +165,8 @@ pub(super) fn Story(props: &LessonProps) -> Html {
             if claims.len() > 1 {
                 { claim_choice(world, &claims, story.claim, &dispatcher, lang) }
             }
-            { picture.draw() }
-            <Verdict refused={outcome != "ok"} tone={verdict.tone} sentence={verdict.sentence} reason={verdict.reason} />
+            { picture.render() }
+            <Verdict rejected={outcome != "ok"} tone={verdict.tone} sentence={verdict.sentence} reason={verdict.reason} />
             <Log {lang} {lines} />
             { expected(&story, lang) }
         </section>
@@ -190,7 +190,7 @@ fn claim_choice(
     };
     let onchoose = {
         let (story, claims) = (story.clone(), claims.to_vec());
-        Callback::from(move |at: usize| story.dispatch(Action::Look(claims[at])))
+        Callback::from(move |index: usize| story.dispatch(Action::Select(claims[index])))
     };
     let options = claims.iter().map(option).collect::<Vec<_>>();
     let chosen = claims.iter().position(|&id| id == chosen).unwrap_or(0);
@@ -199,20 +199,20 @@ fn claim_choice(
 
 /// Renders the expectations for each step. Expected outcomes are checked against the actual step.
 fn expected(story: &Playback, lang: Lang) -> Html {
-    let item = |(at, expectation): (usize, &Expectation)| {
-        let came = expectation.step.checked_sub(1).and_then(|at| story.timeline.past().get(at));
-        let holds = came.and_then(|step| expectation.holds(step.slug()));
-        let said = holds.map(|holds| if holds { StoryLabel::Holds } else { StoryLabel::HoldsNot });
+    let item = |(index, expectation): (usize, &Expectation)| {
+        let recorded = expectation.step.checked_sub(1).and_then(|index| story.timeline.past().get(index));
+        let holds = recorded.and_then(|step| expectation.matches_outcome(step.slug()));
+        let label = holds.map(|holds| if holds { StoryLabel::Holds } else { StoryLabel::Fails });
         html! {
-            <li key={at} data-holds={holds.map(|holds| holds.to_string())}>
+            <li key={index} data-holds={holds.map(|holds| holds.to_string())}>
                 { expectation.step }{ ". " }{ &expectation.text }
-                if let Some(said) = said {
-                    { " " }<Icon shape={if holds == Some(true) { Shape::Check } else { Shape::Cross }} />{ said.text(lang) }
+                if let Some(label) = label {
+                    { " " }<Icon shape={if holds == Some(true) { Shape::Check } else { Shape::Cross }} />{ label.text(lang) }
                 }
             </li>
         }
     };
-    let expectations: Vec<_> = story.expectations.iter().filter(|one| one.step <= story.own_steps).collect();
+    let expectations: Vec<_> = story.expectations.iter().filter(|expectation| expectation.step <= story.own_steps).collect();
     if expectations.is_empty() {
         return Html::default();
     }

@@ -2,7 +2,7 @@
 
 use super::reducer::{Change, Demo};
 use super::settings::zones;
-use tsunagu_lessons::volumes::{NODE_B, Press, Settings};
+use tsunagu_lessons::volumes::{NODE_B, UserAction, Settings};
 use tsunagu_words::volume::{self as words, Label, Verdict};
 use tsunagu_words::{Lang, Tone};
 
@@ -14,13 +14,13 @@ pub(super) fn verdict(demo: &Demo, lang: Lang) -> (bool, Verdict) {
     if let Some(change) = demo.change.as_ref().filter(|_| !demo.timeline.past().is_empty()) {
         return changed(demo, change, lang);
     }
-    if let Some(refusal) = demo.refusal() {
-        let sentence = words::refusal(world, refusal, lang);
-        let reason = words::rule(refusal.rule(), lang).to_owned();
+    if let Some(rejection) = demo.rejection() {
+        let sentence = words::rejection(world, rejection, lang);
+        let reason = words::rule(rejection.rule(), lang).to_owned();
         return (true, Verdict { tone: Tone::Plain, sentence, reason });
     }
     let mut verdict = words::verdict(world, demo.claim(), lang);
-    let untried = demo.presses().all(|press| press != Press::Attach(NODE_B));
+    let untried = demo.clicks().all(|click| click != UserAction::Attach(NODE_B));
     if untried && verdict.tone == Tone::Works {
         Label::Question.text(lang).clone_into(&mut verdict.reason);
     }
@@ -29,26 +29,26 @@ pub(super) fn verdict(demo: &Demo, lang: Lang) -> (bool, Verdict) {
 
 fn changed(demo: &Demo, change: &Change, lang: Lang) -> (bool, Verdict) {
     let steps = change.step.as_ref().map(|(before, after)| (before, after));
-    let names = named(change.before, demo.settings, lang);
+    let names = changed_values(change.before, demo.settings, lang);
     let mut verdict = words::changed(demo.world(), steps, names, lang);
-    let refused = match steps {
-        Some((_, after)) => after.refusal(),
-        None => demo.refusal(),
+    let rejected = match steps {
+        Some((_, after)) => after.rejection(),
+        None => demo.rejection(),
     };
     if verdict.reason.is_empty() {
-        verdict.reason = match refused {
-            Some(refusal) => words::refusal(demo.world(), refusal, lang),
+        verdict.reason = match rejected {
+            Some(rejection) => words::rejection(demo.world(), rejection, lang),
             None => words::verdict(demo.world(), demo.claim(), lang).sentence,
         };
     }
-    (refused.is_some(), verdict)
+    (rejected.is_some(), verdict)
 }
 
 /// Returns the value of the changed setting, before and after.
-fn named(before: Settings, after: Settings, lang: Lang) -> [&'static str; 2] {
-    let (before, after) = (before.chosen(), after.chosen());
-    let at = (0..before.len()).find(|&at| before[at] != after[at]).unwrap_or(0);
-    [before, after].map(|chosen| match (at, Settings::CHOICES[at][chosen[at]]) {
+fn changed_values(before: Settings, after: Settings, lang: Lang) -> [&'static str; 2] {
+    let (before, after) = (before.selected_indices(), after.selected_indices());
+    let index = (0..before.len()).find(|&index| before[index] != after[index]).unwrap_or(0);
+    [before, after].map(|chosen| match (index, Settings::CHOICES[index][chosen[index]]) {
         (2, value) => zones(value, lang),
         (_, value) => value,
     })

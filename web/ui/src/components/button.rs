@@ -6,7 +6,7 @@ pub struct ButtonProps {
     /// The stable name of the action, rendered as `data-action`.
     pub action: &'static str,
     /// Called when the button is clicked.
-    pub onpress: Callback<()>,
+    pub onclick: Callback<()>,
     /// Whether to highlight the button as the suggested next click.
     #[prop_or_default]
     pub next: bool,
@@ -24,7 +24,7 @@ pub struct ButtonProps {
 /// lesson teaches.
 #[component]
 pub fn Button(props: &ButtonProps) -> Html {
-    let ButtonProps { action, onpress, next, pressed, note, children } = props;
+    let ButtonProps { action, onclick, next, pressed, note, children } = props;
     html! {
         <span class="press">
             <button
@@ -32,7 +32,7 @@ pub fn Button(props: &ButtonProps) -> Html {
                 class={classes!("button", next.then_some("next"))}
                 data-action={*action}
                 aria-pressed={pressed.map(|on| on.to_string())}
-                onclick={onpress.reform(|_: MouseEvent| ())}
+                onclick={onclick.reform(|_: MouseEvent| ())}
             >
                 { children.clone() }
             </button>

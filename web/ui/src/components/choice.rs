@@ -35,14 +35,14 @@ pub struct ChoiceProps {
 pub fn Choice(props: &ChoiceProps) -> Html {
     let ChoiceProps { control, legend, options, notes, chosen, onchoose, next } = props;
     // Radio buttons are grouped by name, so two lessons on one page must not share a name.
-    let group = use_memo((), |()| format!("{control}-{}", unique()));
-    let option = |(at, option): (usize, &ChoiceOption)| {
-        let onchange = onchoose.reform(move |_: Event| at);
+    let group = use_memo((), |()| format!("{control}-{}", unique_id()));
+    let option = |(index, option): (usize, &ChoiceOption)| {
+        let onchange = onchoose.reform(move |_: Event| index);
         html! {
-            <label key={option.value.to_string()} class={classes!((*next == Some(at)).then_some("next"))}>
-                <input type="radio" name={group.to_string()} data-value={&option.value} checked={at == *chosen} {onchange} />
+            <label key={option.value.to_string()} class={classes!((*next == Some(index)).then_some("next"))}>
+                <input type="radio" name={group.to_string()} data-value={&option.value} checked={index == *chosen} {onchange} />
                 <span>{ &option.label }</span>
-                if let Some(note) = notes.get(at) {
+                if let Some(note) = notes.get(index) {
                     <small>{ note }</small>
                 }
             </label>
@@ -57,7 +57,7 @@ pub fn Choice(props: &ChoiceProps) -> Html {
 }
 
 /// Returns an ID that is unique within this process.
-fn unique() -> u32 {
+fn unique_id() -> u32 {
     use std::sync::atomic::{AtomicU32, Ordering};
     static NEXT: AtomicU32 = AtomicU32::new(0);
     NEXT.fetch_add(1, Ordering::Relaxed)

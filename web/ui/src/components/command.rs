@@ -18,7 +18,7 @@ pub struct CommandProps {
 #[component]
 pub fn Command(CommandProps { lang, line }: &CommandProps) -> Html {
     let copied = use_state(AttrValue::default);
-    let done = *copied == *line;
+    let is_copied = *copied == *line;
     let onclick = {
         let line = line.clone();
         Callback::from(move |_: MouseEvent| {
@@ -30,12 +30,12 @@ pub fn Command(CommandProps { lang, line }: &CommandProps) -> Html {
             });
         })
     };
-    let label = if done { Label::Copied } else { Label::Copy }.text(*lang);
+    let label = if is_copied { Label::Copied } else { Label::Copy }.text(*lang);
     html! {
         <div class="command">
             <code>{ line }</code>
             <button type="button" data-action="copy-command" title={label} aria-label={label} {onclick}>
-                <Icon shape={if done { Shape::Check } else { Shape::Copy }} />
+                <Icon shape={if is_copied { Shape::Check } else { Shape::Copy }} />
             </button>
         </div>
     }

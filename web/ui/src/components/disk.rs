@@ -13,10 +13,10 @@ pub struct DiskProps {
 #[component]
 pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
     /// The number of characters that fit on a disk.
-    const FIT: usize = 11;
+    const MAX_LABEL_CHARS: usize = 11;
     let label = volume.as_ref().unwrap_or(empty);
-    let short = volume.as_ref().map(|name| match name.char_indices().nth(FIT) {
-        Some(_) => name.chars().take(FIT - 1).chain(['…']).collect(),
+    let truncated = volume.as_ref().map(|name| match name.char_indices().nth(MAX_LABEL_CHARS) {
+        Some(_) => name.chars().take(MAX_LABEL_CHARS - 1).chain(['…']).collect(),
         None => name.to_string(),
     });
     html! {
@@ -31,7 +31,7 @@ pub fn Disk(DiskProps { volume, empty }: &DiskProps) -> Html {
             <g class="body">
                 <path d="M14 14v34c0 5.5 22 10 50 10s50-4.5 50-10V14z" />
                 <ellipse cx="64" cy="14" rx="50" ry="10" />
-                <text x="64" y="45">{ short }</text>
+                <text x="64" y="45">{ truncated }</text>
             </g>
         </svg>
     }

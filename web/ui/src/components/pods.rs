@@ -5,7 +5,7 @@ use tsunagu_words::volume::Label;
 use yew::prelude::*;
 
 /// The number of pods that fit without making the node's card taller.
-const SHOWN: usize = 2;
+const MAX_VISIBLE_PODS: usize = 2;
 
 /// Properties for [`Pods`].
 #[derive(Clone, PartialEq, Properties)]
@@ -21,8 +21,8 @@ pub struct PodsProps {
 /// The list of pods below a disk, connected to it by a line.
 #[component]
 pub fn Pods(PodsProps { lang, pods, wired }: &PodsProps) -> Html {
-    let hidden = pods.len().saturating_sub(SHOWN);
-    let pod = |(at, pod): (usize, &PodPicture)| {
+    let hidden = pods.len().saturating_sub(MAX_VISIBLE_PODS);
+    let pod = |(index, pod): (usize, &PodPicture)| {
         let (shape, class, label) = match pod.state {
             PodState::Uses => (Shape::Check, None, None),
             PodState::Waits => (Shape::Clock, Some("waits"), Some(Label::Waits)),
@@ -31,7 +31,7 @@ pub fn Pods(PodsProps { lang, pods, wired }: &PodsProps) -> Html {
         html! {
             <li
                 key={pod.name.clone()}
-                class={classes!(class, (at >= SHOWN).then_some("unseen"))}
+                class={classes!(class, (index >= MAX_VISIBLE_PODS).then_some("unseen"))}
                 data-pod={pod.name.clone()}
                 data-unconfirmed={(pod.state == PodState::Unconfirmed).then_some("")}
             >

@@ -31,11 +31,11 @@ pub type Terminal = Callback<AttrValue, bool>;
 
 /// The result of copying the link.
 #[derive(Clone, PartialEq)]
-enum Copied {
+enum CopyResult {
     /// The link for this code is on the clipboard.
     Done(AttrValue),
     /// The clipboard is unavailable, so the URL for this code is shown for manual copying.
-    ByHand(AttrValue, String),
+    Manual(AttrValue, String),
 }
 
 /// A compact toolbar: undo, redo, reset, a permalink, and a link to the terminal view.
@@ -44,7 +44,7 @@ pub fn Tools(props: &ToolsProps) -> Html {
     let ToolsProps { lang, full, code, next, onundo, onredo, onreset } = props.clone();
     let copied = use_state(|| None);
     let terminal = use_context::<Terminal>();
-    let seen = use_memo((terminal, code.clone()), |(terminal, code)| {
+    let has_terminal_view = use_memo((terminal, code.clone()), |(terminal, code)| {
         terminal.as_ref().is_some_and(|terminal| terminal.emit(code.clone()))
     });
     let oncopy = {
@@ -52,9 +52,9 @@ pub fn Tools(props: &ToolsProps) -> Html {
         Callback::from(move |()| {
             let (copied, code) = (copied.clone(), code.clone());
             spawn_local(async move {
-                let address = clipboard::link_to(&code);
-                let done = clipboard::write(&address).await;
-                copied.set(Some(if done { Copied::Done(code) } else { Copied::ByHand(code, address) }));
+                let url = clipboard::link_to(&code);
+                let is_copied = clipboard::write(&url).await;
+                copied.set(Some(if is_copied { CopyResult::Done(code) } else { CopyResult::Manual(code, url) }));
             });
         })
     };
@@ -66,16 +66,16 @@ pub fn Tools(props: &ToolsProps) -> Html {
         })
     };
     // The copy result applies only until the next step changes the link.
-    let done = matches!(&*copied, Some(Copied::Done(old)) if *old == code);
-    let by_hand = match &*copied {
-        Some(Copied::ByHand(old, address)) if *old == code => Some(address.clone()),
+    let is_copied = matches!(&*copied, Some(CopyResult::Done(old)) if *old == code);
+    let manual_url = match &*copied {
+        Some(CopyResult::Manual(old, url)) if *old == code => Some(url.clone()),
         _ => None,
     };
-    let tool = |action: &'static str, label: Label, shape: Shape, onpress: Callback<()>| {
+    let tool = |action: &'static str, label: Label, shape: Shape, callback: Callback<()>| {
         let label = label.text(lang);
         let class = (next && action == "reset").then_some("next");
         html! {
-            <button type="button" {class} data-action={action} title={label} aria-label={label} onclick={onpress.reform(|_: MouseEvent| ())}>
+            <button type="button" {class} data-action={action} title={label} aria-label={label} onclick={callback.reform(|_: MouseEvent| ())}>
                 <Icon {shape} />
             </button>
         }
@@ -88,15 +88,15 @@ pub fn Tools(props: &ToolsProps) -> Html {
             }
             { tool("reset", Label::Reset, Shape::Reset, onreset) }
             if full {
-                { tool("copy-link", if done { Label::Copied } else { Label::CopyLink }, if done { Shape::Check } else { Shape::Link }, oncopy) }
+                { tool("copy-link", if is_copied { Label::Copied } else { Label::CopyLink }, if is_copied { Shape::Check } else { Shape::Link }, oncopy) }
             }
-            if *seen {
+            if *has_terminal_view {
                 <a href={format!("#why.{code}")} data-action="terminal" onclick={onleave} title={Label::Terminal.text(lang)} aria-label={Label::Terminal.text(lang)}>
                     <Icon shape={Shape::Prompt} />
                 </a>
             }
-            if let Some(address) = by_hand {
-                <input class="address" readonly=true value={address} aria-label={Label::CopyByHand.text(lang)} />
+            if let Some(url) = manual_url {
+                <input class="address" readonly=true value={url} aria-label={Label::CopyManually.text(lang)} />
             }
         </div>
     }

@@ -6,7 +6,7 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub struct VerdictProps {
     /// Whether the last action was rejected.
-    pub refused: bool,
+    pub rejected: bool,
     /// The emphasis with which the verdict is displayed.
     pub tone: Tone,
     /// The one-sentence summary, shown in bold.
@@ -17,16 +17,16 @@ pub struct VerdictProps {
 
 /// The current status as a bold sentence and a reason. Screen readers announce changes.
 #[component]
-pub fn Verdict(VerdictProps { refused, tone, sentence, reason }: &VerdictProps) -> Html {
+pub fn Verdict(VerdictProps { rejected, tone, sentence, reason }: &VerdictProps) -> Html {
     let shape = match tone {
-        _ if *refused => Shape::Cross,
+        _ if *rejected => Shape::Cross,
         Tone::Danger => Shape::Question,
         Tone::Plain => Shape::Dot,
         Tone::Works => Shape::Check,
     };
-    let look = if *refused { "refused" } else { tone.as_str() };
+    let data_tone = if *rejected { "refused" } else { tone.as_str() };
     html! {
-        <div class="verdict" data-role="verdict" data-tone={look} role="status">
+        <div class="verdict" data-role="verdict" data-tone={data_tone} role="status">
             <Icon {shape} />
             <strong>{ sentence }</strong>
             <p>{ reason }</p>

@@ -9,11 +9,11 @@ use yew::platform::{spawn_local, time::sleep};
 use yew::prelude::*;
 
 /// How long each frame is shown during playback.
-const LOOK: Duration = Duration::from_millis(800);
+const FRAME_DURATION: Duration = Duration::from_millis(800);
 
 /// Properties for [`TimelineView`].
 #[derive(Clone, PartialEq, Properties)]
-pub struct HappenProps {
+pub struct TimelineViewProps {
     /// The display language.
     pub lang: Lang,
     /// The current state.
@@ -34,25 +34,25 @@ pub struct HappenProps {
 
 /// The reader's own nodes, disk and pods, with a timeline to scrub through.
 #[component]
-pub fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps) -> Html {
+pub fn TimelineView(TimelineViewProps { lang, now, frames, never, span, play }: &TimelineViewProps) -> Html {
     let lang = *lang;
     let time = use_state(|| 0);
-    let touched = use_mut_ref(|| false);
+    let scrubbed = use_mut_ref(|| false);
     use_effect_with((*play, frames.iter().map(|frame| frame.at).collect::<Vec<_>>()), {
-        let (time, touched) = (time.setter(), touched.clone());
-        move |(play, moments)| {
-            let calm = window()
+        let (time, scrubbed) = (time.setter(), scrubbed.clone());
+        move |(play, times)| {
+            let reduced_motion = window()
                 .match_media("(prefers-reduced-motion)")
                 .ok()
                 .flatten()
                 .is_some_and(|query| query.matches());
-            let moments = if *play { moments.clone() } else { Vec::new() };
+            let times = if *play { times.clone() } else { Vec::new() };
             spawn_local(async move {
-                for at in moments {
-                    if !calm {
-                        sleep(LOOK).await;
+                for at in times {
+                    if !reduced_motion {
+                        sleep(FRAME_DURATION).await;
                     }
-                    if !*touched.borrow() {
+                    if !*scrubbed.borrow() {
                         time.set(at);
                     }
                 }
@@ -62,27 +62,27 @@ pub fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps
     let picture = frames.iter().rfind(|frame| frame.at <= *time).map_or(now, |frame| &frame.picture);
     let waits =
         |node: &NodePicture| node.disk.is_none() && node.pods.iter().any(|pod| pod.state == PodState::Waits);
-    let cut = matches!(&picture.nodes[..], [from, to] if waits(to) && (*never || from.disk.is_some()));
+    let blocked = matches!(&picture.nodes[..], [from, to] if waits(to) && (*never || from.disk.is_some()));
     let oninput = {
         let time = time.setter();
         move |event: InputEvent| {
-            touched.replace(true);
+            scrubbed.replace(true);
             time.set(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64);
         }
     };
     let line = frames.last().map(|end| {
         // The last quarter shows the state after the longest wait.
-        let whole = end.at.max(*span) * 4 / 3 + 1;
-        let place = |at: u64| format!("{}%", at * 100 / whole);
+        let total = end.at.max(*span) * 4 / 3 + 1;
+        let percent = |at: u64| format!("{}%", at * 100 / total);
         html! {
             <>
                 <div class="time">
                     <svg aria-hidden="true">
                         <rect class="runs" width="100%" height="100%" />
-                        <rect class="waits" width={place(end.at)} height="100%" />
+                        <rect class="waits" width={percent(end.at)} height="100%" />
                         <text x="98%" y="17">{ Label::Runs.text(lang) }</text>
                     </svg>
-                    <input type="range" min="0" max={whole.to_string()} value={time.to_string()} aria-label={Label::Time.text(lang)} aria-valuetext={later(*time, lang)} {oninput} />
+                    <input type="range" min="0" max={total.to_string()} value={time.to_string()} aria-label={Label::Time.text(lang)} aria-valuetext={later(*time, lang)} {oninput} />
                 </div>
                 <p class="scale"><strong>{ later(*time, lang) }</strong></p>
             </>
@@ -91,13 +91,13 @@ pub fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps
     html! {
         <div class="happen" role="group" aria-label={if *play { Label::SeeIt } else { Label::Now }.text(lang)}>
             <div class="nodes">
-                { for picture.nodes.iter().enumerate().map(|(at, one)| node(one, at, picture, lang)) }
-                if cut {
+                { for picture.nodes.iter().enumerate().map(|(at, item)| node(item, at, picture, lang)) }
+                if blocked {
                     <Wire key="wire" barrier={Barrier::Mode} />
                 }
             </div>
             if *never {
-                <p class="time never"><span>{ Label::ForEver.text(lang) }</span><b aria-hidden="true">{ "∞" }</b></p>
+                <p class="time never"><span>{ Label::Forever.text(lang) }</span><b aria-hidden="true">{ "∞" }</b></p>
             }
             { line }
         </div>
@@ -105,20 +105,20 @@ pub fn Happen(HappenProps { lang, now, frames, never, span, play }: &HappenProps
 }
 
 /// Renders a node. Objects that the input does not name are labeled with their kind.
-fn node(node: &NodePicture, at: usize, picture: &Picture, lang: Lang) -> Html {
-    let or = |name: &str, kind: &str| if name.is_empty() { kind } else { name }.to_owned();
+fn node(node: &NodePicture, index: usize, picture: &Picture, lang: Lang) -> Html {
+    let name_or = |name: &str, kind: &str| if name.is_empty() { kind } else { name }.to_owned();
     let (kind, trouble) = match node.state {
         NodeState::Well if picture.nodes.iter().any(|other| !other.name.is_empty()) => {
             (Label::Elsewhere, None)
         }
         NodeState::Well => (Label::SomeNode, None),
-        NodeState::Silent => (Label::SomeNode, Some(Label::Silent.text(lang))),
+        NodeState::Silent => (Label::SomeNode, Some(Label::Unreachable.text(lang))),
         NodeState::Gone => (Label::SomeNode, Some(Label::Gone.text(lang))),
         NodeState::Unscheduled => (Label::Unscheduled, None),
         NodeState::Storage => (Label::Storage, None),
     };
     let pods: Vec<_> =
-        node.pods.iter().map(|pod| PodPicture { name: or(&pod.name, "Pod"), ..*pod }).collect();
-    let volume = node.disk.as_ref().map(|disk| or(disk, "PV"));
-    html! { <NodeCard key={at} {lang} name={or(&node.name, kind.text(lang))} {trouble} {volume} {pods} /> }
+        node.pods.iter().map(|pod| PodPicture { name: name_or(&pod.name, "Pod"), ..*pod }).collect();
+    let volume = node.disk.as_ref().map(|disk| name_or(disk, "PV"));
+    html! { <NodeCard key={index} {lang} name={name_or(&node.name, kind.text(lang))} {trouble} {volume} {pods} /> }
 }

@@ -1,15 +1,15 @@
 //! Prints facts as `kubectl get` rows and `kubectl describe` lines. Unknown fields get no column or
 //! line.
 
-use super::anonymize::Dictionary;
-use crate::answer::LocalizedAnswer;
+use super::anonymize::Anonymizer;
+use crate::answer::LocalizedDiagnostic;
 use tsunagu_kubectl::message::Message;
-use tsunagu_kubectl::observed::{self, Kind, Meta, Object, Observation, Situation, Table, When, text};
+use tsunagu_kubectl::observed::{self, Kind, Meta, Object, Observation, ObservedState, Table, When, text};
 use tsunagu_kubectl::print::{age, table};
 use tsunagu_model::time::Millis;
 
 /// The maximum number of objects per kind. Those that the diagnostic names come first.
-const MOST: usize = 30;
+const MAX_OBJECTS: usize = 30;
 
 type Cell = (&'static str, Option<String>);
 
@@ -21,100 +21,100 @@ pub(super) struct Item {
 }
 
 enum Output {
-    Row { kind: Kind, name: String, head: Vec<&'static str>, cells: Vec<String> },
+    Row { kind: Kind, name: String, header: Vec<&'static str>, cells: Vec<String> },
     Text(String),
 }
 
 /// Prints the items, merging rows with the same columns into one table. A trailing `prompt` shows
 /// that no event was cut off.
-pub(super) fn print(seen: &Situation, items: &[Item], prompt: bool) -> String {
-    let together = |a: &Item, b: &Item| match (&a.output, &b.output) {
-        (Output::Row { head: a, .. }, Output::Row { head: b, .. }) => a == b,
+pub(super) fn print(observed: &ObservedState, items: &[Item], prompt: bool) -> String {
+    let same_table = |a: &Item, b: &Item| match (&a.output, &b.output) {
+        (Output::Row { header: a, .. }, Output::Row { header: b, .. }) => a == b,
         _ => false,
     };
     let mut listed = Vec::new();
     let output = |items: &[Item]| match &items[0].output {
         Output::Text(text) => text.clone(),
-        Output::Row { kind, head, .. } => {
+        Output::Row { kind, header, .. } => {
             let rows = items.iter().filter_map(|item| match &item.output {
                 Output::Row { name, cells, .. } => Some((name.as_str(), cells)),
                 Output::Text(_) => None,
             });
             let (names, rows): (Vec<_>, Vec<_>) = rows.unzip();
             // A second complete list would replace the first.
-            let whole = seen.lists(*kind) && !listed.contains(kind);
+            let complete = observed.lists(*kind) && !listed.contains(kind);
             listed.push(*kind);
-            let which = if whole || *kind == Kind::Event { "-A".into() } else { names.join(" ") };
-            format!("$ kubectl get {} {which}\n{}", kind.short(), table(head, rows, "  "))
+            let selection = if complete || *kind == Kind::Event { "-A".into() } else { names.join(" ") };
+            format!("$ kubectl get {} {selection}\n{}", kind.short(), table(header, rows, "  "))
         }
     };
     let end = if prompt { "\n$\n" } else { "" };
-    items.chunk_by(together).map(output).collect::<Vec<_>>().join("\n") + end
+    items.chunk_by(same_table).map(output).collect::<Vec<_>>().join("\n") + end
 }
 
 /// Returns every item that may be relevant to a diagnostic.
-pub(super) fn items(seen: &Situation, answer: &LocalizedAnswer, names: &Dictionary) -> Vec<Item> {
-    if answer.object == "etcd" {
-        return vec![Item { needed: true, output: Output::Text(etcd(&seen.etcd, names)) }];
+pub(super) fn items(observed: &ObservedState, diagnostic: &LocalizedDiagnostic, names: &Anonymizer) -> Vec<Item> {
+    if diagnostic.object == "etcd" {
+        return vec![Item { needed: true, output: Output::Text(etcd(&observed.etcd, names)) }];
     }
-    let objects = answer.because.iter().flat_map(|because| &because.objects).chain([&answer.object]);
+    let objects = diagnostic.because.iter().flat_map(|reason| &reason.objects).chain([&diagnostic.object]);
     let named: Vec<_> = objects.filter_map(|object| object.split_once('/')).collect();
-    let mut near: Vec<&str> = named.iter().map(|(_, name)| *name).collect();
-    for pod in near.clone().into_iter().filter_map(|name| seen.pods.get(&answer.namespace, name)) {
-        near.extend(pod.claims.iter().flatten().map(|claim| claim.value.as_str()).chain(text(&pod.node)));
+    let mut related: Vec<&str> = named.iter().map(|(_, name)| *name).collect();
+    for pod in related.clone().into_iter().filter_map(|name| observed.pods.get(&diagnostic.namespace, name)) {
+        related.extend(pod.claims.iter().flatten().map(|claim| claim.value.as_str()).chain(text(&pod.node)));
     }
-    for claim in near.clone().into_iter().filter_map(|name| seen.claims.get(&answer.namespace, name)) {
-        near.extend(text(&claim.volume).into_iter().chain(text(&claim.class)));
+    for claim in related.clone().into_iter().filter_map(|name| observed.claims.get(&diagnostic.namespace, name)) {
+        related.extend(text(&claim.volume).into_iter().chain(text(&claim.class)));
     }
-    for one in seen.attachments.iter() {
-        if text(&one.volume).is_some_and(|volume| near.contains(&volume)) {
-            near.push(&one.meta.name);
+    for item in observed.attachments.iter() {
+        if text(&item.volume).is_some_and(|volume| related.contains(&volume)) {
+            related.push(&item.meta.name);
         }
     }
-    let mut out = Printer { names, named, near, items: Vec::new() };
-    out.each(&seen.pods, Printer::pod);
-    out.each(&seen.claims, Printer::claim);
-    out.each(&seen.volumes, Printer::volume);
-    out.each(&seen.nodes, Printer::node);
-    out.each(&seen.classes, Printer::class);
-    out.each(&seen.attachments, Printer::attachment);
-    for kind in seen.listed.iter().filter(|kind| !matches!(kind, Kind::Other | Kind::Event)) {
-        if !out.items.iter().any(|item| matches!(item.output, Output::Row { kind: of, .. } if of == *kind)) {
+    let mut out = Printer { names, named, related, items: Vec::new() };
+    out.each(&observed.pods, Printer::pod);
+    out.each(&observed.claims, Printer::claim);
+    out.each(&observed.volumes, Printer::volume);
+    out.each(&observed.nodes, Printer::node);
+    out.each(&observed.classes, Printer::class);
+    out.each(&observed.attachments, Printer::attachment);
+    for kind in observed.listed.iter().filter(|kind| !matches!(kind, Kind::Other | Kind::Event)) {
+        if !out.items.iter().any(|item| matches!(item.output, Output::Row { kind: row_kind, .. } if row_kind == *kind)) {
             out.text(format!("$ kubectl get {} -A\nNo resources found\n", kind.short()));
         }
     }
     out.items.sort_by_key(|item| matches!(item.output, Output::Text(_)));
-    out.events(seen, answer);
+    out.events(observed, diagnostic);
     out.items
 }
 
 struct Printer<'s> {
-    names: &'s Dictionary,
+    names: &'s Anonymizer,
     /// The kinds and names of the objects that the diagnostic names.
     named: Vec<(&'s str, &'s str)>,
     /// The names of those objects and of the objects that they refer to.
-    near: Vec<&'s str>,
+    related: Vec<&'s str>,
     items: Vec<Item>,
 }
 
 impl Printer<'_> {
     fn each<T: Object>(&mut self, table: &Table<T>, print: fn(&mut Self, &T)) {
-        let mut all: Vec<&T> = table.iter().filter(|one| !one.meta().name.is_empty()).collect();
-        all.sort_by_key(|one| !self.near.contains(&one.meta().name.as_str()));
-        all.into_iter().take(MOST).for_each(|one| print(self, one));
+        let mut all: Vec<&T> = table.iter().filter(|item| !item.meta().name.is_empty()).collect();
+        all.sort_by_key(|item| !self.related.contains(&item.meta().name.as_str()));
+        all.into_iter().take(MAX_OBJECTS).for_each(|item| print(self, item));
     }
 
     fn name(&self, name: Option<&str>) -> Option<String> {
-        state(name.map(|name| self.names.of(name)).as_deref())
+        cell_text(name.map(|name| self.names.anonymize(name)).as_deref())
     }
 
     /// Formats values one per line, as `describe` prints labels.
     fn list(&self, all: impl Iterator<Item = String>) -> Option<String> {
-        state(Some(&all.map(|one| self.names.of(&one)).collect::<Vec<_>>().join("\n    ")))
+        cell_text(Some(&all.map(|item| self.names.anonymize(&item)).collect::<Vec<_>>().join("\n    ")))
     }
 
     fn message(&self, message: &Message) -> Option<String> {
-        message.restated(&|place, text| self.names.filled(place, text))
+        message.reformat(&|placeholder, text| self.names.placeholder_value(placeholder, text))
     }
 
     fn text(&mut self, text: String) {
@@ -122,7 +122,7 @@ impl Printer<'_> {
     }
 
     fn namespace(&self, namespace: &str) -> Option<String> {
-        (!namespace.is_empty()).then(|| self.names.of(namespace))
+        (!namespace.is_empty()).then(|| self.names.anonymize(namespace))
     }
 
     /// Adds a table row. An object that appears only in events has no first cell, and gets no row.
@@ -130,17 +130,17 @@ impl Printer<'_> {
         if cells[0].1.is_none() {
             return;
         }
-        let name = self.names.of(&meta.name);
+        let name = self.names.anonymize(&meta.name);
         let first =
             [("NAMESPACE", self.namespace(&meta.namespace)), ("NAME", Some(format!("{name}{suffix}")))];
-        let all = first.into_iter().chain(cells.iter().cloned()).chain([("AGE", Some(ago(meta.made)))]);
-        let (head, cells) = all.filter_map(|(column, cell)| Some((column, cell?))).unzip();
+        let all = first.into_iter().chain(cells.iter().cloned()).chain([("AGE", Some(ago(meta.creation_timestamp)))]);
+        let (header, cells) = all.filter_map(|(column, cell)| Some((column, cell?))).unzip();
         let needed = self.named.contains(&(kind.short(), &meta.name));
-        self.items.push(Item { needed, output: Output::Row { kind, name, head, cells } });
+        self.items.push(Item { needed, output: Output::Row { kind, name, header, cells } });
     }
 
     fn describe(&mut self, kind: Kind, meta: &Meta, entries: &[Cell]) {
-        let name = self.names.of(&meta.name);
+        let name = self.names.anonymize(&meta.name);
         let command = format!("$ kubectl describe {} {name}\n", kind.short());
         let first = [
             ("Name", Some(name)),
@@ -151,7 +151,7 @@ impl Printer<'_> {
             ),
             (
                 "Finalizers",
-                meta.finalizers.as_ref().map(|all| format!("[{}]", self.names.of(&all.value.join(" ")))),
+                meta.finalizers.as_ref().map(|all| format!("[{}]", self.names.anonymize(&all.value.join(" ")))),
             ),
         ];
         let lines = first
@@ -165,34 +165,34 @@ impl Printer<'_> {
         let ready = pod.ready.as_ref().map_or("<unknown>", |ready| if ready.value { "1/1" } else { "0/1" });
         let node = self.name(text(&pod.node));
         let cells = [
-            ("STATUS", state(pod.status.display().as_deref())),
+            ("STATUS", cell_text(pod.status.display().as_deref())),
             ("READY", Some(ready.into())),
             ("NODE", node.clone()),
         ];
         self.row(Kind::Pod, &pod.meta, "", &cells);
         let owner = pod.controller();
         let claim =
-            |claim: &observed::Fact<String>| format!("\n  ClaimName: {}", self.names.of(&claim.value));
-        let selector = pod.selector.iter().map(|one| format!("{}={}", one.value.0, one.value.1));
+            |claim: &observed::Fact<String>| format!("\n  ClaimName: {}", self.names.anonymize(&claim.value));
+        let selector = pod.selector.iter().map(|item| format!("{}={}", item.value.0, item.value.1));
         let entries = [
             ("Node", node),
-            ("Controlled By", owner.map(|(kind, name)| format!("{}/{}", kind.short(), self.names.of(name)))),
-            ("Conditions", pod.cut_off.as_ref().map(|_| "\n  Ready False\n  ContainersReady True".into())),
+            ("Controlled By", owner.map(|(kind, name)| format!("{}/{}", kind.short(), self.names.anonymize(name)))),
+            ("Conditions", pod.node_unreachable.as_ref().map(|_| "\n  Ready False\n  ContainersReady True".into())),
             ("Volumes", pod.claims.as_ref().map(|all| all.iter().map(claim).collect())),
             ("Node-Selectors", self.list(selector).filter(|_| !pod.selector.is_empty())),
-            ("Scheduling Gates", pod.gates.as_ref().map(|all| self.names.of(&all.value.join(", ")))),
+            ("Scheduling Gates", pod.gates.as_ref().map(|all| self.names.anonymize(&all.value.join(", ")))),
         ];
         self.describe(Kind::Pod, &pod.meta, &entries);
     }
 
     fn claim(&mut self, claim: &observed::Claim) {
         let cells = [
-            ("STATUS", state(claim.status.display().as_deref())),
+            ("STATUS", cell_text(claim.status.display().as_deref())),
             ("VOLUME", self.name(text(&claim.volume))),
-            ("CAPACITY", state(claim.capacity.display().as_deref())),
-            ("ACCESS MODES", state(claim.modes.display().as_deref())),
+            ("CAPACITY", cell_text(claim.capacity.display().as_deref())),
+            ("ACCESS MODES", cell_text(claim.modes.display().as_deref())),
             ("STORAGECLASS", self.name(text(&claim.class))),
-            ("VOLUMEMODE", state(claim.volume_mode.display().as_deref())),
+            ("VOLUMEMODE", cell_text(claim.volume_mode.display().as_deref())),
         ];
         self.row(Kind::Pvc, &claim.meta, "", &cells);
         let entries = [
@@ -201,7 +201,7 @@ impl Printer<'_> {
                 self.name(text(&claim.selected_node))
                     .map(|node| format!("volume.kubernetes.io/selected-node: {node}")),
             ),
-            ("Access Modes", state(claim.modes.display().as_deref())),
+            ("Access Modes", cell_text(claim.modes.display().as_deref())),
             ("Used By", claim.used_by.as_ref().and_then(|all| self.list(all.value.iter().cloned()))),
         ];
         self.describe(Kind::Pvc, &claim.meta, &entries);
@@ -209,52 +209,52 @@ impl Printer<'_> {
 
     fn volume(&mut self, volume: &observed::Volume) {
         let (modes, reclaim) =
-            (state(volume.modes.display().as_deref()), state(volume.reclaim.display().as_deref()));
+            (cell_text(volume.modes.display().as_deref()), cell_text(volume.reclaim.display().as_deref()));
         let cells = [
-            ("STATUS", state(volume.status.display().as_deref())),
-            ("CAPACITY", state(volume.capacity.display().as_deref())),
+            ("STATUS", cell_text(volume.status.display().as_deref())),
+            ("CAPACITY", cell_text(volume.capacity.display().as_deref())),
             ("ACCESS MODES", modes.clone()),
             ("RECLAIM POLICY", reclaim.clone()),
             ("CLAIM", self.name(text(&volume.claim))),
             ("STORAGECLASS", self.name(text(&volume.class))),
-            ("VOLUMEMODE", state(volume.volume_mode.display().as_deref())),
+            ("VOLUMEMODE", cell_text(volume.volume_mode.display().as_deref())),
         ];
         self.row(Kind::Pv, &volume.meta, "", &cells);
-        let term = |(at, (key, values)): (usize, &(String, Vec<String>))| {
-            let values: Vec<String> = values.iter().map(|value| self.names.of(value)).collect();
-            format!("\n  Term {at}: {} in [{}]", self.names.of(key), values.join(", "))
+        let term = |(index, (key, values)): (usize, &(String, Vec<String>))| {
+            let values: Vec<String> = values.iter().map(|value| self.names.anonymize(value)).collect();
+            format!("\n  Term {index}: {} in [{}]", self.names.anonymize(key), values.join(", "))
         };
-        let terms = volume.places.as_ref().map(|all| all.value.iter().enumerate().map(term).collect());
+        let terms = volume.topology.as_ref().map(|all| all.value.iter().enumerate().map(term).collect());
         let entries = [("Access Modes", modes), ("Reclaim Policy", reclaim), ("Node Affinity", terms)];
         self.describe(Kind::Pv, &volume.meta, &entries);
     }
 
     fn node(&mut self, node: &observed::Node) {
-        let roles = state(Some("<unknown>"));
+        let roles = cell_text(Some("<unknown>"));
         self.row(
             Kind::Node,
             &node.meta,
             "",
-            &[("STATUS", state(node.status.display().as_deref())), ("ROLES", roles.clone())],
+            &[("STATUS", cell_text(node.status.display().as_deref())), ("ROLES", roles.clone())],
         );
-        let places =
+        let topology_labels =
             node.labels.iter().filter(|(key, _)| key.contains("topology") || key.ends_with("hostname"));
         let entries = [
             ("Roles", roles),
-            ("Labels", self.list(places.map(|(key, value)| format!("{key}={value}")))),
+            ("Labels", self.list(topology_labels.map(|(key, value)| format!("{key}={value}")))),
             (
                 "Taints",
-                node.taints.as_ref().and_then(|all| self.list(all.iter().map(|one| one.value.to_string()))),
+                node.taints.as_ref().and_then(|all| self.list(all.iter().map(|item| item.value.to_string()))),
             ),
         ];
         self.describe(Kind::Node, &node.meta, &entries);
     }
 
-    fn class(&mut self, class: &observed::Class) {
+    fn class(&mut self, class: &observed::StorageClass) {
         let cells = [
             ("PROVISIONER", self.name(text(&class.provisioner))),
-            ("VOLUMEBINDINGMODE", state(class.binding.display().as_deref())),
-            ("ALLOWVOLUMEEXPANSION", class.grows.map(|grows| grows.to_string())),
+            ("VOLUMEBINDINGMODE", cell_text(class.binding.display().as_deref())),
+            ("ALLOWVOLUMEEXPANSION", class.allow_expansion.map(|allowed| allowed.to_string())),
         ];
         self.row(
             Kind::StorageClass,
@@ -264,31 +264,31 @@ impl Printer<'_> {
         );
     }
 
-    fn attachment(&mut self, one: &observed::Attachment) {
+    fn attachment(&mut self, attachment: &observed::Attachment) {
         let cells = [
-            ("ATTACHER", self.name(text(&one.driver))),
-            ("PV", self.name(text(&one.volume))),
-            ("NODE", self.name(text(&one.node))),
-            ("ATTACHED", one.attached.as_ref().map(|there| there.value.to_string())),
+            ("ATTACHER", self.name(text(&attachment.driver))),
+            ("PV", self.name(text(&attachment.volume))),
+            ("NODE", self.name(text(&attachment.node))),
+            ("ATTACHED", attachment.attached.as_ref().map(|attached| attached.value.to_string())),
         ];
-        self.row(Kind::VolumeAttachment, &one.meta, "", &cells);
-        let error = |_| format!("\n  Message: {}", Message::LEFT_OUT);
+        self.row(Kind::VolumeAttachment, &attachment.meta, "", &cells);
+        let error = |_| format!("\n  Message: {}", Message::OMITTED);
         let entries = [
-            ("Attacher", self.name(text(&one.driver))),
-            ("Attach Error", text(&one.attach_error).map(error)),
-            ("Detach Error", text(&one.detach_error).map(error)),
+            ("Attacher", self.name(text(&attachment.driver))),
+            ("Attach Error", text(&attachment.attach_error).map(error)),
+            ("Detach Error", text(&attachment.detach_error).map(error)),
         ];
-        self.describe(Kind::VolumeAttachment, &one.meta, &entries);
+        self.describe(Kind::VolumeAttachment, &attachment.meta, &entries);
     }
 
-    fn events(&mut self, seen: &Situation, answer: &LocalizedAnswer) {
-        let rests = |event: &observed::Event| {
-            let mut all = answer.because.iter().flat_map(|because| &because.lines);
+    fn events(&mut self, observed: &ObservedState, diagnostic: &LocalizedDiagnostic) {
+        let is_cited = |event: &observed::Event| {
+            let mut all = diagnostic.because.iter().flat_map(|reason| &reason.lines);
             all.any(|lines| lines.0 <= event.lines.1 && event.lines.0 <= lines.1)
         };
-        let mut events: Vec<_> = seen.events.iter().rev().collect();
-        events.sort_by_cached_key(|event| (!rests(event), !self.near.contains(&event.name.as_str())));
-        events.truncate(2 * MOST);
+        let mut events: Vec<_> = observed.events.iter().rev().collect();
+        events.sort_by_cached_key(|event| (!is_cited(event), !self.related.contains(&event.name.as_str())));
+        events.truncate(2 * MAX_OBJECTS);
         events.sort_by_key(|event| event.lines);
         for event in events {
             let Some(message) = self.message(&event.message) else { continue };
@@ -299,11 +299,11 @@ impl Printer<'_> {
                 ("FIRST SEEN", Some(ago(event.first))),
                 ("TYPE", Some(if reason.contains("Failed") { "Warning" } else { "Normal" }.into())),
                 ("REASON", Some(reason.into())),
-                ("OBJECT", Some(format!("{}/{}", event.kind.short(), self.names.of(&event.name)))),
+                ("OBJECT", Some(format!("{}/{}", event.kind.short(), self.names.anonymize(&event.name)))),
                 ("MESSAGE", Some(message)),
             ];
-            let (head, cells) = cells.into_iter().filter_map(|(column, cell)| Some((column, cell?))).unzip();
-            let output = Output::Row { kind: Kind::Event, name: String::new(), head, cells };
+            let (header, cells) = cells.into_iter().filter_map(|(column, cell)| Some((column, cell?))).unzip();
+            let output = Output::Row { kind: Kind::Event, name: String::new(), header, cells };
             self.items.push(Item { needed: false, output });
         }
     }
@@ -311,13 +311,13 @@ impl Printer<'_> {
 
 /// Prints the etcd members and endpoints. IDs, versions and sizes were not recorded, so they are
 /// placeholders.
-fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Dictionary) -> String {
+fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Anonymizer) -> String {
     let mut text = String::new();
     if !etcd.members.is_empty() {
         text += "$ etcdctl member list\n";
     }
     for (member, id) in etcd.members.iter().zip(1..) {
-        let (name, learner) = (names.of(&member.name), member.learner);
+        let (name, learner) = (names.anonymize(&member.name), member.learner);
         text += &match member.started {
             true => format!("{id:x}, started, {name}, https://{name}:2380, https://{name}:2379, {learner}\n"),
             false => format!("{name}, unstarted, , https://{name}:2380, , {learner}\n"),
@@ -326,18 +326,18 @@ fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Dictionary) -> String {
     if !etcd.endpoints.is_empty() {
         text += "\n$ etcdctl endpoint status\n";
     }
-    for one in etcd.endpoints.iter().filter(|one| !one.up) {
-        text += &format!("Failed to get the status of endpoint {} (no answer)\n", names.of(&one.address));
+    for endpoint in etcd.endpoints.iter().filter(|endpoint| !endpoint.up) {
+        text += &format!("Failed to get the status of endpoint {} (no answer)\n", names.anonymize(&endpoint.address));
     }
-    for (one, id) in etcd.endpoints.iter().filter(|one| one.up).zip(1..) {
+    for (endpoint, id) in etcd.endpoints.iter().filter(|endpoint| endpoint.up).zip(1..) {
         let (address, error) =
-            (names.of(&one.address), if one.leaderless { "etcdserver: no leader" } else { "" });
-        text += &match one.healthy {
+            (names.anonymize(&endpoint.address), if endpoint.leaderless { "etcdserver: no leader" } else { "" });
+        text += &match endpoint.healthy {
             true => format!("{address} is healthy: successfully committed proposal\n"),
             false => {
                 format!(
                     "{address}, {id:x}, 0.0.0, 0 B, {}, {}, 0, 0, 0, {error}\n",
-                    one.is_leader, one.learner
+                    endpoint.is_leader, endpoint.learner
                 )
             }
         };
@@ -346,7 +346,7 @@ fn etcd(etcd: &tsunagu_kubectl::etcdctl::Etcd, names: &Dictionary) -> String {
 }
 
 /// Formats a cell, printing `<none>` if it is empty.
-fn state(word: Option<&str>) -> Option<String> {
+fn cell_text(word: Option<&str>) -> Option<String> {
     word.map(|word| if word.is_empty() { "<none>" } else { word }.to_owned())
 }
 

@@ -22,7 +22,7 @@ const STATUS_COLUMNS: [&str; 10] = [
 
 /// Parses the lines of standard output. The first one determines the format.
 pub(super) fn parse(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
-    match lines.first().and_then(|line| line.bare().chars().next()) {
+    match lines.first().and_then(|line| line.trimmed().chars().next()) {
         Some('{' | '[') => parse_json_format(lines),
         Some('+' | '|') => parse_table(lines),
         Some('"') => parse_fields(lines),
@@ -45,13 +45,13 @@ fn parse_simple(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
 }
 
 fn parse_table(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
-    let lines = Vec::from_iter(lines.iter().copied().filter(|line| !line.bare().starts_with('+')));
+    let lines = Vec::from_iter(lines.iter().copied().filter(|line| !line.trimmed().starts_with('+')));
     let (header, rows) = lines.split_first().ok_or(ParseError::UnknownFormat)?;
-    let header = table_cells(header.bare()).ok_or(ParseError::Malformed { line: header.number })?;
+    let header = table_cells(header.trimmed()).ok_or(ParseError::Malformed { line: header.number })?;
     if header.starts_with(&["ENDPOINT", "HEALTH"]) {
         // The last column is a long error message, which terminals wrap or cut.
         let health_row = |line: &&Line<'_>| {
-            let mut cells = line.bare().strip_prefix('|')?.split('|').map(str::trim);
+            let mut cells = line.trimmed().strip_prefix('|')?.split('|').map(str::trim);
             let endpoint = cells.next()?.into();
             Some(HealthRow { endpoint, healthy: cells.next()?.parse().ok()?, line: line.number })
         };
@@ -78,7 +78,7 @@ fn parse_fields(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
     let mut leader = 0;
     for line in lines {
         let malformed = || ParseError::Malformed { line: line.number };
-        let (key, value) = line.bare().split_once(" : ").ok_or_else(malformed)?;
+        let (key, value) = line.trimmed().split_once(" : ").ok_or_else(malformed)?;
         let text = value.trim_matches('"');
         let number = || text.parse::<u64>().map_err(|_| malformed());
         let boolean = || text.parse::<bool>().map_err(|_| malformed());
@@ -116,7 +116,7 @@ fn parse_fields(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
 
 /// `member list` prints an object with `members`, and `endpoint status` an array.
 fn parse_json_format(lines: &[&Line<'_>]) -> Result<Output, ParseError> {
-    let text = Vec::from_iter(lines.iter().map(|line| line.bare())).join("\n");
+    let text = Vec::from_iter(lines.iter().map(|line| line.trimmed())).join("\n");
     // Standard error was removed from `lines`, so their numbers are not consecutive.
     let input_line = |line: u32| lines[(line as usize).clamp(1, lines.len()) - 1].number;
     let root = parse_json(&text, 1).map_err(|line| ParseError::Malformed { line: input_line(line) })?;
@@ -168,7 +168,7 @@ fn parse_rows<T>(
     parse_row: impl Fn(&str, u32) -> Option<T>,
 ) -> Result<Vec<T>, ParseError> {
     let parse_line = |line: &&Line<'_>| {
-        parse_row(line.bare(), line.number).ok_or(ParseError::Malformed { line: line.number })
+        parse_row(line.trimmed(), line.number).ok_or(ParseError::Malformed { line: line.number })
     };
     lines.iter().map(parse_line).collect()
 }

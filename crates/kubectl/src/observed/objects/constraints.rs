@@ -3,7 +3,7 @@
 use super::resources::{PodResources, Requirements};
 use std::sync::Arc;
 use tsunagu_model::cluster::{
-    Effect, Label, POD_INDEX_LABEL, POD_NAME_LABEL, QuotaUsage, ResourceList, Scheduling, Taint, Tolerates,
+    TaintEffect, Label, POD_INDEX_LABEL, POD_NAME_LABEL, QuotaUsage, ResourceList, Scheduling, Taint, NoExecuteToleration,
 };
 use tsunagu_model::time::Millis;
 
@@ -65,13 +65,13 @@ impl Constraints {
     }
 
     /// Returns how long the pod tolerates an unreachable node.
-    pub fn tolerates(&self) -> Tolerates {
-        let toleration = |key, value| self.scheduling.toleration(key, value, Effect::NoExecute);
+    pub fn tolerates(&self) -> NoExecuteToleration {
+        let toleration = |key, value| self.scheduling.toleration(key, value, TaintEffect::NoExecute);
         match toleration(UNREACHABLE, "").map(|toleration| toleration.seconds) {
-            None => Tolerates::default(),
+            None => NoExecuteToleration::default(),
             // The model's `Forever` includes the out-of-service taint.
-            Some(None) if toleration(OUT_OF_SERVICE, "nodeshutdown").is_some() => Tolerates::Forever,
-            Some(seconds) => Tolerates::For(Millis::secs(seconds.unwrap_or(u32::MAX).into())),
+            Some(None) if toleration(OUT_OF_SERVICE, "nodeshutdown").is_some() => NoExecuteToleration::Forever,
+            Some(seconds) => NoExecuteToleration::For(Millis::secs(seconds.unwrap_or(u32::MAX).into())),
         }
     }
 

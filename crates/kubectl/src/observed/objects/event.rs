@@ -1,6 +1,6 @@
 //! Kubernetes events.
 
-use crate::message::{Message, What};
+use crate::message::{Message, MessageKind};
 use crate::observed::values::{Kind, When};
 use crate::syntax::lines::Lines;
 
@@ -42,7 +42,7 @@ impl Event {
 
     /// Returns whether it reports a failure with an unrecognized message.
     pub fn unrecognized_failure(&self) -> bool {
-        self.message.what == What::Other && self.reason.contains("Failed")
+        self.message.kind == MessageKind::Other && self.reason.contains("Failed")
     }
 
     /// Returns whether it is known to have last occurred before `other`.

@@ -12,7 +12,7 @@ pub struct Meta {
     /// The line on which the object first appears.
     pub line: u32,
     /// When the object was created.
-    pub made: When,
+    pub creation_timestamp: When,
     /// When its deletion was requested.
     pub deleted: Option<Fact<When>>,
     /// The finalizers.
@@ -41,7 +41,7 @@ impl Meta {
     pub fn foreign_finalizers(&self) -> Option<String> {
         let all = self.finalizers.as_ref()?.value.iter().map(String::as_str);
         let foreign: Vec<&str> = all
-            .filter(|one| !matches!(*one, "kubernetes.io/pvc-protection" | "kubernetes.io/pv-protection"))
+            .filter(|finalizer| !matches!(*finalizer, "kubernetes.io/pvc-protection" | "kubernetes.io/pv-protection"))
             .collect();
         (!foreign.is_empty()).then(|| foreign.join(", "))
     }

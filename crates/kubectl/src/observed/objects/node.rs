@@ -16,7 +16,7 @@ objects! {
         since: When,
         /// In a hypothesis, whether the scheduler filters it out for the blocked pod for a reason
         /// other than storage.
-        unfit: bool,
+        filtered_out: bool,
         /// `status.allocatable`
         allocatable: Option<ResourceList>,
         /// In a hypothesis, the node's pods that are not simulated.
@@ -37,7 +37,7 @@ impl Node {
     }
 
     /// Returns whether the node is known to be NotReady or Unknown.
-    pub fn silent(&self) -> bool {
+    pub fn is_not_ready(&self) -> bool {
         self.status
             .value()
             .is_some_and(|status| matches!(status.readiness, Readiness::NotReady | Readiness::Unknown))
@@ -49,7 +49,7 @@ impl Node {
     }
 
     /// Returns whether the node is Ready and not cordoned.
-    pub fn open(&self) -> bool {
+    pub fn is_schedulable(&self) -> bool {
         self.ready() && !self.cordoned()
     }
 
@@ -83,7 +83,7 @@ impl Node {
 
     /// Whether its CSINode is in the input and does not list a driver.
     pub fn lacks_driver(&self, driver: &str) -> bool {
-        self.drivers.as_ref().is_some_and(|all| all.value.iter().all(|(name, _)| name != driver))
+        self.drivers.as_ref().is_some_and(|drivers| drivers.value.iter().all(|(name, _)| name != driver))
     }
 
     /// The labels as the model's type. `kubernetes.io/hostname` defaults to the node name.

@@ -73,12 +73,12 @@ impl Requirements {
 impl PodResources {
     /// The effective requests and limits of the whole pod.
     pub(crate) fn total(&self) -> Requirements {
-        Requirements { requests: self.sum(|one| &one.requests), limits: self.sum(|one| &one.limits) }
+        Requirements { requests: self.sum(|resources| &resources.requests), limits: self.sum(|resources| &resources.limits) }
     }
 
     /// What the pod takes from a node's `allocatable`.
     pub fn node_requests(&self) -> ResourceList {
-        let mut requests = self.sum(|one| &one.requests);
+        let mut requests = self.sum(|resources| &resources.requests);
         requests.set("pods", ResourceList::UNIT);
         requests
     }

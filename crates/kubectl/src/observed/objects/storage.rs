@@ -2,12 +2,12 @@
 
 use super::meta::{Meta, Object, objects};
 use crate::observed::values::{
-    AccessModes, ClaimStatus, Fact, Kind, Observation, Owner, Parsed, Places, Size, TextFact, VolumeMode,
+    AccessModeList, ClaimStatus, Fact, Kind, Observation, Owner, Parsed, Topology, Size, TextFact, VolumeMode,
     VolumeStatus, text,
 };
 use crate::placeholder;
-use tsunagu_model::cluster::{Label, Requirement, Term};
-use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
+use tsunagu_model::cluster::{Label, Requirement, NodeSelectorTerm};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
 
 /// The provisioner of a StorageClass whose PVs are statically provisioned.
 pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
@@ -24,7 +24,7 @@ objects! {
         /// Its requested size.
         request: Option<Fact<Size>>,
         /// Its access modes, abbreviated as by kubectl: `RWO,RWX`.
-        modes: Option<Fact<AccessModes>>,
+        modes: Option<Fact<AccessModeList>>,
         /// The name of its StorageClass, or an empty string if it has none.
         class: TextFact,
         /// Filesystem or Block.
@@ -56,15 +56,15 @@ objects! {
         /// Its capacity.
         capacity: Option<Fact<Size>>,
         /// Its access modes, abbreviated.
-        modes: Option<Fact<AccessModes>>,
+        modes: Option<Fact<AccessModeList>>,
         /// Retain or Delete.
-        reclaim: Option<Fact<Parsed<Reclaim>>>,
+        reclaim: Option<Fact<Parsed<ReclaimPolicy>>>,
         /// Filesystem or Block.
         volume_mode: Option<Fact<Parsed<VolumeMode>>>,
         /// Its node affinity, simplified to label keys and allowed values.
-        places: Option<Places>,
+        topology: Option<Topology>,
         /// Its exact node affinity, if the input has its manifest.
-        affinity: Option<Vec<Term>>,
+        affinity: Option<Vec<NodeSelectorTerm>>,
         /// Its labels, which include the zone of older PVs.
         labels: Vec<Label>,
         /// Its CSI driver.
@@ -75,19 +75,19 @@ objects! {
         provisioned: Option<bool>,
     }
     /// A StorageClass.
-    Class: StorageClass {
+    StorageClass: StorageClass {
         /// Its provisioner.
         provisioner: TextFact,
         /// Immediate or WaitForFirstConsumer.
-        binding: Option<Fact<Parsed<Binding>>>,
+        binding: Option<Fact<Parsed<VolumeBindingMode>>>,
         /// Whether it is the default StorageClass.
         default: Option<bool>,
         /// Its `allowVolumeExpansion`.
-        grows: Option<bool>,
+        allow_expansion: Option<bool>,
         /// The reclaim policy of the PVs that it provisions: Retain or Delete.
-        reclaim: Option<Fact<Parsed<Reclaim>>>,
+        reclaim: Option<Fact<Parsed<ReclaimPolicy>>>,
         /// Its `allowedTopologies`, as label keys and allowed values.
-        places: Option<Places>,
+        topology: Option<Topology>,
     }
     /// A VolumeAttachment.
     Attachment: VolumeAttachment {
@@ -131,15 +131,15 @@ impl Volume {
 }
 
 /// Whether the access modes were observed and allow several nodes.
-pub fn many_nodes(modes: &Option<Fact<AccessModes>>) -> bool {
+pub fn is_multi_node(modes: &Option<Fact<AccessModeList>>) -> bool {
     modes.value().is_some_and(|modes| {
         modes.contains(AccessMode::ReadWriteMany) || modes.contains(AccessMode::ReadOnlyMany)
     })
 }
 
-impl Class {
+impl StorageClass {
     /// Returns whether the StorageClass is known to have no provisioner.
-    pub fn by_hand(&self) -> bool {
+    pub fn is_static(&self) -> bool {
         text(&self.provisioner) == Some(NO_PROVISIONER)
     }
 }

@@ -6,12 +6,12 @@ use super::node::Node;
 use super::policy::JobPolicy;
 use super::storage::Claim;
 use crate::observed::values::{
-    Fact, Kind, Observation, Owner, Parsed, PodStatus, TextFact, When, filled, lines, text,
+    Fact, Kind, Observation, Owner, Parsed, PodStatus, TextFact, When, non_empty, lines, text,
 };
 use crate::placeholder;
 use crate::syntax::lines::Lines;
 use tsunagu_model::cluster::{Label, StatefulSetPolicy, WorkloadKind};
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 
 /// The label that holds the revision of a StatefulSet's pod.
 pub(crate) const REVISION_LABEL: &str = "controller-revision-hash";
@@ -41,13 +41,13 @@ objects! {
         /// Its controller. The inner `None` means that the pod is known to have none.
         owner: Option<Fact<Option<Owner>>>,
         /// Whether any of its containers is running.
-        runs: Option<bool>,
+        running: Option<bool>,
         /// The node on which lower-priority pods are being preempted for it (`nominatedNodeName`).
         nominated: TextFact,
         /// When its last container terminated.
         ended: Option<When>,
         /// Whether its containers are ready but the pod is not, as on an unreachable node.
-        cut_off: Option<Fact<bool>>,
+        node_unreachable: Option<Fact<bool>>,
         /// Its `nodeSelector`.
         selector: Vec<Fact<(String, String)>>,
         /// Its `schedulerName`.
@@ -92,9 +92,9 @@ objects! {
         /// `volumeClaimTemplates`
         claim_templates: Vec<Claim>,
         /// `persistentVolumeClaimRetentionPolicy.whenScaled`: Retain or Delete.
-        when_scaled: Option<Fact<Parsed<Reclaim>>>,
+        when_scaled: Option<Fact<Parsed<ReclaimPolicy>>>,
         /// `persistentVolumeClaimRetentionPolicy.whenDeleted`: Retain or Delete.
-        when_deleted: Option<Fact<Parsed<Reclaim>>>,
+        when_deleted: Option<Fact<Parsed<ReclaimPolicy>>>,
         /// Its owner, such as `deployment/web`.
         owner: Option<Fact<Owner>>,
         /// The annotation `deployment.kubernetes.io/revision`.
@@ -119,8 +119,8 @@ impl Pod {
     }
 
     /// Returns the name of its node, if it is known to be scheduled.
-    pub fn on(&self) -> Option<&str> {
-        filled(&self.node)
+    pub fn node_name(&self) -> Option<&str> {
+        non_empty(&self.node)
     }
 
     /// Returns the names of the PVCs that it is known to mount.
@@ -141,7 +141,7 @@ impl Pod {
     /// Whether it was observed to be Ready and is not Terminating.
     pub fn is_ready(&self) -> bool {
         self.ready.as_ref().is_some_and(|ready| ready.value)
-            && self.cut_off.is_none()
+            && self.node_unreachable.is_none()
             && self.meta.deleted.is_none()
     }
 

@@ -56,17 +56,17 @@ pub(crate) fn parsed<T: for<'t> From<&'t str>>(text: TextFact) -> Option<Fact<T>
 pub type TextFact = Option<Fact<String>>;
 
 /// Topology requirements: node label keys and the allowed values for each.
-pub type Places = Fact<Vec<(String, Vec<String>)>>;
+pub type Topology = Fact<Vec<(String, Vec<String>)>>;
 
 /// Returns the string, if it is known.
 #[must_use]
-pub fn text(said: &TextFact) -> Option<&str> {
-    said.as_ref().map(|fact| fact.value.as_str())
+pub fn text(value: &TextFact) -> Option<&str> {
+    value.as_ref().map(|fact| fact.value.as_str())
 }
 
 /// Returns the string, if it is known and not empty.
-pub fn filled(said: &TextFact) -> Option<&str> {
-    text(said).filter(|text| !text.is_empty())
+pub fn non_empty(value: &TextFact) -> Option<&str> {
+    text(value).filter(|text| !text.is_empty())
 }
 
 /// Returns the line of a fact as a range, or `(0, 0)` if the fact is unknown.
@@ -82,7 +82,7 @@ pub fn fact(value: impl Into<String>, line: u32) -> TextFact {
 /// The uncertainty of ages that are derived from timestamps, in seconds. The input does not say
 /// when it was captured, but a cluster writes some timestamp at least this often, so the latest one
 /// is at most about this old.
-pub(crate) const BLUR: u64 = 40;
+pub(crate) const TIMESTAMP_UNCERTAINTY_SECS: u64 = 40;
 
 /// The time of an occurrence, in seconds before the input was captured.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -90,14 +90,14 @@ pub struct When {
     /// The minimum age in seconds.
     pub ago: Option<u64>,
     /// How many seconds older it may be, or `None` if the input gives no upper bound.
-    blur: Option<u64>,
+    uncertainty: Option<u64>,
     /// The time in Unix seconds, if the input has a timestamp instead of an age.
     pub at: Option<i64>,
 }
 
 impl When {
     pub(crate) fn ago(seconds: Option<u64>) -> When {
-        When { ago: seconds, blur: Some(0), at: None }
+        When { ago: seconds, uncertainty: Some(0), at: None }
     }
 
     /// From a Unix timestamp in seconds. The age is computed once the whole input has been read.
@@ -106,8 +106,8 @@ impl When {
     }
 
     /// Returns the maximum age in seconds.
-    pub fn most(self) -> Option<u64> {
-        Some(self.ago?.saturating_add(self.blur?))
+    pub fn max_age(self) -> Option<u64> {
+        Some(self.ago?.saturating_add(self.uncertainty?))
     }
 
     /// Merges a later observation. An age from a table and a timestamp from a manifest complement
@@ -116,9 +116,9 @@ impl When {
         *self = When { at: later.at.or(self.at), ..if later.ago.is_some() { later } else { *self } };
     }
 
-    pub(crate) fn settle(&mut self, now: Option<i64>, blur: Option<u64>) {
-        if let (None, Some(at), Some(now)) = (self.ago, self.at, now) {
-            (self.ago, self.blur) = (Some(u64::try_from(now - at).unwrap_or(0)), blur);
+    pub(crate) fn resolve_age(&mut self, now: Option<i64>, uncertainty: Option<u64>) {
+        if let (None, Some(index), Some(now)) = (self.ago, self.at, now) {
+            (self.ago, self.uncertainty) = (Some(u64::try_from(now - index).unwrap_or(0)), uncertainty);
         }
     }
 }

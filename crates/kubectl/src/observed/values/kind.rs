@@ -51,7 +51,7 @@ impl Kind {
 
     /// Parses any name that kubectl accepts for a kind.
     #[must_use]
-    pub fn named(name: &str) -> Kind {
+    pub fn from_name(name: &str) -> Kind {
         let name = name.split('.').next().unwrap_or_default();
         match name.to_ascii_lowercase().as_str() {
             "pod" | "pods" | "po" => Kind::Pod,
@@ -77,7 +77,7 @@ impl Kind {
 
     /// Formats an object as diagnostics name it: `pod/web-0`, or `pod/?` if the name is unknown.
     pub fn object(self, name: &str) -> String {
-        format!("{}/{}", self.short(), placeholder::or(placeholder::as_seen(name), "?"))
+        format!("{}/{}", self.short(), placeholder::or(placeholder::observed_name(name), "?"))
     }
 
     /// Returns the name of the kind for use in kubectl commands.

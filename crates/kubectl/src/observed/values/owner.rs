@@ -20,7 +20,7 @@ impl Owner {
 
     /// Parses `ReplicaSet/web-5d7` or `rs/web-5d7`. Returns `None` if there is no slash.
     pub fn parse(text: &str) -> Option<Self> {
-        text.split_once('/').map(|(kind, name)| Self::new(Kind::named(kind), name))
+        text.split_once('/').map(|(kind, name)| Self::new(Kind::from_name(kind), name))
     }
 }
 

@@ -36,14 +36,14 @@ impl<T: fmt::Display> fmt::Display for Parsed<T> {
 #[cfg(test)]
 mod tests {
     use super::Parsed;
-    use tsunagu_model::volume::Reclaim;
+    use tsunagu_model::volume::ReclaimPolicy;
 
     #[test]
     fn an_unrecognized_value_is_kept_and_equals_no_known_value() {
-        assert_eq!(Parsed::<Reclaim>::from("Retain"), Reclaim::Retain);
-        let recycle = Parsed::<Reclaim>::from("Recycle");
+        assert_eq!(Parsed::<ReclaimPolicy>::from("Retain"), ReclaimPolicy::Retain);
+        let recycle = Parsed::<ReclaimPolicy>::from("Recycle");
         assert_eq!(recycle.to_string(), "Recycle");
-        assert_ne!(recycle, Reclaim::Retain);
-        assert_ne!(recycle, Reclaim::Delete);
+        assert_ne!(recycle, ReclaimPolicy::Retain);
+        assert_ne!(recycle, ReclaimPolicy::Delete);
     }
 }

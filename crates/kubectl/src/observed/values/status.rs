@@ -5,7 +5,7 @@ use strum::{Display, EnumString};
 
 /// The suffixes of the reasons that the kubelet reports for a container that is not running
 /// (pkg/kubelet/images, pkg/kubelet/kuberuntime).
-const FAILING: &[&str] = &[
+const FAILURE_SUFFIXES: &[&str] = &[
     "Error",
     "ErrImagePull",
     "ErrImageNeverPull",
@@ -93,7 +93,7 @@ impl PodStatus {
 
     /// Whether a container cannot be started or has failed.
     pub fn is_container_failure(&self) -> bool {
-        self.has_crashed() || FAILING.iter().any(|reason| self.other().ends_with(reason))
+        self.has_crashed() || FAILURE_SUFFIXES.iter().any(|reason| self.other().ends_with(reason))
     }
 
     /// Whether the reason is an error or a back-off, which the kubelet keeps retrying.
@@ -190,10 +190,10 @@ impl From<&str> for NodeStatus {
     fn from(text: &str) -> Self {
         // In a damaged table, the next column can run into this one.
         let readiness = match text.split(',').next().unwrap_or_default() {
-            word if word.starts_with("Ready") => Readiness::Ready,
-            word if word.starts_with("NotReady") => Readiness::NotReady,
-            word if word.starts_with("Unknown") => Readiness::Unknown,
-            word => Readiness::Other(word.into()),
+            suffix if suffix.starts_with("Ready") => Readiness::Ready,
+            suffix if suffix.starts_with("NotReady") => Readiness::NotReady,
+            suffix if suffix.starts_with("Unknown") => Readiness::Unknown,
+            suffix => Readiness::Other(suffix.into()),
         };
         Self { readiness, cordoned: text.contains("SchedulingDisabled") }
     }

@@ -3,7 +3,7 @@
 use super::parsed::Parsed;
 use std::fmt;
 use strum::{Display, EnumString};
-use tsunagu_model::cluster::{Modes, Quantity};
+use tsunagu_model::cluster::{AccessModes, Quantity};
 use tsunagu_model::volume::AccessMode;
 
 /// `spec.volumeMode`
@@ -19,9 +19,9 @@ pub enum VolumeMode {
 ///
 /// The list is empty for a Pending PVC in a table or description, which show `status.accessModes`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct AccessModes(Vec<Parsed<AccessMode>>);
+pub struct AccessModeList(Vec<Parsed<AccessMode>>);
 
-impl AccessModes {
+impl AccessModeList {
     /// Exactly these modes.
     pub fn of(modes: impl IntoIterator<Item = AccessMode>) -> Self {
         Self(modes.into_iter().map(Parsed::Known).collect())
@@ -50,7 +50,7 @@ impl AccessModes {
     }
 
     /// The model's set of modes. An unrecognized mode or an empty list counts as ReadWriteOnce.
-    pub fn to_model(&self) -> Modes {
+    pub fn to_model(&self) -> AccessModes {
         let known = |mode: &Parsed<AccessMode>| match mode {
             Parsed::Known(mode) => *mode,
             Parsed::Unrecognized(_) => AccessMode::ReadWriteOnce,
@@ -58,25 +58,25 @@ impl AccessModes {
         if self.is_empty() {
             AccessMode::ReadWriteOnce.into()
         } else {
-            Modes::of(&self.0.iter().map(known).collect::<Vec<_>>())
+            AccessModes::from_slice(&self.0.iter().map(known).collect::<Vec<_>>())
         }
     }
 }
 
-impl From<&str> for AccessModes {
+impl From<&str> for AccessModeList {
     fn from(list: &str) -> Self {
         Self::parse(list.split_terminator(','))
     }
 }
 
 /// The list equals a mode if that is its only entry.
-impl PartialEq<AccessMode> for AccessModes {
+impl PartialEq<AccessMode> for AccessModeList {
     fn eq(&self, mode: &AccessMode) -> bool {
         self.0 == [*mode]
     }
 }
 
-impl fmt::Display for AccessModes {
+impl fmt::Display for AccessModeList {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = self.0.iter().map(|mode| match mode {
             Parsed::Known(AccessMode::ReadWriteOnce) => "RWO",
@@ -122,14 +122,14 @@ impl fmt::Display for Size {
 
 #[cfg(test)]
 mod tests {
-    use super::AccessModes;
+    use super::AccessModeList;
     use tsunagu_model::volume::AccessMode;
 
     #[test]
     fn access_modes_are_abbreviated_and_unrecognized_ones_are_kept() {
-        assert_eq!(AccessModes::from("ReadWriteOnce,RWX,RW").to_string(), "RWO,RWX,RW");
-        assert_eq!(AccessModes::from("RWOP"), AccessMode::ReadWriteOncePod);
-        assert_ne!(AccessModes::from("RWO,RWX"), AccessMode::ReadWriteOnce);
-        assert!(AccessModes::from("").is_empty());
+        assert_eq!(AccessModeList::from("ReadWriteOnce,RWX,RW").to_string(), "RWO,RWX,RW");
+        assert_eq!(AccessModeList::from("RWOP"), AccessMode::ReadWriteOncePod);
+        assert_ne!(AccessModeList::from("RWO,RWX"), AccessMode::ReadWriteOnce);
+        assert!(AccessModeList::from("").is_empty());
     }
 }

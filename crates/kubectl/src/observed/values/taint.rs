@@ -2,11 +2,11 @@
 
 use std::fmt;
 use strum::{Display, EnumString};
-use tsunagu_model::cluster::Effect;
+use tsunagu_model::cluster::TaintEffect;
 
 /// The effect of a taint or toleration.
 #[derive(Clone, Debug, PartialEq, Eq, Display, EnumString)]
-pub enum TaintEffect {
+pub enum ObservedEffect {
     /// New pods are not scheduled onto the node.
     NoSchedule,
     /// The scheduler tries to avoid the node.
@@ -18,13 +18,13 @@ pub enum TaintEffect {
     Other(String),
 }
 
-impl TaintEffect {
+impl ObservedEffect {
     /// Parses a taint effect. Returns `None` for `PreferNoSchedule`, which only affects scoring.
-    pub(crate) fn to_model(&self) -> Option<Effect> {
+    pub(crate) fn to_model(&self) -> Option<TaintEffect> {
         match self {
             Self::PreferNoSchedule => None,
-            Self::NoExecute => Some(Effect::NoExecute),
-            Self::NoSchedule | Self::Other(_) => Some(Effect::NoSchedule),
+            Self::NoExecute => Some(TaintEffect::NoExecute),
+            Self::NoSchedule | Self::Other(_) => Some(TaintEffect::NoSchedule),
         }
     }
 }
@@ -37,7 +37,7 @@ pub struct NodeTaint {
     /// The taint value, or empty.
     pub value: String,
     /// What the taint does to pods that do not tolerate it.
-    pub effect: TaintEffect,
+    pub effect: ObservedEffect,
 }
 
 impl From<&str> for NodeTaint {

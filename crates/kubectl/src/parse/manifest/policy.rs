@@ -27,7 +27,7 @@ impl JobPolicy {
 impl DisruptionBudget {
     pub(super) fn read(&mut self, node: &Node<'_>) {
         let mut conditions = node.list_at(&["status", "conditions"]).iter();
-        let sync_failed = conditions.any(|one| one.text_at(&["reason"]) == Some("SyncFailed"));
+        let sync_failed = conditions.any(|item| item.text_at(&["reason"]) == Some("SyncFailed"));
         let desired = node.parsed_at(&["status", "desiredHealthy"]);
         let current = desired.is_some()
             && node.text_at(&["status", "observedGeneration"]) == node.text_at(&["metadata", "generation"]);
@@ -46,7 +46,7 @@ impl ResourceQuota {
             |scope: &str| Requirement { key: scope.into(), operator: Operator::Exists, values: Vec::new() };
         let scopes = node.list_at(&["spec", "scopes"]).iter().filter_map(Node::text).map(exists);
         let expressions = node.list_at(&["spec", "scopeSelector", "matchExpressions"]).iter();
-        self.scopes = scopes.chain(expressions.filter_map(|one| requirement(one, "scopeName"))).collect();
+        self.scopes = scopes.chain(expressions.filter_map(|item| requirement(item, "scopeName"))).collect();
         self.hard = quota_amounts(node.at(&["spec", "hard"]));
         self.used = quota_amounts(node.at(&["status", "used"]));
     }

@@ -1,11 +1,11 @@
 //! Reads the scheduling fields of a pod spec.
 
 use super::selector::{optional_selector, requirement};
-use crate::observed::{PER_POD_LABELS, TaintEffect};
+use crate::observed::{PER_POD_LABELS, ObservedEffect};
 use crate::syntax::tree::Node;
 use tsunagu_model::cluster::{
     HostPort, Label, NAMESPACE_NAME_LABEL, Operator, PodAffinityTerm, PodSelector, Requirement, Scheduling,
-    SpreadConstraint, Term, Toleration,
+    SpreadConstraint, NodeSelectorTerm, Toleration,
 };
 use tsunagu_model::place::Name;
 
@@ -24,7 +24,7 @@ impl SchedulingReader<'_> {
     pub(super) fn read(mut self, spec: &Node<'_>) -> Scheduling {
         let required = spec.at(&["affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms"]);
         let preferred =
-            |one: &Node<'_>| Some((one.parsed_at(&["weight"])?, node_term(one.at(&["preference"])?)));
+            |item: &Node<'_>| Some((item.parsed_at(&["weight"])?, node_term(item.at(&["preference"])?)));
         Scheduling {
             host_ports: host_ports(spec),
             node_affinity: required.map(|terms| terms.list().iter().map(node_term).collect()),
@@ -39,7 +39,7 @@ impl SchedulingReader<'_> {
             spread: spec
                 .list_at(&["topologySpreadConstraints"])
                 .iter()
-                .filter_map(|one| self.spread(one))
+                .filter_map(|item| self.spread(item))
                 .collect(),
             never_preempts: spec.text_at(&["preemptionPolicy"]) == Some("Never"),
             labels: self.labels,
@@ -51,7 +51,7 @@ impl SchedulingReader<'_> {
         let read = |term: &Node<'_>| {
             let path = format!("spec.affinity.{field}");
             let mut pods = self.pod_selector(term, &path);
-            if pods.namespace_selector.iter().flatten().any(|one| *one.key != *NAMESPACE_NAME_LABEL) {
+            if pods.namespace_selector.iter().flatten().any(|requirement| *requirement.key != *NAMESPACE_NAME_LABEL) {
                 self.unmodelled.push(format!("{path}.namespaceSelector"));
                 // Namespace labels are unknown. The lenient reading keeps "unsafe" verdicts certain.
                 pods.namespace_selector = (field == "podAffinity").then(Vec::new);
@@ -84,9 +84,9 @@ impl SchedulingReader<'_> {
             {
                 let own = self.labels.iter().filter(|label| texts(field).any(|key| *key == *label.key));
                 requirements
-                    .extend(own.map(|label| Requirement { operator, ..Requirement::is(label.clone()) }));
+                    .extend(own.map(|label| Requirement { operator, ..Requirement::from_label(label.clone()) }));
             }
-            if requirements.iter().any(|one| PER_POD_LABELS.contains(&&*one.key)) {
+            if requirements.iter().any(|requirement| PER_POD_LABELS.contains(&&*requirement.key)) {
                 self.unmodelled.push(format!("{path}.labelSelector"));
             }
         }
@@ -100,9 +100,9 @@ impl SchedulingReader<'_> {
 }
 
 /// Parses a node selector term, treating `matchFields` as labels.
-fn node_term(term: &Node<'_>) -> Term {
+fn node_term(term: &Node<'_>) -> NodeSelectorTerm {
     let all = ["matchExpressions", "matchFields"].into_iter().flat_map(|key| term.list_at(&[key]));
-    Term { expressions: all.filter_map(|one| requirement(one, "key")).collect(), fields: false }
+    NodeSelectorTerm { expressions: all.filter_map(|expression| requirement(expression, "key")).collect(), has_match_fields: false }
 }
 
 fn toleration(node: &Node<'_>) -> Option<Toleration> {
@@ -111,7 +111,7 @@ fn toleration(node: &Node<'_>) -> Option<Toleration> {
         key: node.text_at(&["key"]).map(Into::into),
         value: equal.then(|| node.text_at(&["value"]).unwrap_or_default().into()),
         effect: match node.text_at(&["effect"]) {
-            Some(text) => Some(TaintEffect::from(text).to_model()?),
+            Some(text) => Some(ObservedEffect::from(text).to_model()?),
             None => None,
         },
         seconds: node.parsed_at(&["tolerationSeconds"]),
@@ -123,8 +123,8 @@ fn host_ports(spec: &Node<'_>) -> Vec<HostPort> {
     let sidecars = spec
         .list_at(&["initContainers"])
         .iter()
-        .filter(|one| one.text_at(&["restartPolicy"]) == Some("Always"));
-    let ports = spec.list_at(&["containers"]).iter().chain(sidecars).flat_map(|one| one.list_at(&["ports"]));
+        .filter(|container| container.text_at(&["restartPolicy"]) == Some("Always"));
+    let ports = spec.list_at(&["containers"]).iter().chain(sidecars).flat_map(|container| container.list_at(&["ports"]));
     let read = |node: &Node<'_>| {
         Some(HostPort {
             port: node.parsed_at(&[field]).filter(|port| *port > 0)?,

@@ -1,18 +1,18 @@
 //! Reads labels, label selectors and node selector terms.
 
 use crate::syntax::tree::{Node, Value};
-use tsunagu_model::cluster::{Label, Operator, Requirement, Term};
+use tsunagu_model::cluster::{Label, Operator, Requirement, NodeSelectorTerm};
 
 /// Parses the `nodeSelectorTerms` of a PV.
-pub(super) fn terms(node: &Node<'_>) -> Vec<Term> {
-    let term = |one| Term { expressions: selector(one), fields: !one.list_at(&["matchFields"]).is_empty() };
+pub(super) fn terms(node: &Node<'_>) -> Vec<NodeSelectorTerm> {
+    let term = |item| NodeSelectorTerm { expressions: selector(item), has_match_fields: !item.list_at(&["matchFields"]).is_empty() };
     node.list().iter().map(term).collect()
 }
 
 /// Parses the `matchLabels` and `matchExpressions` of a selector.
 pub(super) fn selector(node: &Node<'_>) -> Vec<Requirement> {
-    let expressions = node.list_at(&["matchExpressions"]).iter().filter_map(|one| requirement(one, "key"));
-    labels(node.at(&["matchLabels"])).into_iter().map(Requirement::is).chain(expressions).collect()
+    let expressions = node.list_at(&["matchExpressions"]).iter().filter_map(|expression| requirement(expression, "key"));
+    labels(node.at(&["matchLabels"])).into_iter().map(Requirement::from_label).chain(expressions).collect()
 }
 
 pub(super) fn labels(node: Option<&Node<'_>>) -> Vec<Label> {
@@ -21,12 +21,12 @@ pub(super) fn labels(node: Option<&Node<'_>>) -> Vec<Label> {
 }
 
 /// Reads a match expression whose key is in `key_field`.
-pub(super) fn requirement(one: &Node<'_>, key_field: &str) -> Option<Requirement> {
-    let operator = one.text_at(&["operator"])?;
+pub(super) fn requirement(expression: &Node<'_>, key_field: &str) -> Option<Requirement> {
+    let operator = expression.text_at(&["operator"])?;
     Some(Requirement {
-        key: one.text_at(&[key_field])?.into(),
+        key: expression.text_at(&[key_field])?.into(),
         operator: Operator::ALL.into_iter().find(|known| known.as_str() == operator)?,
-        values: one.list_at(&["values"]).iter().filter_map(Node::text).map(Into::into).collect(),
+        values: expression.list_at(&["values"]).iter().filter_map(Node::text).map(Into::into).collect(),
     })
 }
 

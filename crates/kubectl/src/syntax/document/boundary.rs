@@ -38,7 +38,7 @@ impl Extent {
         let first = rest.first()?;
         // Input that starts in the middle of an object is a series of fragments with less and less indentation.
         let continues_stream =
-            previous == Some(Style::Block) && (is_item(first.bare()) || field(first).is_some());
+            previous == Some(Style::Block) && (is_item(first.trimmed()) || field(first).is_some());
         let (style, length) = if starts_flow(rest) {
             (Style::Flow, flow_length(rest))
         } else if continues_stream || starts_block(rest) {
@@ -62,7 +62,7 @@ pub(crate) fn starts_document(lines: &[Line<'_>]) -> bool {
 /// The number of leading lines that are blank, comments, directives or document markers.
 pub(super) fn count_separators(lines: &[Line<'_>]) -> usize {
     let is_separator = |line: &&Line<'_>| {
-        let text = line.bare();
+        let text = line.trimmed();
         // `#` is also the prompt of a root shell.
         text == "..." || is_directive(text) || (is_blank(content(text)) && command(text).is_none())
     };
@@ -80,7 +80,7 @@ pub(super) fn has_complete_value(text: &str) -> bool {
 
 fn starts_block(lines: &[Line<'_>]) -> bool {
     let Some(first) = lines.first() else { return false };
-    if is_identifying(first.bare().strip_prefix("- ").unwrap_or(first.bare())) {
+    if is_identifying(first.trimmed().strip_prefix("- ").unwrap_or(first.trimmed())) {
         return true;
     }
     // Keys may come in any order: kubectl prints `allowVolumeExpansion` before `apiVersion`. A value of several words
@@ -109,7 +109,7 @@ fn is_identifying(text: &str) -> bool {
 fn starts_flow(lines: &[Line<'_>]) -> bool {
     let is_bracket = |letter| matches!(letter, '{' | '[' | ' ');
     let Some(first) =
-        lines.first().map(|line| content(line.bare())).filter(|text| text.starts_with(['{', '[']))
+        lines.first().map(|line| content(line.trimmed())).filter(|text| text.starts_with(['{', '[']))
     else {
         return false;
     };
@@ -127,19 +127,19 @@ fn starts_flow(lines: &[Line<'_>]) -> bool {
     }
     let inner = lines[1..].iter().take(MAX_LOOKAHEAD_LINES).take_while(|line| !line.text.is_empty());
     let is_opening = first.starts_with('{') || without_comment(first).ends_with(['{', '[']);
-    starts_with_known_key(first) || (is_opening && inner.map(Line::bare).any(starts_with_known_key))
+    starts_with_known_key(first) || (is_opening && inner.map(Line::trimmed).any(starts_with_known_key))
 }
 
 /// The number of lines of a block mapping or sequence. A repeated key starts the next object, since the `---` is
 /// missing when several outputs are concatenated.
 fn block_length(lines: &[Line<'_>]) -> usize {
     let indent = lines[0].indent();
-    let is_sequence = is_item(lines[0].bare());
+    let is_sequence = is_item(lines[0].trimmed());
     let mut expects_items = is_sequence;
     let mut keys = HashSet::new();
     let mut length = 1;
     for (index, line) in lines.iter().enumerate() {
-        let text = line.bare();
+        let text = line.trimmed();
         let belongs = if line.indent() > indent || text.starts_with(['}', ']']) {
             true
         } else if is_blank(text) {
@@ -169,7 +169,7 @@ fn flow_length(lines: &[Line<'_>]) -> usize {
     let is_indented = lines.get(1).is_some_and(|line| line.indent() > indent);
     let mut brackets = Brackets::default();
     for (index, line) in lines.iter().enumerate() {
-        let text = line.bare();
+        let text = line.trimmed();
         if index > 0 && line.indent() <= indent {
             let is_other_output = if is_indented {
                 !is_blank(text) && !text.starts_with(['}', ']', '.', '…'])
@@ -228,7 +228,7 @@ impl Brackets {
 /// The key and value of a line that can be a field of an object. The keys of `kubectl describe` are capitalized, and
 /// `error:` is the prefix of kubectl's own messages.
 fn field<'l>(line: &'l Line<'_>) -> Option<(&'l str, &'l str)> {
-    let (key, value) = key_value(line.bare())?;
+    let (key, value) = key_value(line.trimmed())?;
     let is_name = key.starts_with(|first: char| first.is_ascii_lowercase() || matches!(first, '.' | '_'))
         && key.bytes().skip(1).all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-'));
     (line.indent() > 0 || key == "<<" || (is_name && key != "error")).then_some((key, value))

@@ -4,118 +4,118 @@
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
-    Access, Command, Event, Mark, Mode, Owner, Pod, PodId, Propagation, Rule, Runtime, Sight, Tamper, Target,
+    MountMethod, Command, Event, ReadyLocation, MountMode, FileOwner, Pod, PodId, MountPropagation, Rule, Runtime, MountView, TamperAction, MountTarget,
     Template, VolumeId, VolumeSpec, Wiped, World, board,
 };
 
-pub(crate) struct Bench {
+pub(crate) struct Harness {
     pub(crate) world: World,
     pub(crate) pod: PodId,
 }
 
 /// Returns a plain Linux (runc) template with the mount propagation named in a row's ID.
-pub(crate) fn linux(id: &str) -> Template {
+pub(crate) fn linux_template(id: &str) -> Template {
     let propagation = match id {
-        _ if id.contains("rprivate") => Propagation::None,
+        _ if id.contains("rprivate") => MountPropagation::None,
         _ if id.contains("shared") && !id.ends_with("rslave") && !id.ends_with("hostshared") => {
-            Propagation::Bidirectional
+            MountPropagation::Bidirectional
         }
-        _ => Propagation::HostToContainer,
+        _ => MountPropagation::HostToContainer,
     };
-    Template { runtime: Runtime::Runc, propagation, privileged: true, ..Template::LATE }
+    Template { runtime: Runtime::Runc, propagation, privileged: true, ..Template::LATE_BINDING }
 }
 
-impl Bench {
-    pub(crate) fn new(template: Template, access: Access) -> Bench {
-        Bench::on(template, access, true, false)
+impl Harness {
+    pub(crate) fn new(template: Template, access: MountMethod) -> Harness {
+        Harness::with_options(template, access, true, false)
     }
 
-    pub(crate) fn on(template: Template, access: Access, shared: bool, squash: bool) -> Bench {
+    pub(crate) fn with_options(template: Template, access: MountMethod, shared: bool, squash: bool) -> Harness {
         let mut setup = board::setup();
-        (setup.template, setup.storage.access, setup.storage.squash) = (template, access, squash);
+        (setup.template, setup.storage.mount_method, setup.storage.root_squash) = (template, access, squash);
         setup.nodes.truncate(1);
-        setup.nodes[0].shared = shared;
+        setup.nodes[0].shared_mounts = shared;
         let mut world = World::new(setup);
-        world.settled();
+        world.run_until_stable();
         for guard in Rule::GUARDS {
-            world.apply(&Command::Pass { guard: *guard, past: true }).unwrap();
+            world.apply(&Command::BypassGuard { guard: *guard, bypass: true }).unwrap();
         }
         let pod = world.pod_ids().next().unwrap();
-        Bench { world, pod }
+        Harness { world, pod }
     }
 
     /// Returns the second pod.
-    pub(crate) fn second(&self) -> PodId {
+    pub(crate) fn second_pod(&self) -> PodId {
         self.world.pod_ids().nth(1).unwrap()
     }
 
     /// Provisions a volume with `files` files owned by the agent.
     pub(crate) fn volume(&mut self, name: &str, files: u32, nested: bool) -> VolumeId {
-        self.volume_of(name, files, nested, Owner::Agent)
+        self.volume_owned_by(name, files, nested, FileOwner::Agent)
     }
 
-    pub(crate) fn volume_of(&mut self, name: &str, files: u32, nested: bool, owner: Owner) -> VolumeId {
+    pub(crate) fn volume_owned_by(&mut self, name: &str, files: u32, nested: bool, owner: FileOwner) -> VolumeId {
         let spec = VolumeSpec { files, nested, owner, ..VolumeSpec::new(Name::new(name).unwrap()) };
-        self.did(Command::Provision { spec });
+        self.apply(Command::CreateVolume { spec });
         let volume = self.world.volume_ids().last().unwrap();
-        self.did(Command::BindClaim { volume });
+        self.apply(Command::BindVolume { volume });
         volume
     }
 
-    pub(crate) fn did(&mut self, command: Command) -> Vec<Event> {
-        self.world.apply(&command).unwrap_or_else(|refusal| panic!("{command:?}: {refusal:?}"))
+    pub(crate) fn apply(&mut self, command: Command) -> Vec<Event> {
+        self.world.apply(&command).unwrap_or_else(|rejection| panic!("{command:?}: {rejection:?}"))
     }
 
     /// Applies a command and returns `ok`, or the rule that rejected it.
-    pub(crate) fn tried(&mut self, command: Command) -> &'static str {
-        self.world.apply(&command).map_or_else(|refusal| refusal.rule.as_str(), |_| "ok")
+    pub(crate) fn try_apply(&mut self, command: Command) -> &'static str {
+        self.world.apply(&command).map_or_else(|rejection| rejection.rule.as_str(), |_| "ok")
     }
 
     pub(crate) fn bind(&mut self, volume: VolumeId) -> Vec<Event> {
-        self.bind_as(volume, Mode::ReadWrite, Target::Subdirectory)
+        self.bind_as(volume, MountMode::ReadWrite, MountTarget::Subdirectory)
     }
 
-    pub(crate) fn bind_as(&mut self, volume: VolumeId, mode: Mode, target: Target) -> Vec<Event> {
-        self.did(Command::Bind { pod: self.pod, volume, mode, target })
+    pub(crate) fn bind_as(&mut self, volume: VolumeId, mode: MountMode, target: MountTarget) -> Vec<Event> {
+        self.apply(Command::BindMount { pod: self.pod, volume, mode, target })
     }
 
     pub(crate) fn bind_second(&mut self, volume: VolumeId) {
-        let (pod, mode, target) = (self.second(), Mode::ReadWrite, Target::Subdirectory);
-        self.did(Command::Bind { pod, volume, mode, target });
+        let (pod, mode, target) = (self.second_pod(), MountMode::ReadWrite, MountTarget::Subdirectory);
+        self.apply(Command::BindMount { pod, volume, mode, target });
     }
 
     pub(crate) fn umount(&mut self) -> &'static str {
-        self.tried(Command::Unbind { pod: self.pod, lazy: false })
+        self.try_apply(Command::Unmount { pod: self.pod, lazy: false })
     }
 
     pub(crate) fn umount_lazy(&mut self) -> &'static str {
-        self.tried(Command::Unbind { pod: self.pod, lazy: true })
+        self.try_apply(Command::Unmount { pod: self.pod, lazy: true })
     }
 
-    pub(crate) fn ready(&mut self, mark: Mark) {
-        self.did(Command::Signal { pod: self.pod, mark });
+    pub(crate) fn signal_ready(&mut self, mark: ReadyLocation) {
+        self.apply(Command::SignalReady { pod: self.pod, mark });
     }
 
     /// Starts the agent in whatever `user_data` currently resolves to.
-    pub(crate) fn work(&mut self, pod: PodId) {
-        self.did(Command::Signal { pod, mark: Mark::Directory });
-        self.did(Command::Wake { pod });
+    pub(crate) fn start_agent(&mut self, pod: PodId) {
+        self.apply(Command::SignalReady { pod, mark: ReadyLocation::Directory });
+        self.apply(Command::WakeAgent { pod });
     }
 
     pub(crate) fn write(&mut self, pod: PodId) -> &'static str {
-        self.tried(Command::Write { pod })
+        self.try_apply(Command::Write { pod })
     }
 
-    pub(crate) fn tamper(&mut self, how: Tamper) -> &'static str {
-        self.tried(Command::Tamper { pod: self.pod, how })
+    pub(crate) fn tamper(&mut self, tamper_kind: TamperAction) -> &'static str {
+        self.try_apply(Command::Tamper { pod: self.pod, action: tamper_kind })
     }
 
     /// Terminates the pod, up to the point where the removal of its emptyDir starts.
     pub(crate) fn begin_removal(&mut self) {
         let pod = self.pod;
-        self.did(Command::DeletePod { pod, force: false });
-        self.did(Command::Stop { pod });
-        self.did(Command::RemoveDir { pod });
+        self.apply(Command::DeletePod { pod, force: false });
+        self.apply(Command::StopContainers { pod });
+        self.apply(Command::BeginEmptyDirRemoval { pod });
     }
 
     /// Terminates the pod and returns the result of the removal: `ok` or its error.
@@ -125,37 +125,37 @@ impl Bench {
     }
 
     pub(crate) fn end_removal(&mut self) -> &'static str {
-        let events = self.did(Command::EndRemoval { pod: self.pod });
+        let events = self.apply(Command::FinishEmptyDirRemoval { pod: self.pod });
         match &events[..] {
-            [.., Event::Removed { .. }] => "ok",
-            [Event::Spared { .. }, ..] => "spared",
+            [.., Event::EmptyDirRemoved { .. }] => "ok",
+            [Event::VolumeSpared { .. }, ..] => "spared",
             _ => "busy",
         }
     }
 
-    pub(crate) fn it(&self) -> &Pod {
+    pub(crate) fn pod_state(&self) -> &Pod {
         &self.world.pods()[self.pod.index()]
     }
 
     pub(crate) fn mounts(&self) -> usize {
-        self.it().mounts.len()
+        self.pod_state().mounts.len()
     }
 
-    pub(crate) fn sees(&self) -> bool {
-        self.pod_sees(self.pod)
+    pub(crate) fn sees_volume(&self) -> bool {
+        self.pod_sees_volume(self.pod)
     }
 
-    pub(crate) fn pod_sees(&self, pod: PodId) -> bool {
-        matches!(self.world.sees(&self.world.pods()[pod.index()]), Sight::Volume(_))
+    pub(crate) fn pod_sees_volume(&self, pod: PodId) -> bool {
+        matches!(self.world.mount_view(&self.world.pods()[pod.index()]), MountView::Volume(_))
     }
 
     pub(crate) fn sees_ready(&self) -> bool {
-        self.world.sees_ready(self.it())
+        self.world.sees_ready_file(self.pod_state())
     }
 
     /// Returns how many of the original files remain.
-    pub(crate) fn left(&self, volume: VolumeId) -> u32 {
-        self.world.volumes()[volume.index()].old
+    pub(crate) fn files_left(&self, volume: VolumeId) -> u32 {
+        self.world.volumes()[volume.index()].initial_files
     }
 
     pub(crate) fn wiped(&self, volume: VolumeId) -> Wiped {
@@ -164,6 +164,6 @@ impl Bench {
 
     /// Returns whether this pod's writes reached the volume.
     pub(crate) fn wrote(&self, pod: PodId, volume: VolumeId) -> bool {
-        self.world.volumes()[volume.index()].written.contains(&pod)
+        self.world.volumes()[volume.index()].written_by.contains(&pod)
     }
 }

@@ -1,312 +1,312 @@
 //! Rows about the storage itself: NFS, root squash, stacked mounts, ownership and timing.
 
-use super::harness::{Bench, linux};
-use super::rows::{Compared, error_of, files, lingering, say};
+use super::harness::{Harness, linux_template};
+use super::rows::{Comparisons, removal_result, count_files, lazy_unmount_with_writer, compare};
 use serde_json::{Value, json};
-use tsunagu_lessons::late_binding::latency::{self, Stretch};
-use tsunagu_model::sandbox::{Access, Command, Event, Mark, Mode, Owner, Tamper, Target, Template};
+use tsunagu_lessons::late_binding::latency::{self, Phase};
+use tsunagu_model::sandbox::{MountMethod, Command, Event, ReadyLocation, MountMode, FileOwner, TamperAction, MountTarget, Template};
 
-pub(crate) fn nfs(id: &str, result: &Value, said: &mut Compared) {
+pub(crate) fn nfs(id: &str, result: &Value, comparisons: &mut Comparisons) {
     let (version, kind) = id.split_once('-').unwrap();
-    let mut bench = Bench::new(linux("rslave"), Access::Nfs);
+    let mut harness = Harness::new(linux_template("rslave"), MountMethod::Nfs);
     match kind {
         "RM-sub" | "RM-root" | "RM-ro" => {
-            let volume = bench.volume("a", 4, true);
+            let volume = harness.volume("a", 4, true);
             let (mode, target) = match kind {
-                "RM-root" => (Mode::ReadWrite, Target::Root),
-                "RM-ro" => (Mode::ReadOnly, Target::Subdirectory),
-                _ => (Mode::ReadWrite, Target::Subdirectory),
+                "RM-root" => (MountMode::ReadWrite, MountTarget::Root),
+                "RM-ro" => (MountMode::ReadOnly, MountTarget::Subdirectory),
+                _ => (MountMode::ReadWrite, MountTarget::Subdirectory),
             };
-            bench.bind_as(volume, mode, target);
-            say(said, "removeall", error_of(&result["removeall"]), bench.remove());
-            say(said, "server_files_after", files(&result["server_files_after"], ""), bench.left(volume));
+            harness.bind_as(volume, mode, target);
+            compare(comparisons, "removeall", removal_result(&result["removeall"]), harness.remove());
+            compare(comparisons, "server_files_after", count_files(&result["server_files_after"], ""), harness.files_left(volume));
         }
         "RM-bindsub" | "RM-bindtwice" => {
             // The session's directory within a share that all sessions use.
-            let mut bench = Bench::new(linux("rslave"), Access::Bind);
-            let (own, rest) = (bench.volume("u1", 1, true), bench.volume("rest", 4, true));
-            bench.bind(own);
+            let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
+            let (own, rest) = (harness.volume("u1", 1, true), harness.volume("rest", 4, true));
+            harness.bind(own);
             if kind == "RM-bindtwice" {
-                bench.bind(own);
-                say(said, "umount", "ok", bench.umount());
+                harness.bind(own);
+                compare(comparisons, "umount", "ok", harness.umount());
             }
-            say(said, "removeall", error_of(&result["removeall"]), bench.remove());
+            compare(comparisons, "removeall", removal_result(&result["removeall"]), harness.remove());
             let listing = &result["server_files_after"];
-            say(said, "users/u1", files(listing, "users/u1/"), bench.left(own));
-            say(said, "other files", files(listing, ""), bench.left(rest));
+            compare(comparisons, "users/u1", count_files(listing, "users/u1/"), harness.files_left(own));
+            compare(comparisons, "other files", count_files(listing, ""), harness.files_left(rest));
         }
-        "STACK" | "STACK-bind" => stack(kind, result, said),
+        "STACK" | "STACK-bind" => stack(kind, result, comparisons),
         "BUSY-cwd" | "BUSY-openfd" | "BUSY-idle" => {
-            let volume = bench.volume("a", 1, true);
-            bench.bind(volume);
-            say(said, "visible_in_container", result["visible_in_container"].clone(), bench.sees());
+            let volume = harness.volume("a", 1, true);
+            harness.bind(volume);
+            compare(comparisons, "visible_in_container", result["visible_in_container"].clone(), harness.sees_volume());
             if kind != "BUSY-idle" {
-                bench.work(bench.pod);
+                harness.start_agent(harness.pod);
             }
             let measured = if result["umount2"] == "EBUSY" { "busy" } else { "ok" };
-            say(said, "umount2", measured, bench.umount());
-            say(said, "container_still_sees", result["container_still_sees"].clone(), bench.sees());
+            compare(comparisons, "umount2", measured, harness.umount());
+            compare(comparisons, "container_still_sees", result["container_still_sees"].clone(), harness.sees_volume());
         }
         "LAZY" => {
-            let volume = bench.volume("a", 4, true);
-            lingering(&mut bench, volume, said);
-            say(said, "create_cwd", result["create_cwd"].clone(), bench.write(bench.pod));
-            say(said, "teardown_first", error_of(&result["teardown_first"]), bench.remove());
-            say(said, "files left", 4, bench.left(volume));
+            let volume = harness.volume("a", 4, true);
+            lazy_unmount_with_writer(&mut harness, volume, comparisons);
+            compare(comparisons, "create_cwd", result["create_cwd"].clone(), harness.write(harness.pod));
+            compare(comparisons, "teardown_first", removal_result(&result["teardown_first"]), harness.remove());
+            compare(comparisons, "files left", 4, harness.files_left(volume));
         }
-        "ROOT_SQUASH" | "NO_ROOT_SQUASH" => squash(kind == "ROOT_SQUASH", result, said),
+        "ROOT_SQUASH" | "NO_ROOT_SQUASH" => squash(kind == "ROOT_SQUASH", result, comparisons),
         "GONE" => {
-            let volume = bench.volume("a", 4, true);
-            let pod = bench.pod;
-            bench.bind(volume);
-            bench.work(pod);
-            bench.did(Command::DeleteVolume { volume });
-            let create = bench.write(pod);
-            say(said, "create", result["create"] == "ERR ENOENT", create == "stale-handle");
-            say(said, "umount_busy", result["umount_busy"]["rc"] == 16, bench.umount() == "busy");
-            say(said, "removeall", error_of(&result["removeall"]), bench.remove());
-            say(said, "umount_after_exit", result["umount_after_exit"]["rc"] == 0, bench.umount() == "ok");
+            let volume = harness.volume("a", 4, true);
+            let pod = harness.pod;
+            harness.bind(volume);
+            harness.start_agent(pod);
+            harness.apply(Command::DeleteVolume { volume });
+            let create = harness.write(pod);
+            compare(comparisons, "create", result["create"] == "ERR ENOENT", create == "stale-handle");
+            compare(comparisons, "umount_busy", result["umount_busy"]["rc"] == 16, harness.umount() == "busy");
+            compare(comparisons, "removeall", removal_result(&result["removeall"]), harness.remove());
+            compare(comparisons, "umount_after_exit", result["umount_after_exit"]["rc"] == 0, harness.umount() == "ok");
         }
-        "DOWN" => down(&mut bench, result, said),
+        "DOWN" => down(&mut harness, result, comparisons),
         "DOWN-idle" => {
-            let volume = bench.volume("a", 4, true);
-            bench.bind(volume);
-            bench.did(Command::StorageDown);
-            say(said, "umount", "ok", bench.umount());
-            say(said, "mounted_after", result["mounted_after"].clone(), bench.mounts());
+            let volume = harness.volume("a", 4, true);
+            harness.bind(volume);
+            harness.apply(Command::StorageDown);
+            compare(comparisons, "umount", "ok", harness.umount());
+            compare(comparisons, "mounted_after", result["mounted_after"].clone(), harness.mounts());
         }
         "RPC" => {
-            let volume = bench.volume_of("a", 1_000, true, Owner::Root);
-            let events = bench.bind(volume);
+            let volume = harness.volume_owned_by("a", 1_000, true, FileOwner::Root);
+            let events = harness.bind(volume);
             let calls = result["chown_R_1000_files"]["calls"].as_u64().unwrap();
-            let seen = events.iter().find_map(|event| match event {
+            let chowned = events.iter().find_map(|event| match event {
                 Event::Chowned { files, .. } => Some(u64::from(*files)),
                 _ => None,
             });
             // There is one call per file, plus a few for the directory.
-            say(
-                said,
+            compare(
+                comparisons,
                 "chown_R_1000_files",
                 true,
-                seen.is_some_and(|files| (files..files + 10).contains(&calls)),
+                chowned.is_some_and(|files| (files..files + 10).contains(&calls)),
             );
         }
         _ => panic!("unknown kind of row: {version}-{kind}"),
     }
 }
 
-fn stack(kind: &str, result: &Value, said: &mut Compared) {
-    let access = if kind == "STACK" { Access::Nfs } else { Access::Bind };
-    let mut bench = Bench::new(linux("rslave"), access);
-    let (a, b) = (bench.volume("a", 1, true), bench.volume("b", 1, true));
-    bench.bind(a);
-    bench.bind(a);
+fn stack(kind: &str, result: &Value, comparisons: &mut Comparisons) {
+    let access = if kind == "STACK" { MountMethod::Nfs } else { MountMethod::Bind };
+    let mut harness = Harness::new(linux_template("rslave"), access);
+    let (a, b) = (harness.volume("a", 1, true), harness.volume("b", 1, true));
+    harness.bind(a);
+    harness.bind(a);
     if kind == "STACK-bind" {
-        say(said, "mounts", result["mounts"].clone(), bench.mounts());
+        compare(comparisons, "mounts", result["mounts"].clone(), harness.mounts());
         return;
     }
-    say(said, "mounts_after_two", result["mounts_after_two"].clone(), bench.mounts());
-    bench.bind(b);
-    say(said, "mounts_after_three", result["mounts_after_three"].clone(), bench.mounts());
-    say(said, "umounts", result["umounts"].clone(), umounts(&mut bench));
+    compare(comparisons, "mounts_after_two", result["mounts_after_two"].clone(), harness.mounts());
+    harness.bind(b);
+    compare(comparisons, "mounts_after_three", result["mounts_after_three"].clone(), harness.mounts());
+    compare(comparisons, "umounts", result["umounts"].clone(), umounts(&mut harness));
 }
 
 /// Unmounts three times and returns the results as umount(2) reports them.
-fn umounts(bench: &mut Bench) -> Value {
-    let mut answers = Vec::new();
+fn umounts(harness: &mut Harness) -> Value {
+    let mut results = Vec::new();
     for _ in 0..3 {
-        let events = bench.did(Command::Unbind { pod: bench.pod, lazy: false });
-        answers.push(if matches!(events[..], [Event::NothingMounted { .. }]) { "EINVAL" } else { "ok" });
+        let events = harness.apply(Command::Unmount { pod: harness.pod, lazy: false });
+        results.push(if matches!(events[..], [Event::NothingMounted { .. }]) { "EINVAL" } else { "ok" });
     }
-    json!(answers)
+    json!(results)
 }
 
-fn squash(squash: bool, result: &Value, said: &mut Compared) {
+fn squash(squash: bool, result: &Value, comparisons: &mut Comparisons) {
     let eacces = |value: &Value| if *value == "EACCES" { "permission-denied" } else { "ok" };
     // A share owned by root.
-    let mut bench = Bench::on(linux("rslave"), Access::Nfs, true, squash);
-    let volume = bench.volume_of("a", 4, true, Owner::Root);
-    let refused = bench.bind(volume).iter().any(|event| matches!(event, Event::ChownRefused { .. }));
-    say(said, "chown", result["chown"]["rc"] == 1, refused);
+    let mut harness = Harness::with_options(linux_template("rslave"), MountMethod::Nfs, true, squash);
+    let volume = harness.volume_owned_by("a", 4, true, FileOwner::Root);
+    let chown_denied = harness.bind(volume).iter().any(|event| matches!(event, Event::ChownDenied { .. }));
+    compare(comparisons, "chown", result["chown"]["rc"] == 1, chown_denied);
     if squash {
-        bench.work(bench.pod);
+        harness.start_agent(harness.pod);
         let create = eacces(&result["uid1000_create_root_owned_export"]);
-        say(said, "uid1000_create_root_owned_export", create, bench.write(bench.pod));
+        compare(comparisons, "uid1000_create_root_owned_export", create, harness.write(harness.pod));
     }
     // A share owned by the agent.
-    let mut bench = Bench::on(linux("rslave"), Access::Nfs, true, squash);
-    let volume = bench.volume("a", 4, true);
-    bench.bind(volume);
-    bench.work(bench.pod);
+    let mut harness = Harness::with_options(linux_template("rslave"), MountMethod::Nfs, true, squash);
+    let volume = harness.volume("a", 4, true);
+    harness.bind(volume);
+    harness.start_agent(harness.pod);
     let create = eacces(&result["uid1000_create_export_owned_by_1000"]);
-    say(said, "uid1000_create_export_owned_by_1000", create, bench.write(bench.pod));
-    say(said, "removeall_as_root", error_of(&result["removeall_as_root"]), bench.remove());
-    let kept = files(&result["server_files_after"], "") > 0;
-    say(said, "server_files_after", kept, bench.left(volume) > 0);
+    compare(comparisons, "uid1000_create_export_owned_by_1000", create, harness.write(harness.pod));
+    compare(comparisons, "removeall_as_root", removal_result(&result["removeall_as_root"]), harness.remove());
+    let kept = count_files(&result["server_files_after"], "") > 0;
+    compare(comparisons, "server_files_after", kept, harness.files_left(volume) > 0);
 }
 
-fn down(bench: &mut Bench, result: &Value, said: &mut Compared) {
-    let (volume, pod) = (bench.volume("a", 4, true), bench.pod);
-    bench.bind(volume);
-    bench.work(pod);
-    bench.did(Command::StorageDown);
-    let hangs = bench.did(Command::Write { pod }) == [Event::Hangs { pod }];
-    say(said, "write", result["write"]["rc"] == "hung", hangs);
-    let strict = bench.umount();
+fn down(harness: &mut Harness, result: &Value, comparisons: &mut Comparisons) {
+    let (volume, pod) = (harness.volume("a", 4, true), harness.pod);
+    harness.bind(volume);
+    harness.start_agent(pod);
+    harness.apply(Command::StorageDown);
+    let hangs = harness.apply(Command::Write { pod }) == [Event::WriteBlocked { pod }];
+    compare(comparisons, "write", result["write"]["rc"] == "hung", hangs);
+    let strict = harness.umount();
     let hung = result["umount_strict_with_blocked_writer"]["rc"] == "hung";
-    say(said, "umount_strict_with_blocked_writer", hung, strict == "storage-unreachable");
-    let (second, mode, target) = (bench.second(), Mode::ReadWrite, Target::Subdirectory);
-    let mount = bench.tried(Command::Bind { pod: second, volume, mode, target });
-    say(
-        said,
+    compare(comparisons, "umount_strict_with_blocked_writer", hung, strict == "storage-unreachable");
+    let (second, mode, target) = (harness.second_pod(), MountMode::ReadWrite, MountTarget::Subdirectory);
+    let mount = harness.try_apply(Command::BindMount { pod: second, volume, mode, target });
+    compare(
+        comparisons,
         "mount_new_while_down",
         result["mount_new_while_down"]["rc"] != 0,
         mount == "storage-unreachable",
     );
-    say(said, "umount_l", result["umount_l"]["rc"] == 0, bench.umount_lazy() == "ok");
-    say(said, "mounts_after", result["mounts_after"].clone(), bench.mounts());
-    bench.did(Command::StorageUp);
+    compare(comparisons, "umount_l", result["umount_l"]["rc"] == 0, harness.umount_lazy() == "ok");
+    compare(comparisons, "mounts_after", result["mounts_after"].clone(), harness.mounts());
+    harness.apply(Command::StorageUp);
     let queued = result["server_files"].as_array().unwrap().contains(&json!("queued.txt"));
-    say(said, "queued write", queued, bench.wrote(pod, volume));
+    compare(comparisons, "queued write", queued, harness.wrote(pod, volume));
 }
 
-pub(crate) fn others(id: &str, result: &Value, said: &mut Compared) {
-    let mut bench = Bench::new(linux("rslave"), Access::Bind);
-    let volume = bench.volume("a", 1, true);
-    let pod = bench.pod;
+pub(crate) fn others(id: &str, result: &Value, comparisons: &mut Comparisons) {
+    let mut harness = Harness::new(linux_template("rslave"), MountMethod::Bind);
+    let volume = harness.volume("a", 1, true);
+    let pod = harness.pod;
     match id {
         "FD-walk" => {
-            let mut bench = Bench::new(Template::LATE, Access::Bind);
-            let volume = bench.volume("a", 1, true);
-            let before = bench.sees();
-            bench.bind(volume);
-            say(said, "dev_changed", result["dev_changed"].clone(), before != bench.sees());
+            let mut harness = Harness::new(Template::LATE_BINDING, MountMethod::Bind);
+            let volume = harness.volume("a", 1, true);
+            let before = harness.sees_volume();
+            harness.bind(volume);
+            compare(comparisons, "dev_changed", result["dev_changed"].clone(), before != harness.sees_volume());
         }
         "STACK-bind2" => {
             let mut mounts = Vec::new();
             for step in 0..4 {
                 match step {
-                    0 | 1 => drop(bench.bind(volume)),
-                    _ => assert_eq!(bench.umount(), "ok"),
+                    0 | 1 => drop(harness.bind(volume)),
+                    _ => assert_eq!(harness.umount(), "ok"),
                 }
-                mounts.push(bench.mounts());
+                mounts.push(harness.mounts());
             }
-            say(said, "mounts", result["mounts"].clone(), json!(mounts));
-            say(said, "third_umount", result["third_umount"].clone(), umounts(&mut bench)[0].clone());
+            compare(comparisons, "mounts", result["mounts"].clone(), json!(mounts));
+            compare(comparisons, "third_umount", result["third_umount"].clone(), umounts(&mut harness)[0].clone());
         }
         "STACK-inside" => {
-            bench.bind(volume);
-            bench.bind(volume);
-            say(said, "after_two_binds", result["after_two_binds"].clone(), 1 + bench.mounts());
-            bench.umount();
-            say(said, "after_one_umount", result["after_one_umount"].clone(), 1 + bench.mounts());
-            say(said, "volume_still_visible", result["volume_still_visible"].clone(), bench.sees());
-            bench.umount();
-            say(said, "after_two_umounts", result["after_two_umounts"].clone(), 1 + bench.mounts());
+            harness.bind(volume);
+            harness.bind(volume);
+            compare(comparisons, "after_two_binds", result["after_two_binds"].clone(), 1 + harness.mounts());
+            harness.umount();
+            compare(comparisons, "after_one_umount", result["after_one_umount"].clone(), 1 + harness.mounts());
+            compare(comparisons, "volume_still_visible", result["volume_still_visible"].clone(), harness.sees_volume());
+            harness.umount();
+            compare(comparisons, "after_two_umounts", result["after_two_umounts"].clone(), 1 + harness.mounts());
         }
-        "PERM" => permissions(result, said),
+        "PERM" => permissions(result, comparisons),
         "SYMLINK-target" => {
-            say(said, "link", "ok", bench.tamper(Tamper::Link));
-            bench.bind(volume);
-            let outside = bench.it().mounts[0].place == Target::HostPath;
-            say(said, "mounted_at", result["mounted_at"] == json!(["W/host/etc-like"]), outside);
-            say(said, "umount_via_same_path", result["umount_via_same_path"] == 0, bench.umount() == "ok");
+            compare(comparisons, "link", "ok", harness.tamper(TamperAction::Symlink));
+            harness.bind(volume);
+            let outside = harness.pod_state().mounts[0].location == MountTarget::HostPath;
+            compare(comparisons, "mounted_at", result["mounted_at"] == json!(["W/host/etc-like"]), outside);
+            compare(comparisons, "umount_via_same_path", result["umount_via_same_path"] == 0, harness.umount() == "ok");
         }
         "NFS-CACHE" => {
-            bench.bind(volume);
-            bench.ready(Mark::Server);
-            let late = bench.did(Command::Wake { pod });
-            let late = matches!(late[..], [Event::Woke { late: true, .. }]);
-            let parts = latency::warm(Access::Nfs, 0, Mark::Server);
-            let cache = parts.iter().find(|part| part.stretch == Stretch::Cache).unwrap().takes;
+            harness.bind(volume);
+            harness.signal_ready(ReadyLocation::Server);
+            let late = harness.apply(Command::WakeAgent { pod });
+            let late = matches!(late[..], [Event::AgentStarted { delayed_by_cache: true, .. }]);
+            let parts = latency::warm_start(MountMethod::Nfs, 0, ReadyLocation::Server);
+            let cache = parts.iter().find(|entry| entry.phase == Phase::NegativeCache).unwrap().duration;
             for version in ["v3 default", "v4.1 default"] {
                 for seconds in result[version].as_array().unwrap() {
                     let millis = (seconds.as_f64().unwrap() * 1000.0) as u64;
                     let within = (cache.earliest.0..=cache.latest.0).contains(&millis);
-                    say(said, "seconds until visible", millis > 20_000, late && within);
+                    compare(comparisons, "seconds until visible", millis > 20_000, late && within);
                 }
             }
         }
         "NFS-CACHE-self" => {
-            bench.bind(volume);
-            bench.ready(Mark::Volume);
-            let woke = bench.did(Command::Wake { pod });
-            let at_once = matches!(woke[..], [Event::Woke { late: false, .. }]);
-            say(said, "visible", result["visible"].clone(), at_once);
+            harness.bind(volume);
+            harness.signal_ready(ReadyLocation::Volume);
+            let woke = harness.apply(Command::WakeAgent { pod });
+            let at_once = matches!(woke[..], [Event::AgentStarted { delayed_by_cache: false, .. }]);
+            compare(comparisons, "visible", result["visible"].clone(), at_once);
         }
         "TIME-bind-0ctr" | "TIME-nsenter-ext4" => {
             let key = if id == "TIME-bind-0ctr" { "bind_cmd" } else { "nsenter_mount_bind_cmd" };
-            say(
-                said,
+            compare(
+                comparisons,
                 "bind mount command, ms",
                 true,
-                within(Access::Bind, Stretch::Mount, &result[key]["median_ms"]),
+                within(MountMethod::Bind, Phase::Mount, &result[key]["median_ms"]),
             );
         }
         "NFS-TIME" => {
             // The machine is emulated, so only the ratio of an NFS mount to a bind mount is
             // meaningful.
             let (mount, bind) = (&result["mount_v3_cmd"][0], &result["bind_cmd"][0]);
-            let worth = mount.as_f64().unwrap() / bind.as_f64().unwrap();
-            let bind = part(Access::Bind, Stretch::Mount);
-            let scaled = json!(worth * bind.usual.0 as f64);
-            say(said, "NFS mount time relative to a bind mount", true, within(Access::Nfs, Stretch::Mount, &scaled));
+            let ratio = mount.as_f64().unwrap() / bind.as_f64().unwrap();
+            let bind = timing_of(MountMethod::Bind, Phase::Mount);
+            let scaled = json!(ratio * bind.typical.0 as f64);
+            compare(comparisons, "NFS mount time relative to a bind mount", true, within(MountMethod::Nfs, Phase::Mount, &scaled));
         }
         "NFS-CHOWN" => {
             for version in ["v3", "v4.1"] {
-                let a_file = result[version]["first_ms_per_file"].as_f64().unwrap();
-                let thousand = json!(a_file * 1_000.0);
-                say(said, "ms for a thousand files", true, within(Access::Nfs, Stretch::Chown, &thousand));
+                let per_file = result[version]["first_ms_per_file"].as_f64().unwrap();
+                let thousand = json!(per_file * 1_000.0);
+                compare(comparisons, "ms for a thousand files", true, within(MountMethod::Nfs, Phase::Chown, &thousand));
             }
         }
         _ => {}
     }
 }
 
-fn part(access: Access, stretch: Stretch) -> tsunagu_model::time::Timing {
-    let parts = latency::warm(access, 1_000, Mark::Directory);
-    parts.iter().find(|part| part.stretch == stretch).unwrap().takes
+fn timing_of(access: MountMethod, stretch: Phase) -> tsunagu_model::time::Timing {
+    let parts = latency::warm_start(access, 1_000, ReadyLocation::Directory);
+    parts.iter().find(|entry| entry.phase == stretch).unwrap().duration
 }
 
-fn within(access: Access, stretch: Stretch, millis: &Value) -> bool {
-    let takes = part(access, stretch);
+fn within(access: MountMethod, stretch: Phase, millis: &Value) -> bool {
+    let timing = timing_of(access, stretch);
     let millis = millis.as_f64().unwrap();
-    takes.earliest.0 as f64 <= millis && millis <= takes.latest.0 as f64
+    timing.earliest.0 as f64 <= millis && millis <= timing.latest.0 as f64
 }
 
-fn permissions(result: &Value, said: &mut Compared) {
+fn permissions(result: &Value, comparisons: &mut Comparisons) {
     let eacces = |value: &Value| if *value == "EACCES" { "permission-denied" } else { "ok" };
-    let at_work = |squash: bool| {
-        let mut bench = Bench::on(linux("rslave"), Access::Bind, true, squash);
-        let volume = bench.volume_of("a", 1, true, Owner::Root);
-        bench.bind(volume);
-        bench.work(bench.pod);
-        bench
+    let running_agent = |squash: bool| {
+        let mut harness = Harness::with_options(linux_template("rslave"), MountMethod::Bind, true, squash);
+        let volume = harness.volume_owned_by("a", 1, true, FileOwner::Root);
+        harness.bind(volume);
+        harness.start_agent(harness.pod);
+        harness
     };
     // Files stay owned by root unless they are chowned to the agent, which root squash prevents
     // here.
-    let mut before = at_work(true);
+    let mut before = running_agent(true);
     let measured = eacces(&result["after_mount_volume_root_owned"]);
-    say(said, "after_mount_volume_root_owned", measured, before.write(before.pod));
-    let mut after = at_work(false);
-    say(said, "after_chown", result["after_chown"].clone(), after.write(after.pod));
-    let rename = after.tamper(Tamper::Own);
-    say(
-        said,
+    compare(comparisons, "after_mount_volume_root_owned", measured, before.write(before.pod));
+    let mut after = running_agent(false);
+    compare(comparisons, "after_chown", result["after_chown"].clone(), after.write(after.pod));
+    let rename = after.tamper(TamperAction::OwnDirectory);
+    compare(
+        comparisons,
         "rename while mounted",
         result["rename_user_data_by_1000_while_mounted"] == "EBUSY",
         rename == "busy",
     );
     after.umount_lazy();
     let pod = after.pod;
-    after.did(Command::Restart { pod });
-    after.did(Command::Wake { pod });
-    say(said, "after_umount_new_file", eacces(&result["after_umount_new_file"]), after.write(pod));
-    say(said, "uid1000_in_root_made_dir", eacces(&result["uid1000_in_root_made_dir"]), after.write(pod));
-    let renamed = after.tamper(Tamper::Own);
-    say(said, "rename", result["rmdir_user_data_by_1000_in_0777"] == "renamed ok", renamed == "ok");
-    let mut bare = Bench::new(linux("rslave"), Access::Bind);
-    bare.work(bare.pod);
+    after.apply(Command::RestartContainer { pod });
+    after.apply(Command::WakeAgent { pod });
+    compare(comparisons, "after_umount_new_file", eacces(&result["after_umount_new_file"]), after.write(pod));
+    compare(comparisons, "uid1000_in_root_made_dir", eacces(&result["uid1000_in_root_made_dir"]), after.write(pod));
+    let renamed = after.tamper(TamperAction::OwnDirectory);
+    compare(comparisons, "rename", result["rmdir_user_data_by_1000_in_0777"] == "renamed ok", renamed == "ok");
+    let mut bare = Harness::new(linux_template("rslave"), MountMethod::Bind);
+    bare.start_agent(bare.pod);
     let root = &result["uid1000_in_emptydir_root_0777"];
-    say(said, "uid1000_in_emptydir_root_0777", root.clone(), bare.write(bare.pod));
+    compare(comparisons, "uid1000_in_emptydir_root_0777", root.clone(), bare.write(bare.pod));
 }

@@ -1,14 +1,14 @@
 //! Explains why something is stuck, as a chain of blockers from the symptom to the root cause.
 
-use super::chain::{Chain, Ends, Link, closed};
-use crate::cluster::api::call::{Call, Kind};
-use crate::cluster::api::event::About;
+use super::chain::{BlockerChain, Resolution, Blocker, finish_chain};
+use crate::cluster::api::call::{AttachOperation, OperationKind};
+use crate::cluster::api::event::ObjectRefs;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
-use crate::cluster::api::object::{Node, Pod, PodPhase, Work, Workload};
+use crate::cluster::api::object::{Node, Pod, PodPhase, DriverCall, Workload};
 use crate::cluster::api::operation::Operation;
 use crate::cluster::api::rule::Rule;
-use crate::cluster::api::spec::{Tolerates, WorkloadKind};
-use crate::cluster::state::attach::{Entry, LOOP, MAX_WAIT_FOR_UNMOUNT};
+use crate::cluster::api::spec::{NoExecuteToleration, WorkloadKind};
+use crate::cluster::state::attach::{AttachedVolume, RECONCILER_LOOP_PERIOD, MAX_WAIT_FOR_UNMOUNT};
 use crate::cluster::state::world::World;
 use crate::place::NodeId;
 use crate::time::{Millis, Timing};
@@ -18,417 +18,417 @@ impl World {
     /// Returns why a pod is not running or not terminating. The chain is empty if nothing blocks
     /// it.
     #[must_use]
-    pub fn why(&self, pod: PodId) -> Vec<Link> {
-        let mut chain = Chain::default();
+    pub fn pod_blockers(&self, pod: PodId) -> Vec<Blocker> {
+        let mut chain = BlockerChain::default();
         if self.pod(pod).is_some() {
-            self.why_pod(pod, &mut chain);
+            self.explain_pod(pod, &mut chain);
         }
-        self.unwritten(chain)
+        self.finish_with_api_outage(chain)
     }
 
     /// Returns why a workload does not have its desired pods.
     #[must_use]
-    pub fn why_workload(&self, id: WorkloadId) -> Vec<Link> {
-        let mut chain = Chain::default();
-        let Some(workload) = self.workload(id) else { return chain.links };
+    pub fn workload_blockers(&self, id: WorkloadId) -> Vec<Blocker> {
+        let mut chain = BlockerChain::default();
+        let Some(workload) = self.workload(id) else { return chain.blockers };
         let pods = || workload.pods.iter().map(|&pod| (pod, &self.pods[pod.index()]));
-        let waits = pods().find(|(_, pod)| pod.active() && !pod.ready);
-        let ending = pods().find(|(_, pod)| pod.deleted.is_some());
-        let holds = !matches!(workload.spec.kind, WorkloadKind::RollingUpdate { .. });
-        match (waits, ending) {
+        let waiting = pods().find(|(_, pod)| pod.is_active() && !pod.ready);
+        let terminating = pods().find(|(_, pod)| pod.deletion_timestamp.is_some());
+        let waits_for_old_pods = !matches!(workload.spec.kind, WorkloadKind::RollingUpdate { .. });
+        match (waiting, terminating) {
             _ if let Some(quota) = self.replica_set_quota(workload) => {
-                chain.link(Rule::QuotaExceeded, About { name: Some(quota.clone()), ..About::workload(id) });
+                chain.push(Rule::QuotaExceeded, ObjectRefs { name: Some(quota.clone()), ..ObjectRefs::workload(id) });
             }
-            (Some((pod, _)), _) => self.why_pod(pod, &mut chain),
-            (None, Some((pod, _))) if holds => {
-                chain.link(Rule::OldPodRemains, About::workload(id).held(None, Some(pod)));
-                self.why_pod(pod, &mut chain);
+            (Some((pod, _)), _) => self.explain_pod(pod, &mut chain),
+            (None, Some((pod, _))) if waits_for_old_pods => {
+                chain.push(Rule::OldPodRemains, ObjectRefs::workload(id).with_holder(None, Some(pod)));
+                self.explain_pod(pod, &mut chain);
             }
-            _ => self.why_kept_back(id, workload, &mut chain),
+            _ => self.explain_missing_replica(id, workload, &mut chain),
         }
-        self.unwritten(chain)
+        self.finish_with_api_outage(chain)
     }
 
     /// Appends the reason why a StatefulSet cannot create its next pod.
-    fn why_kept_back(&self, id: WorkloadId, workload: &Workload, chain: &mut Chain) {
+    fn explain_missing_replica(&self, id: WorkloadId, workload: &Workload, chain: &mut BlockerChain) {
         let next = (0..).find(|ordinal| self.replica(workload, *ordinal).is_none()).unwrap_or_default();
-        let stateful = workload.spec.kind == WorkloadKind::StatefulSet && !workload.gone;
+        let stateful = workload.spec.kind == WorkloadKind::StatefulSet && !workload.removed;
         if !stateful || next >= workload.spec.replicas {
             return;
         }
-        let Some((rule, about)) = self.kept_back(workload, next) else { return };
-        let (other, claim) = (about.other, about.claim);
-        let missed = claim.is_some_and(|claim| self.claims[claim.index()].gone);
+        let Some((rule, refs)) = self.replica_creation_blocker(workload, next) else { return };
+        let (other, claim) = (refs.other_pod, refs.claim);
+        let missed = claim.is_some_and(|claim| self.claims[claim.index()].removed);
         let rule = if missed { Rule::ClaimDeletionMissed } else { rule };
-        chain.link(rule, About { workload: Some(id), ..about });
+        chain.push(rule, ObjectRefs { workload: Some(id), ..refs });
         if let Some(pod) = other {
-            self.why_pod(pod, chain);
+            self.explain_pod(pod, chain);
         }
         if let Some(claim) = claim {
-            self.why_claim_stays(claim, chain);
+            self.explain_claim(claim, chain);
         }
     }
 
     /// Returns why a PVC is not bound, not expanded or not removed.
     #[must_use]
-    pub fn why_claim(&self, id: ClaimId) -> Vec<Link> {
-        let mut chain = Chain::default();
-        self.why_claim_stays(id, &mut chain);
-        self.unwritten(chain)
+    pub fn claim_blockers(&self, id: ClaimId) -> Vec<Blocker> {
+        let mut chain = BlockerChain::default();
+        self.explain_claim(id, &mut chain);
+        self.finish_with_api_outage(chain)
     }
 
-    pub(crate) fn why_claim_stays(&self, id: ClaimId, chain: &mut Chain) {
-        match self.claim(id).filter(|claim| !claim.gone) {
-            _ if chain.full() => {}
-            Some(claim) if claim.deleted.is_some() => {
-                let mut users = self.holders_of(&claim.spec.namespace, &claim.spec.name);
+    pub(crate) fn explain_claim(&self, id: ClaimId, chain: &mut BlockerChain) {
+        match self.claim(id).filter(|claim| !claim.removed) {
+            _ if chain.is_full() => {}
+            Some(claim) if claim.deletion_timestamp.is_some() => {
+                let mut users = self.pods_protecting_claim(&claim.spec.namespace, &claim.spec.name);
                 if let Some(user) = users.next() {
-                    chain.link(Rule::ClaimInUse, About { pod: Some(user), ..About::claim(id) });
-                    if self.pods[user.index()].deleted.is_some() {
-                        self.why_pod(user, chain);
+                    chain.push(Rule::ClaimInUse, ObjectRefs { pod: Some(user), ..ObjectRefs::claim(id) });
+                    if self.pods[user.index()].deletion_timestamp.is_some() {
+                        self.explain_pod(user, chain);
                     }
-                } else if self.is_source(id) {
-                    chain.link(Rule::ClaimIsSource, About::claim(id));
+                } else if self.is_data_source(id) {
+                    chain.push(Rule::ClaimIsSource, ObjectRefs::claim(id));
                 } else {
-                    self.why_stalled(Operation::FinalizeClaim(id), None, chain);
+                    self.explain_stall(Operation::FinalizeClaim(id), None, chain);
                 }
             }
-            Some(claim) if !claim.bound || self.lost(id) => self.why_unbound(id, chain),
-            Some(claim) if claim.wants_more() => self.why_not_grown(id, chain),
+            Some(claim) if !claim.bound || self.is_claim_lost(id) => self.explain_unbound_claim(id, chain),
+            Some(claim) if claim.needs_expansion() => self.explain_expansion(id, chain),
             _ => {}
         }
     }
 
     /// Finishes a chain. During an API outage, the outage is the root cause of every wait.
-    fn unwritten(&self, mut chain: Chain) -> Vec<Link> {
-        if let Some(last) = chain.links.last_mut().filter(|_| self.unwritable.is_some()) {
-            last.ends = Ends::WithNext;
-            chain.end(Rule::NoWrites, About::default(), Ends::Never);
+    fn finish_with_api_outage(&self, mut chain: BlockerChain) -> Vec<Blocker> {
+        if let Some(last) = chain.blockers.last_mut().filter(|_| self.api_outage_since.is_some()) {
+            last.resolution = Resolution::WithNext;
+            chain.push_resolved(Rule::ApiNotWritable, ObjectRefs::default(), Resolution::Never);
         }
-        closed(chain)
+        finish_chain(chain)
     }
 
-    fn why_pod(&self, id: PodId, chain: &mut Chain) {
+    fn explain_pod(&self, id: PodId, chain: &mut BlockerChain) {
         let pod = &self.pods[id.index()];
-        let finished = pod.finished() && pod.deleted.is_none();
-        if pod.gone || finished || chain.full() {
+        let finished = pod.is_finished() && pod.deletion_timestamp.is_none();
+        if pod.removed || finished || chain.is_full() {
             return;
         }
-        let about = About::pod(id).on(pod.on());
-        let Some(on) = pod.on() else {
-            self.why_unplaced(id, pod, chain);
+        let refs = ObjectRefs::pod(id).with_node(pod.node_id());
+        let Some(node_id) = pod.node_id() else {
+            self.explain_unscheduled_pod(id, pod, chain);
             return;
         };
-        let node = &self.nodes[on.index()];
-        if pod.deleted.is_some() {
-            self.why_not_ended(id, pod, node, chain);
+        let node = &self.nodes[node_id.index()];
+        if pod.deletion_timestamp.is_some() {
+            self.explain_terminating_pod(id, pod, node, chain);
         } else if let Some(since) =
-            self.unheard(node).filter(|_| pod.phase == PodPhase::Running && node.ready())
+            self.heartbeat_missing_since(node).filter(|_| pod.phase == PodPhase::Running && node.ready())
         {
-            chain.end(Rule::GracePeriod, about, Ends::after(since, self.timings.lost));
+            chain.push_resolved(Rule::NodeMonitorGracePeriod, refs, Resolution::after(since, self.timings.node_unreachable));
         } else if pod.phase == PodPhase::Running && !pod.ready {
-            self.why_not_evicted(id, on, chain);
-        } else if let Some(since) = pod.mounted.filter(|_| !pod.alive && node.answering()) {
-            if !self.why_stalled(Operation::Start(id), Some(on), chain) {
-                chain.end(Rule::Starting, about, Ends::after(since, self.timings.start));
+            self.explain_eviction_delay(id, node_id, chain);
+        } else if let Some(since) = pod.mounted_at.filter(|_| !pod.process_running && node.is_reachable()) {
+            if !self.explain_stall(Operation::Start(id), Some(node_id), chain) {
+                chain.push_resolved(Rule::ContainerCreating, refs, Resolution::after(since, self.timings.container_start));
             }
-        } else if !pod.alive {
-            match self.mount_blocked(pod) {
-                Some((rule, volume)) => self.why_not_mounted(id, rule, volume, chain),
-                None if !node.answering() => self.why_silent(about, node, chain),
-                None => _ = self.why_stalled(Operation::Mount(id), Some(on), chain),
+        } else if !pod.process_running {
+            match self.mount_blocker(pod) {
+                Some((rule, volume)) => self.explain_mount(id, rule, volume, chain),
+                None if !node.is_reachable() => self.explain_unreachable_node(refs, node, chain),
+                None => _ = self.explain_stall(Operation::Mount(id), Some(node_id), chain),
             }
         }
     }
 
-    fn why_silent(&self, about: About, node: &Node, chain: &mut Chain) {
-        let ends = node.answers.map_or(Ends::Never, |at| Ends::Between(at, at));
-        chain.end(Rule::NodeSilent, about, ends);
+    fn explain_unreachable_node(&self, refs: ObjectRefs, node: &Node, chain: &mut BlockerChain) {
+        let resolution = node.heartbeat_resumes_at.map_or(Resolution::Never, |time| Resolution::Between(time, time));
+        chain.push_resolved(Rule::NodeUnreachable, refs, resolution);
     }
 
     /// Appends the reason why a pod is stuck Terminating.
-    fn why_not_ended(&self, id: PodId, pod: &Pod, node: &Node, chain: &mut Chain) {
-        let about = About::pod(id).on(pod.on());
-        if self.why_stalled(Operation::FinalizePod(id), pod.on(), chain)
-            || node.answering() && self.why_stalled(Operation::Unmount(id), pod.on(), chain)
+    fn explain_terminating_pod(&self, id: PodId, pod: &Pod, node: &Node, chain: &mut BlockerChain) {
+        let refs = ObjectRefs::pod(id).with_node(pod.node_id());
+        if self.explain_stall(Operation::FinalizePod(id), pod.node_id(), chain)
+            || node.is_reachable() && self.explain_stall(Operation::Unmount(id), pod.node_id(), chain)
         {
             return;
         }
-        let since = pod.deleted.unwrap_or_default();
-        let ends = if let Some(gone) = node.gone {
-            Ends::after(gone, self.timings.orphaned)
-        } else if node.answering() {
-            let both = |of: fn(Timing) -> Millis| of(self.timings.stop) + of(self.timings.unmount);
-            let since = since.max(node.heard);
-            Ends::Between(since + both(|timing| timing.earliest), since + both(|timing| timing.latest))
-        } else if let (Some(_), Some((_, tainted)), Some(lost)) =
-            (self.when_collect(id), node.out_of_service, node.not_ready)
+        let since = pod.deletion_timestamp.unwrap_or_default();
+        let resolution = if let Some(removed_at) = node.removed_at {
+            Resolution::after(removed_at, self.timings.orphaned_pod_gc)
+        } else if node.is_reachable() {
+            let shutdown_time = |bound: fn(Timing) -> Millis| bound(self.timings.container_stop) + bound(self.timings.unmount);
+            let since = since.max(node.connected_since);
+            Resolution::Between(since + shutdown_time(|timing| timing.earliest), since + shutdown_time(|timing| timing.latest))
+        } else if let (Some(_), Some((_, tainted_at)), Some(not_ready_since)) =
+            (self.pod_gc_at(id), node.out_of_service, node.not_ready_since)
         {
-            Ends::after(since.max(tainted).max(lost), self.timings.collect)
+            Resolution::after(since.max(tainted_at).max(not_ready_since), self.timings.pod_gc)
         } else {
-            let ends = self.timings.stop.latest + self.timings.unmount.latest;
-            node.answers.map_or(Ends::Never, |at| Ends::Between(at, at + ends))
+            let resolution = self.timings.container_stop.latest + self.timings.unmount.latest;
+            node.heartbeat_resumes_at.map_or(Resolution::Never, |time| Resolution::Between(time, time + resolution))
         };
-        chain.end(Rule::UnconfirmedEnd, about, ends);
+        chain.push_resolved(Rule::TerminationUnconfirmed, refs, resolution);
     }
 
     /// Appends the reason why a pod on an unreachable node has not been evicted yet.
-    fn why_not_evicted(&self, id: PodId, on: NodeId, chain: &mut Chain) {
-        let (pod, node) = (&self.pods[id.index()], &self.nodes[on.index()]);
-        let about = || About::pod(id).on(Some(on));
-        let stopped = self.zones.all().iter().find(|outlook| outlook.zone == node.spec.zone);
-        match (pod.spec.tolerates, node.no_execute) {
-            _ if node.gone.is_some() => {
-                let since = node.gone.unwrap_or_default();
-                chain.end(Rule::NodeGone, about(), Ends::after(since, self.timings.orphaned));
+    fn explain_eviction_delay(&self, id: PodId, node_id: NodeId, chain: &mut BlockerChain) {
+        let (pod, node) = (&self.pods[id.index()], &self.nodes[node_id.index()]);
+        let refs = || ObjectRefs::pod(id).with_node(Some(node_id));
+        let zone = self.zones.all().iter().find(|zone_status| zone_status.zone == node.spec.zone);
+        match (pod.spec.unreachable_toleration, node.no_execute_since) {
+            _ if node.removed_at.is_some() => {
+                let since = node.removed_at.unwrap_or_default();
+                chain.push_resolved(Rule::NodeDeleted, refs(), Resolution::after(since, self.timings.orphaned_pod_gc));
             }
-            (Tolerates::Forever, _) => chain.end(Rule::Tolerated, about(), Ends::Never),
-            (Tolerates::For(length), Some(since)) => {
-                let at = since.max(pod.node.map_or(since, |(_, bound)| bound)) + length;
-                chain.end(Rule::Tolerated, about(), Ends::Between(at, at));
+            (NoExecuteToleration::Forever, _) => chain.push_resolved(Rule::TaintTolerated, refs(), Resolution::Never),
+            (NoExecuteToleration::For(toleration), Some(since)) => {
+                let time = since.max(pod.node.map_or(since, |(_, bound_at)| bound_at)) + toleration;
+                chain.push_resolved(Rule::TaintTolerated, refs(), Resolution::Between(time, time));
             }
-            (_, None) if stopped.is_some_and(|outlook| outlook.rate.is_none()) => {
-                chain.end(Rule::EvictionStopped, about(), Ends::Never);
+            (_, None) if zone.is_some_and(|zone_status| zone_status.eviction_interval.is_none()) => {
+                chain.push_resolved(Rule::EvictionStopped, refs(), Resolution::Never);
             }
-            (Tolerates::For(length), None) => {
-                let at = self.now + length;
-                chain.end(Rule::Tolerated, about(), Ends::Between(at, at + Millis::secs(10)));
+            (NoExecuteToleration::For(toleration), None) => {
+                let time = self.now + toleration;
+                chain.push_resolved(Rule::TaintTolerated, refs(), Resolution::Between(time, time + Millis::secs(10)));
             }
         }
     }
 
     /// Appends the reason why a pod has no node.
-    fn why_unplaced(&self, id: PodId, pod: &Pod, chain: &mut Chain) {
-        if let Some(node) = pod.chosen {
-            chain.link(Rule::VolumesPending, About::pod(id).on(Some(node)));
+    fn explain_unscheduled_pod(&self, id: PodId, pod: &Pod, chain: &mut BlockerChain) {
+        if let Some(node) = pod.selected_node {
+            chain.push(Rule::VolumesPending, ObjectRefs::pod(id).with_node(Some(node)));
             let mut claims = self.claims_of(pod).flatten();
             if let Some(claim) = claims.find(|claim| !self.claims[claim.index()].bound) {
-                self.why_unbound(claim, chain);
+                self.explain_unbound_claim(claim, chain);
             }
             return;
         }
-        if let Some(since) = pod.missed.filter(|_| self.find_node(id).is_ok()) {
-            chain.end(Rule::EventMissed, About::pod(id), Ends::after(since, self.timings.flush));
+        if let Some(since) = pod.missed_event_at.filter(|_| self.find_node(id).is_ok()) {
+            chain.push_resolved(Rule::SchedulerEventMissed, ObjectRefs::pod(id), Resolution::after(since, self.timings.scheduler_flush));
             return;
         }
         if !self.stalls.is_empty()
             && self.find_node(id).is_ok()
-            && self.why_stalled(Operation::Schedule(id), None, chain)
+            && self.explain_stall(Operation::Schedule(id), None, chain)
         {
             return;
         }
         for &(rule, count) in &pod.unschedulable {
-            chain.link(rule, About::pod(id).many(count as usize));
+            chain.push(rule, ObjectRefs::pod(id).with_count(count as usize));
         }
-        let leads_on = |rule: &Rule| matches!(rule, Rule::UnboundImmediate | Rule::SinglePodOnly);
-        match pod.unschedulable.iter().map(|reason| reason.0).find(leads_on) {
-            Some(Rule::UnboundImmediate) => {
+        let has_root_cause = |rule: &Rule| matches!(rule, Rule::UnboundImmediateClaim | Rule::ReadWriteOncePodConflict);
+        match pod.unschedulable.iter().map(|reason| reason.0).find(has_root_cause) {
+            Some(Rule::UnboundImmediateClaim) => {
                 let unbound = |claim: &ClaimId| !self.claims[claim.index()].bound;
                 if let Some(claim) = self.claims_of(pod).flatten().find(unbound) {
-                    self.why_unbound(claim, chain);
+                    self.explain_unbound_claim(claim, chain);
                 }
             }
-            Some(Rule::SinglePodOnly) => {
+            Some(Rule::ReadWriteOncePodConflict) => {
                 let names = pod.spec.claims.iter();
-                let mut users = names.flat_map(|name| self.users_of(&pod.spec.namespace, name));
+                let mut users = names.flat_map(|name| self.pods_using_claim(&pod.spec.namespace, name));
                 if let Some(user) = users.find(|&user| user != id) {
-                    self.why_wanted(user, None, chain);
+                    self.explain_volume_user(user, None, chain);
                 }
             }
             _ => {}
         }
     }
 
-    pub(crate) fn why_unbound(&self, id: ClaimId, chain: &mut Chain) {
+    pub(crate) fn explain_unbound_claim(&self, id: ClaimId, chain: &mut BlockerChain) {
         let claim = &self.claims[id.index()];
-        match (self.claim_waits(id), claim.work) {
-            _ if chain.full() => {}
-            (None, _) if self.why_stalled(Operation::Provision(id), None, chain) => {}
+        match (self.claim_pending_reason(id), claim.driver_call) {
+            _ if chain.is_full() => {}
+            (None, _) if self.explain_stall(Operation::Provision(id), None, chain) => {}
             (Some(Rule::SourceNotReady), _) => {
-                chain.link(Rule::SourceNotReady, About::claim(id));
-                self.why_source(claim, chain);
+                chain.push(Rule::SourceNotReady, ObjectRefs::claim(id));
+                self.explain_data_source(claim, chain);
             }
-            (Some(rule), _) => chain.end(rule, About::claim(id), Ends::Never),
-            (None, Some(Work::Asked(at) | Work::Again(at, _))) => {
-                chain.end(Rule::VolumesPending, About::claim(id), Ends::Between(at, at));
+            (Some(rule), _) => chain.push_resolved(rule, ObjectRefs::claim(id), Resolution::Never),
+            (None, Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _))) => {
+                chain.push_resolved(Rule::VolumesPending, ObjectRefs::claim(id), Resolution::Between(time, time));
             }
             (None, _) => {}
         }
     }
 
-    fn why_not_mounted(&self, id: PodId, rule: Rule, volume: Option<VolumeId>, chain: &mut Chain) {
+    fn explain_mount(&self, id: PodId, rule: Rule, volume: Option<VolumeId>, chain: &mut BlockerChain) {
         let pod = &self.pods[id.index()];
-        let Some(on) = pod.on() else { return };
-        let node = &self.nodes[on.index()];
-        let about = About::pod(id).on(Some(on)).of(volume);
+        let Some(node_id) = pod.node_id() else { return };
+        let node = &self.nodes[node_id.index()];
+        let refs = ObjectRefs::pod(id).with_node(Some(node_id)).with_volume(volume);
         match (rule, volume) {
             (Rule::ClaimUnbound, _) => {
-                chain.link(rule, about);
+                chain.push(rule, refs);
                 let unbound = |claim: &ClaimId| !self.claims[claim.index()].bound;
                 match self.claims_of(pod).flatten().find(unbound) {
-                    Some(claim) => self.why_unbound(claim, chain),
-                    None => chain.end(Rule::ClaimMissing, About::pod(id), Ends::Never),
+                    Some(claim) => self.explain_unbound_claim(claim, chain),
+                    None => chain.push_resolved(Rule::ClaimMissing, ObjectRefs::pod(id), Resolution::Never),
                 }
             }
-            (Rule::NotReportedInUse, _) if node.answering() => {
-                let since = node.unreported.unwrap_or(self.now).max(node.heard);
-                chain.end(rule, about, Ends::after(since, self.timings.report));
+            (Rule::NotReportedInUse, _) if node.is_reachable() => {
+                let since = node.status_dirty_since.unwrap_or(self.now).max(node.connected_since);
+                chain.push_resolved(rule, refs, Resolution::after(since, self.timings.node_status_update));
             }
             (Rule::NotAttached | Rule::NotReportedInUse, Some(volume)) => {
-                chain.link(Rule::NotAttached, about);
-                self.why_not_attached(volume, on, chain);
+                chain.push(Rule::NotAttached, refs);
+                self.explain_attach(volume, node_id, chain);
             }
-            (Rule::NodeGone, _) => {
-                let gone = node.gone.unwrap_or_default();
-                chain.end(rule, about, Ends::after(gone, self.timings.orphaned));
+            (Rule::NodeDeleted, _) => {
+                let removed_at = node.removed_at.unwrap_or_default();
+                chain.push_resolved(rule, refs, Resolution::after(removed_at, self.timings.orphaned_pod_gc));
             }
-            (Rule::SinglePodHere, Some(volume)) => {
-                chain.end(rule, about.held(None, self.mounting(volume, node).next()), Ends::Never)
+            (Rule::ReadWriteOncePodInUse, Some(volume)) => {
+                chain.push_resolved(rule, refs.with_holder(None, self.pods_mounting(volume, node).next()), Resolution::Never)
             }
-            _ => chain.end(rule, about, Ends::Never),
+            _ => chain.push_resolved(rule, refs, Resolution::Never),
         }
     }
 
-    fn why_not_attached(&self, volume: VolumeId, node: NodeId, chain: &mut Chain) {
-        let about = || About::volume(volume).on(Some(node));
-        let many = self.modes_of(volume).many_nodes();
+    fn explain_attach(&self, volume: VolumeId, node: NodeId, chain: &mut BlockerChain) {
+        let refs = || ObjectRefs::volume(volume).with_node(Some(node));
+        let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
         let mut entries = self.controller.entries(volume);
         let elsewhere = entries.find(|entry| entry.confirmed && entry.node != node);
-        if let Some(entry) = elsewhere.filter(|_| !many) {
-            chain.link(Rule::AttachedElsewhere, about().held(Some(entry.node), None));
-            self.why_not_detached(entry, chain);
+        if let Some(entry) = elsewhere.filter(|_| !multi_attach_allowed) {
+            chain.push(Rule::AttachedElsewhere, refs().with_holder(Some(entry.node), None));
+            self.explain_detach(entry, chain);
             return;
         }
-        let here = self.attachment(volume, node).ok().and_then(|at| self.attachments[at].refused);
-        if here.is_none() && self.why_call(volume, node, chain) {
+        let last_error = self.attachment_index(volume, node).ok().and_then(|index| self.attachments[index].last_error);
+        if last_error.is_none() && self.explain_pending_call(volume, node, chain) {
             return;
         }
-        let holder = self.attachments_of(volume).find(|one| one.landed && one.node != node);
-        match (here, holder) {
+        let holder = self.attachments_of(volume).find(|item| item.attached_in_backend && item.node != node);
+        match (last_error, holder) {
             (Some(rule), Some(other)) => {
-                chain.link(rule, about().held(Some(other.node), None));
-                match other.refused {
+                chain.push(rule, refs().with_holder(Some(other.node), None));
+                match other.last_error {
                     Some(rule) => {
-                        chain.end(rule, About::volume(volume).on(Some(other.node)), Ends::Never);
+                        chain.push_resolved(rule, ObjectRefs::volume(volume).with_node(Some(other.node)), Resolution::Never);
                     }
-                    None => self.why_kept(volume, other.node, chain),
+                    None => self.explain_stale_attachment(volume, other.node, chain),
                 }
             }
             (Some(Rule::CallFailed), None) => {
-                chain.link(Rule::CallFailed, about());
-                if !self.why_call(volume, node, chain) {
-                    chain.end(Rule::BackOff, about(), self.next_pass());
+                chain.push(Rule::CallFailed, refs());
+                if !self.explain_pending_call(volume, node, chain) {
+                    chain.push_resolved(Rule::BackOff, refs(), self.next_reconcile_resolution());
                 }
             }
-            (Some(rule), None) if rule != Rule::HeldElsewhere => chain.end(rule, about(), Ends::Never),
+            (Some(rule), None) if rule != Rule::PublishedToAnotherNode => chain.push_resolved(rule, refs(), Resolution::Never),
             // Nothing holds the volume any more, so the attach will be retried.
             (_, None) | (None, _) => {
-                if !self.why_call(volume, node, chain) {
-                    chain.end(Rule::BackOff, about(), self.next_pass());
+                if !self.explain_pending_call(volume, node, chain) {
+                    chain.push_resolved(Rule::BackOff, refs(), self.next_reconcile_resolution());
                 }
             }
         }
     }
 
     /// Appends the reason why a volume is still attached to another node.
-    pub(crate) fn why_not_detached(&self, entry: &Entry, chain: &mut Chain) {
+    pub(crate) fn explain_detach(&self, entry: &AttachedVolume, chain: &mut BlockerChain) {
         let (volume, node) = (entry.volume, entry.node);
-        if let Some(wish) = self.controller.wishes(node, volume).first() {
-            self.why_wanted(wish.pod, Some(volume), chain);
-        } else if !self.why_call(volume, node, chain) {
-            self.why_kept(volume, node, chain);
+        if let Some(scheduled_pod) = self.controller.scheduled_pods(node, volume).first() {
+            self.explain_volume_user(scheduled_pod.pod, Some(volume), chain);
+        } else if !self.explain_pending_call(volume, node, chain) {
+            self.explain_stale_attachment(volume, node, chain);
         }
     }
 
     /// Returns the pods on a node that have the volume mounted.
-    fn mounting(&self, volume: VolumeId, node: &Node) -> impl Iterator<Item = PodId> {
-        let has =
-            move |pod: &Pod| pod.mounted.is_some() && pod.volumes.iter().flatten().any(|one| *one == volume);
-        node.pods.iter().copied().filter(move |pod| has(&self.pods[pod.index()]))
+    fn pods_mounting(&self, volume: VolumeId, node: &Node) -> impl Iterator<Item = PodId> {
+        let has_mounted =
+            move |pod: &Pod| pod.mounted_at.is_some() && pod.volumes.iter().flatten().any(|item| *item == volume);
+        node.pods.iter().copied().filter(move |pod| has_mounted(&self.pods[pod.index()]))
     }
 
     /// Appends the reason why a volume stays attached to a node where no pod needs it.
-    fn why_kept(&self, volume: VolumeId, on: NodeId, chain: &mut Chain) {
-        let about = About::volume(volume).on(Some(on));
-        let node = &self.nodes[on.index()];
-        let mut users = self.mounting(volume, node);
-        if node.answering() && users.any(|pod| self.why_stalled(Operation::Unmount(pod), Some(on), chain)) {
+    fn explain_stale_attachment(&self, volume: VolumeId, node_id: NodeId, chain: &mut BlockerChain) {
+        let refs = ObjectRefs::volume(volume).with_node(Some(node_id));
+        let node = &self.nodes[node_id.index()];
+        let mut users = self.pods_mounting(volume, node);
+        if node.is_reachable() && users.any(|pod| self.explain_stall(Operation::Unmount(pod), Some(node_id), chain)) {
             return;
         }
-        let since = self.controller.entry(volume, on).and_then(|entry| entry.unwanted_since);
-        let ends = if !self.controller.in_use(volume, on) {
-            self.next_pass()
-        } else if node.ready() && node.silent.is_none() {
-            let since = node.unreported.unwrap_or(self.now);
-            if let Some(doubted) = node.doubted.filter(|_| node.unreported.is_none()) {
-                chain.end(Rule::StillInUse, about, Ends::after(doubted, self.timings.status));
+        let since = self.controller.entry(volume, node_id).and_then(|entry| entry.detach_requested_at);
+        let resolution = if !self.controller.in_use(volume, node_id) {
+            self.next_reconcile_resolution()
+        } else if node.ready() && node.unreachable_since.is_none() {
+            let since = node.status_dirty_since.unwrap_or(self.now);
+            if let Some(mismatch_since) = node.in_use_mismatch_since.filter(|_| node.status_dirty_since.is_none()) {
+                chain.push_resolved(Rule::StillInUse, refs, Resolution::after(mismatch_since, self.timings.node_status_report));
                 return;
             }
-            let stops = self.timings.stop.latest + self.timings.unmount.latest;
-            Ends::Between(since + self.timings.report.earliest, since + stops + self.timings.report.latest)
-        } else if self.controller.never_forces() {
-            Ends::Never
+            let shutdown_time = self.timings.container_stop.latest + self.timings.unmount.latest;
+            Resolution::Between(since + self.timings.node_status_update.earliest, since + shutdown_time + self.timings.node_status_update.latest)
+        } else if self.controller.is_force_detach_disabled() {
+            Resolution::Never
         } else {
-            let at = since.unwrap_or(self.now) + MAX_WAIT_FOR_UNMOUNT;
-            let unheard = self.unheard(node).filter(|_| node.ready());
-            let lost = unheard.map(|since| since + self.timings.lost.latest);
-            Ends::Between(at, at.max(lost.unwrap_or_default()) + LOOP + LOOP)
+            let time = since.unwrap_or(self.now) + MAX_WAIT_FOR_UNMOUNT;
+            let missing_since = self.heartbeat_missing_since(node).filter(|_| node.ready());
+            let unreachable_at = missing_since.map(|since| since + self.timings.node_unreachable.latest);
+            Resolution::Between(time, time.max(unreachable_at.unwrap_or_default()) + RECONCILER_LOOP_PERIOD + RECONCILER_LOOP_PERIOD)
         };
-        chain.end(Rule::StillInUse, about, ends);
+        chain.push_resolved(Rule::StillInUse, refs, resolution);
     }
 
     /// Appends the reason why a pod keeps a volume that another pod waits for.
-    fn why_wanted(&self, user: PodId, volume: Option<VolumeId>, chain: &mut Chain) {
+    fn explain_volume_user(&self, user: PodId, volume: Option<VolumeId>, chain: &mut BlockerChain) {
         let pod = &self.pods[user.index()];
-        let about = About::pod(user).on(pod.on()).of(volume);
-        if pod.deleted.is_some() {
-            chain.link(Rule::StillWanted, about);
-            self.why_pod(user, chain);
+        let refs = ObjectRefs::pod(user).with_node(pod.node_id()).with_volume(volume);
+        if pod.deletion_timestamp.is_some() {
+            chain.push(Rule::StillDesired, refs);
+            self.explain_pod(user, chain);
             return;
         }
         let old = pod.owner.filter(|owner| owner.revision != self.workloads[owner.workload.index()].revision);
         match old {
             Some(owner) => {
-                chain.link(Rule::StillWanted, about);
-                let about = About::workload(owner.workload).held(None, Some(user));
-                chain.end(Rule::RolloutWaits, about, Ends::Never);
+                chain.push(Rule::StillDesired, refs);
+                let refs = ObjectRefs::workload(owner.workload).with_holder(None, Some(user));
+                chain.push_resolved(Rule::RolloutWaiting, refs, Resolution::Never);
             }
-            None => chain.end(Rule::StillWanted, about, Ends::Never),
+            None => chain.push_resolved(Rule::StillDesired, refs, Resolution::Never),
         }
     }
 
     /// Appends the call in flight for the volume. Returns `false` if there is none.
-    fn why_call(&self, volume: VolumeId, node: NodeId, chain: &mut Chain) -> bool {
-        let many = self.modes_of(volume).many_nodes();
-        let is = |call: &Call| call.volume == volume && (!many || call.node == node);
-        let Some(flight) = self.flights.iter().find(|flight| is(&flight.call)) else { return false };
-        let operation = match flight.call.kind {
-            Kind::Attach => Operation::Attach(volume, flight.call.node),
-            Kind::Detach => Operation::Detach(volume),
+    fn explain_pending_call(&self, volume: VolumeId, node: NodeId, chain: &mut BlockerChain) -> bool {
+        let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
+        let is_relevant = |call: &AttachOperation| call.volume == volume && (!multi_attach_allowed || call.node == node);
+        let Some(in_flight) = self.in_flight_calls.iter().find(|in_flight| is_relevant(&in_flight.call)) else { return false };
+        let operation = match in_flight.call.kind {
+            OperationKind::Attach => Operation::Attach(volume, in_flight.call.node),
+            OperationKind::Detach => Operation::Detach(volume),
         };
-        if self.why_stalled(operation, Some(flight.call.node), chain) {
+        if self.explain_stall(operation, Some(in_flight.call.node), chain) {
             return true;
         }
-        let timing = flight.call.kind.takes(&self.timings);
-        let about = About::volume(volume).on(Some(flight.call.node));
-        let rule = if flight.began > self.now { Rule::BackOff } else { Rule::CallUnderWay };
-        chain.end(rule, about, Ends::after(flight.began, timing));
+        let timing = in_flight.call.kind.duration(&self.timings);
+        let refs = ObjectRefs::volume(volume).with_node(Some(in_flight.call.node));
+        let rule = if in_flight.started_at > self.now { Rule::BackOff } else { Rule::OperationPending };
+        chain.push_resolved(rule, refs, Resolution::after(in_flight.started_at, timing));
         true
     }
 
-    fn next_pass(&self) -> Ends {
-        self.pass.map_or(Ends::Never, |at| Ends::Between(at, at + LOOP + LOOP))
+    fn next_reconcile_resolution(&self) -> Resolution {
+        self.reconcile_requested_at.map_or(Resolution::Never, |time| Resolution::Between(time, time + RECONCILER_LOOP_PERIOD + RECONCILER_LOOP_PERIOD))
     }
 
     /// Ends the chain with the operation if it is stalled. Returns `false` if it is not.
-    pub(crate) fn why_stalled(&self, operation: Operation, node: Option<NodeId>, chain: &mut Chain) -> bool {
+    pub(crate) fn explain_stall(&self, operation: Operation, node: Option<NodeId>, chain: &mut BlockerChain) -> bool {
         let Some(stall) = self.stalls.iter().find(|stall| stall.operation == operation) else { return false };
-        let ends = match stall.repaired {
-            Some(since) if since + operation.back_off().at(self.pace) <= self.now => return false,
-            Some(since) => Ends::after(since, operation.back_off()),
-            None => Ends::Never,
+        let resolution = match stall.repaired_at {
+            Some(since) if since + operation.backoff().at(self.pace) <= self.now => return false,
+            Some(since) => Resolution::after(since, operation.backoff()),
+            None => Resolution::Never,
         };
-        chain.end(Rule::Stalled, operation.about().on(node), ends);
+        chain.push_resolved(Rule::Stalled, operation.object_refs().with_node(node), resolution);
         true
     }
 }

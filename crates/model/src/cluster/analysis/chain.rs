@@ -1,24 +1,24 @@
 //! The chain of blockers that leads from a symptom to its root cause.
 
-use crate::cluster::api::event::About;
+use crate::cluster::api::event::ObjectRefs;
 use crate::cluster::api::rule::Rule;
 use crate::time::{Millis, Timing};
 use alloc::vec::Vec;
 
 /// One step in a chain of causes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Link {
+pub struct Blocker {
     /// The rule that causes the wait.
     pub rule: Rule,
     /// The objects involved.
-    pub about: About,
+    pub refs: ObjectRefs,
     /// When the wait resolves without action.
-    pub ends: Ends,
+    pub resolution: Resolution,
 }
 
 /// When a wait resolves if nobody intervenes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Ends {
+pub enum Resolution {
     /// When the next blocker in the chain resolves.
     WithNext,
     /// Between these earliest and latest times.
@@ -27,55 +27,55 @@ pub enum Ends {
     Never,
 }
 
-impl Ends {
+impl Resolution {
     /// Returns `true` if the wait will not resolve without action.
     #[must_use]
-    pub const fn never(self) -> bool {
-        matches!(self, Ends::Never)
+    pub const fn is_never(self) -> bool {
+        matches!(self, Resolution::Never)
     }
 
-    pub(crate) fn after(since: Millis, timing: Timing) -> Ends {
-        Ends::Between(since + timing.earliest, since + timing.latest)
+    pub(crate) fn after(since: Millis, timing: Timing) -> Resolution {
+        Resolution::Between(since + timing.earliest, since + timing.latest)
     }
 }
 
 /// The maximum number of blockers in a chain.
-const LONGEST: usize = 8;
+const MAX_CHAIN_LENGTH: usize = 8;
 
 /// A chain of blockers under construction.
 #[derive(Default)]
-pub(crate) struct Chain {
-    pub(crate) links: Vec<Link>,
+pub(crate) struct BlockerChain {
+    pub(crate) blockers: Vec<Blocker>,
     /// Whether a blocker was added twice, which means that two things wait for each other.
-    pub(crate) circle: bool,
+    pub(crate) has_cycle: bool,
 }
 
-impl Chain {
+impl BlockerChain {
     /// Appends a blocker that resolves with the next one.
-    pub(crate) fn link(&mut self, rule: Rule, about: About) {
-        self.end(rule, about, Ends::WithNext);
+    pub(crate) fn push(&mut self, rule: Rule, refs: ObjectRefs) {
+        self.push_resolved(rule, refs, Resolution::WithNext);
     }
 
-    pub(crate) fn end(&mut self, rule: Rule, about: About, ends: Ends) {
-        let link = Link { rule, about, ends };
-        self.circle |= self.links.contains(&link);
-        if !self.circle {
-            self.links.push(link);
+    pub(crate) fn push_resolved(&mut self, rule: Rule, refs: ObjectRefs, resolution: Resolution) {
+        let blocker = Blocker { rule, refs, resolution };
+        self.has_cycle |= self.blockers.contains(&blocker);
+        if !self.has_cycle {
+            self.blockers.push(blocker);
         }
     }
 
     /// Returns `true` if the chain has a cycle or has reached its maximum length.
-    pub(crate) fn full(&self) -> bool {
-        self.circle || self.links.len() >= LONGEST
+    pub(crate) fn is_full(&self) -> bool {
+        self.has_cycle || self.blockers.len() >= MAX_CHAIN_LENGTH
     }
 }
 
 /// Finishes a chain. If the last blocker has no known resolution, it is marked as never resolving.
-pub(crate) fn closed(mut chain: Chain) -> Vec<Link> {
-    if let Some(last) = chain.links.last_mut()
-        && last.ends == Ends::WithNext
+pub(crate) fn finish_chain(mut chain: BlockerChain) -> Vec<Blocker> {
+    if let Some(last) = chain.blockers.last_mut()
+        && last.resolution == Resolution::WithNext
     {
-        last.ends = Ends::Never;
+        last.resolution = Resolution::Never;
     }
-    chain.links
+    chain.blockers
 }

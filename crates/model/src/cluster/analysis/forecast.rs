@@ -4,8 +4,8 @@ use super::goal::Goal;
 use crate::Model;
 use crate::cluster::api::command::Command;
 use crate::cluster::api::seen;
-use crate::cluster::api::seen::{BadSeen, Seen};
-use crate::cluster::state::world::{Log, World};
+use crate::cluster::api::seen::{InvalidSnapshot, ClusterSnapshot};
+use crate::cluster::state::world::{EventLog, World};
 use crate::place::NodeId;
 use crate::time::{Millis, Pace};
 use alloc::vec::Vec;
@@ -23,33 +23,33 @@ pub struct Forecast {
 
 /// When a goal will be reached, relative to now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum When {
+pub enum Eta {
     /// Between these earliest and latest times.
     Within(Millis, Millis),
     /// Between these times or never, depending on unknown factors.
-    Perhaps(Millis, Millis),
+    Uncertain(Millis, Millis),
     /// Never without action.
     Never,
 }
 
-impl When {
+impl Eta {
     /// Combines the times of several runs, where `None` means never.
     #[must_use]
-    pub fn of(all: &[Option<Millis>]) -> When {
-        let known = || all.iter().flatten().copied();
+    pub fn from_runs(times: &[Option<Millis>]) -> Eta {
+        let known = || times.iter().flatten().copied();
         match (known().min(), known().max()) {
-            (Some(from), Some(to)) if known().count() == all.len() => When::Within(from, to),
-            (Some(from), Some(to)) => When::Perhaps(from, to),
-            _ => When::Never,
+            (Some(earliest), Some(latest)) if known().count() == times.len() => Eta::Within(earliest, latest),
+            (Some(earliest), Some(latest)) => Eta::Uncertain(earliest, latest),
+            _ => Eta::Never,
         }
     }
 }
 
 impl From<&World> for Forecast {
     fn from(world: &World) -> Forecast {
-        let paces = || Pace::ALL.into_iter().map(|pace| world.at_pace(pace));
-        let last_first = paces().map(|world| World { last_first: true, ..world });
-        Forecast { worlds: paces().chain(last_first).collect() }
+        let paces = || Pace::ALL.into_iter().map(|pace| world.with_pace(pace));
+        let reversed_order = paces().map(|world| World { reverse_tie_break: true, ..world });
+        Forecast { worlds: paces().chain(reversed_order).collect() }
     }
 }
 
@@ -58,14 +58,14 @@ impl Forecast {
     ///
     /// # Errors
     /// Fails in the same cases as [`World::resume`].
-    pub fn new(seen: &Seen) -> Result<Forecast, BadSeen> {
-        let mut forecast = Forecast::from(&World::resume(seen.clone())?);
-        let unknown = |node: &&seen::Node| node.silent.is_some() && node.powered.is_none();
-        let unknown: Vec<_> = seen.nodes.iter().filter(unknown).map(|node| &node.spec.name).collect();
-        if !unknown.is_empty() {
+    pub fn from_snapshot(snapshot: &ClusterSnapshot) -> Result<Forecast, InvalidSnapshot> {
+        let mut forecast = Forecast::from(&World::from_snapshot(snapshot.clone())?);
+        let power_unknown = |node: &&seen::Node| node.unreachable_since.is_some() && node.powered.is_none();
+        let power_unknown: Vec<_> = snapshot.nodes.iter().filter(power_unknown).map(|node| &node.spec.name).collect();
+        if !power_unknown.is_empty() {
             let mut others = forecast.worlds.clone();
             for world in &mut others {
-                let nodes: Vec<NodeId> = unknown.iter().filter_map(|name| world.node_named(name)).collect();
+                let nodes: Vec<NodeId> = power_unknown.iter().filter_map(|name| world.node_named(name)).collect();
                 nodes.into_iter().for_each(|node| _ = world.apply(&Command::PowerOff(node)));
             }
             forecast.worlds.extend(others);
@@ -89,7 +89,7 @@ impl Forecast {
 
     /// Applies a command to every variant. Returns `None` if it is rejected.
     #[must_use]
-    pub fn with(mut self, command: &Command) -> Option<Forecast> {
+    pub fn with_command(mut self, command: &Command) -> Option<Forecast> {
         self.worlds.iter_mut().try_for_each(|world| world.apply(command).map(drop)).ok()?;
         Some(self)
     }
@@ -97,38 +97,38 @@ impl Forecast {
     /// Returns when a goal will be reached without any action. `Within` a zero duration means that
     /// it already is.
     #[must_use]
-    pub fn ready(&self, goal: impl Into<Goal>) -> When {
+    pub fn eta(&self, goal: impl Into<Goal>) -> Eta {
         let goal = goal.into();
-        let reached = |world: &World| world.reached(goal, self.world());
-        let after = |world: &World| Some(world.clone().until(world.now, &reached)?.0);
-        When::of(&self.worlds.iter().map(after).collect::<Vec<_>>())
+        let is_reached = |world: &World| world.is_goal_reached(goal, self.world());
+        let time_to_goal = |world: &World| Some(world.clone().simulate_until(world.now, &is_reached)?.0);
+        Eta::from_runs(&self.worlds.iter().map(time_to_goal).collect::<Vec<_>>())
     }
 
     /// Returns the cluster, with typical timing, at the time when the goal is reached after the
     /// commands. Returns `None` if they do not help or are rejected.
     #[must_use]
     pub fn world_after(&self, goal: impl Into<Goal>, commands: &[Command]) -> Option<World> {
-        let (goal, now) = (goal.into(), self.world());
-        let found = now.after(commands)?.until(now.now, &|world| world.reached(goal, now))?;
-        Some(found.1)
+        let (goal, current) = (goal.into(), self.world());
+        let result = current.after_commands(commands)?.simulate_until(current.now, &|world| world.is_goal_reached(goal, current))?;
+        Some(result.1)
     }
 }
 
 impl World {
     /// Returns the same state with different timing. Calls in flight keep their start times.
-    fn at_pace(&self, pace: Pace) -> World {
+    fn with_pace(&self, pace: Pace) -> World {
         let mut world = World { pace, ..self.clone() };
-        for flight in &mut world.flights {
-            let takes = |pace| flight.call.kind.takes(&self.timings).at(pace);
-            if flight.ends == flight.began + takes(self.pace) {
-                flight.ends = flight.began + takes(pace);
+        for in_flight in &mut world.in_flight_calls {
+            let duration = |pace| in_flight.call.kind.duration(&self.timings).at(pace);
+            if in_flight.ends_at == in_flight.started_at + duration(self.pace) {
+                in_flight.ends_at = in_flight.started_at + duration(pace);
             }
         }
         world
     }
 
     /// Returns the state after the commands, or `None` if one is rejected.
-    fn after(&self, commands: &[Command]) -> Option<World> {
+    fn after_commands(&self, commands: &[Command]) -> Option<World> {
         let mut world = self.clone();
         commands.iter().try_for_each(|command| world.apply(command).map(|_| ())).ok()?;
         Some(world)
@@ -136,19 +136,19 @@ impl World {
 
     /// Runs until a condition holds. Returns the time elapsed from `since`, and the state at that
     /// time.
-    fn until(mut self, since: Millis, holds: &impl Fn(&World) -> bool) -> Option<(Millis, World)> {
-        self.run_until(since + HORIZON - self.now, holds).then(|| (self.now - since, self))
+    fn simulate_until(mut self, since: Millis, condition: &impl Fn(&World) -> bool) -> Option<(Millis, World)> {
+        self.run_until(since + HORIZON - self.now, condition).then(|| (self.now - since, self))
     }
 
     /// Runs the controllers until a condition holds. Returns `false` if it does not within `limit`.
-    pub fn run_until(&mut self, limit: Millis, holds: impl Fn(&World) -> bool) -> bool {
+    pub fn run_until(&mut self, limit: Millis, condition: impl Fn(&World) -> bool) -> bool {
         let end = self.now + limit;
         loop {
-            self.run(self.now, &mut Log::new());
-            if holds(self) {
+            self.run(self.now, &mut EventLog::new());
+            if condition(self) {
                 return true;
             }
-            let Some(next) = self.next_wake().filter(|&at| at <= end) else { return false };
+            let Some(next) = self.next_wakeup().filter(|&time| time <= end) else { return false };
             self.now = next;
         }
     }

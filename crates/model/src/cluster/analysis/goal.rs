@@ -1,9 +1,9 @@
 //! The goals that a user waits for, whether they are reached, and what blocks them.
 
-use super::chain::{Chain, Ends, Link, closed};
-use crate::cluster::api::event::About;
+use super::chain::{BlockerChain, Resolution, Blocker, finish_chain};
+use crate::cluster::api::event::ObjectRefs;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
-use crate::cluster::api::object::{Attachment, Pod, Workload};
+use crate::cluster::api::object::{VolumeAttachment, Pod, Workload};
 use crate::cluster::api::operation::Operation;
 use crate::cluster::api::rule::Rule;
 use crate::cluster::state::world::World;
@@ -32,93 +32,93 @@ impl World {
     /// Returns `true` if the goal is reached. `before` is the earlier state to which the goal
     /// refers.
     #[must_use]
-    pub fn reached(&self, goal: Goal, before: &World) -> bool {
+    pub fn is_goal_reached(&self, goal: Goal, before: &World) -> bool {
         match goal {
-            Goal::Pod(id) => self.served(id, before),
-            Goal::Claim(id) => before.claim(id).is_some_and(|claim| match claim.deleted {
-                Some(_) => self.claims[id.index()].gone,
+            Goal::Pod(id) => self.is_pod_goal_reached(id, before),
+            Goal::Claim(id) => before.claim(id).is_some_and(|claim| match claim.deletion_timestamp {
+                Some(_) => self.claims[id.index()].removed,
                 None => self.claim_named(&claim.spec.namespace, &claim.spec.name).is_some_and(|id| {
                     let claim = &self.claims[id.index()];
-                    claim.bound && !claim.astray && claim.deleted.is_none() && !claim.wants_more()
+                    claim.bound && !claim.claim_ref_mismatch && claim.deletion_timestamp.is_none() && !claim.needs_expansion()
                 }),
             }),
             Goal::Volume(id) => self.volume(id).is_some_and(|volume| {
-                let stays = volume.deleted.is_none() && !volume.disk_goes();
-                !volume.exists() || stays && self.left_behind(id).is_none()
+                let is_kept = volume.deletion_timestamp.is_none() && !volume.should_delete_backing_volume();
+                !volume.exists() || is_kept && self.stale_attachment(id).is_none()
             }),
         }
     }
 
-    fn served(&self, id: PodId, before: &World) -> bool {
+    fn is_pod_goal_reached(&self, id: PodId, before: &World) -> bool {
         let Some(pod) = self.pod(id) else { return false };
-        if pod.active() {
-            return pod.ready || pod.finished();
+        if pod.is_active() {
+            return pod.ready || pod.is_finished();
         }
-        let asked_to_end = before.pod(id).is_some_and(|pod| pod.deleted.is_some());
-        let anew =
+        let was_terminating = before.pod(id).is_some_and(|pod| pod.deletion_timestamp.is_some());
+        let is_recreated =
             || self.pod_named(&pod.spec.namespace, &pod.name).is_some_and(|id| self.pods[id.index()].ready);
         let workload = pod.owner.and_then(|owner| self.workload(owner.workload));
-        match workload.filter(|workload| !workload.gone) {
-            Some(workload) => pod.gone && self.complete(workload),
-            None => pod.gone && (asked_to_end || anew()),
+        match workload.filter(|workload| !workload.removed) {
+            Some(workload) => pod.removed && self.is_rolled_out(workload),
+            None => pod.removed && (was_terminating || is_recreated()),
         }
     }
 
     /// Returns `true` if all pods of the workload are Ready and as up to date as its strategy makes
     /// them.
-    fn complete(&self, workload: &Workload) -> bool {
-        let policy = workload.spec.stateful;
-        let current = |pod: &&Pod| {
+    fn is_rolled_out(&self, workload: &Workload) -> bool {
+        let policy = workload.spec.stateful_set_policy;
+        let is_current = |pod: &&Pod| {
             pod.owner.is_some_and(|owner| {
                 owner.revision == workload.revision || policy.on_delete || owner.ordinal < policy.partition
             })
         };
-        let pods = workload.pods.iter().map(|id| &self.pods[id.index()]).filter(|pod| pod.active());
-        pods.filter(|pod| pod.ready).filter(current).count() as u32 >= workload.spec.replicas
+        let pods = workload.pods.iter().map(|id| &self.pods[id.index()]).filter(|pod| pod.is_active());
+        pods.filter(|pod| pod.ready).filter(is_current).count() as u32 >= workload.spec.replicas
     }
 
-    fn left_behind(&self, id: VolumeId) -> Option<&Attachment> {
-        self.attachments_of(id).find(|one| self.controller.wishes(one.node, id).is_empty())
+    fn stale_attachment(&self, id: VolumeId) -> Option<&VolumeAttachment> {
+        self.attachments_of(id).find(|candidate| self.controller.scheduled_pods(candidate.node, id).is_empty())
     }
 
     /// Returns the chain of blockers for a goal. It continues from a deleted pod to its workload,
     /// and from a PVC to the consumer that it waits for.
     #[must_use]
-    pub fn why_not(&self, goal: Goal) -> Vec<Link> {
+    pub fn goal_blockers(&self, goal: Goal) -> Vec<Blocker> {
         match goal {
-            Goal::Pod(id) => match self.pod(id).filter(|pod| pod.gone).and_then(|pod| pod.owner) {
-                Some(owner) => self.why_workload(owner.workload),
-                None => self.why(id),
+            Goal::Pod(id) => match self.pod(id).filter(|pod| pod.removed).and_then(|pod| pod.owner) {
+                Some(owner) => self.workload_blockers(owner.workload),
+                None => self.pod_blockers(id),
             },
             Goal::Claim(id) => {
-                let mut links = self.why_claim(id);
-                let mut pods = self.pods().filter(|(_, pod)| pod.active() && !pod.finished());
-                if let [link @ Link { rule: Rule::WaitsForFirstConsumer, .. }] = &mut links[..]
-                    && let Some((user, _)) =
-                        pods.find(|(_, pod)| self.claims_of(pod).any(|one| one == Some(id)))
+                let mut blockers = self.claim_blockers(id);
+                let mut pods = self.pods().filter(|(_, pod)| pod.is_active() && !pod.is_finished());
+                if let [blocker @ Blocker { rule: Rule::WaitForFirstConsumer, .. }] = &mut blockers[..]
+                    && let Some((consumer, _)) =
+                        pods.find(|(_, pod)| self.claims_of(pod).any(|candidate| candidate == Some(id)))
                 {
-                    (link.about.pod, link.ends) = (Some(user), Ends::WithNext);
-                    links.extend(self.why(user));
+                    (blocker.refs.pod, blocker.resolution) = (Some(consumer), Resolution::WithNext);
+                    blockers.extend(self.pod_blockers(consumer));
                 }
-                links
+                blockers
             }
-            Goal::Volume(id) => self.why_volume(id),
+            Goal::Volume(id) => self.volume_blockers(id),
         }
     }
 
-    fn why_volume(&self, id: VolumeId) -> Vec<Link> {
-        let mut chain = Chain::default();
+    fn volume_blockers(&self, id: VolumeId) -> Vec<Blocker> {
+        let mut chain = BlockerChain::default();
         let Some(volume) = self.volume(id).filter(|volume| volume.exists()) else { return Vec::new() };
-        let node = self.left_behind(id).map(|one| one.node);
-        if volume.deleted.is_some() || volume.disk_goes() {
-            match self.volume_stays(id) {
-                Some(rule) => chain.link(rule, About { claim: volume.claim, ..About::volume(id).on(node) }),
-                None => _ = self.why_stalled(Operation::FinalizeVolume(id), None, &mut chain),
+        let node = self.stale_attachment(id).map(|candidate| candidate.node);
+        if volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume() {
+            match self.volume_delete_blocker(id) {
+                Some(rule) => chain.push(rule, ObjectRefs { claim: volume.claim, ..ObjectRefs::volume(id).with_node(node) }),
+                None => _ = self.explain_stall(Operation::FinalizeVolume(id), None, &mut chain),
             }
         }
         if let Some(entry) = node.and_then(|node| self.controller.entry(id, node)) {
-            self.why_not_detached(entry, &mut chain);
+            self.explain_detach(entry, &mut chain);
         }
-        closed(chain)
+        finish_chain(chain)
     }
 }

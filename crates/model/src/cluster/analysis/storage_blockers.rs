@@ -1,59 +1,59 @@
 //! Finds what blocks a volume expansion, a snapshot, or a PVC with a data source.
 
-use super::chain::{Chain, Ends, Link, closed};
-use crate::cluster::api::event::About;
+use super::chain::{BlockerChain, Resolution, Blocker, finish_chain};
+use crate::cluster::api::event::ObjectRefs;
 use crate::cluster::api::id::{ClaimId, SnapshotId};
-use crate::cluster::api::object::{Claim, Work};
+use crate::cluster::api::object::{Claim, DriverCall};
 use crate::cluster::api::operation::Operation;
 use crate::cluster::api::rule::Rule;
-use crate::cluster::api::spec::{Expand, Source};
+use crate::cluster::api::spec::{ExpansionSupport, Source};
 use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
 impl World {
     /// Appends the reason why a PVC is smaller than requested.
-    pub(crate) fn why_not_grown(&self, id: ClaimId, chain: &mut Chain) {
+    pub(crate) fn explain_expansion(&self, id: ClaimId, chain: &mut BlockerChain) {
         let claim = &self.claims[id.index()];
-        let Some((at, volume, driver)) = self.growing(claim) else { return };
-        let about = About::claim(id).of(Some(at));
-        if self.why_stalled(Operation::Expand(id), None, chain) {
+        let Some((volume_id, volume, driver)) = self.expansion_target(claim) else { return };
+        let refs = ObjectRefs::claim(id).with_volume(Some(volume_id));
+        if self.explain_stall(Operation::Expand(id), None, chain) {
             return;
         }
-        if driver.expand == Expand::Never {
-            chain.end(Rule::NoResizer, about, Ends::Never);
+        if driver.expansion == ExpansionSupport::Never {
+            chain.push_resolved(Rule::NoResizer, refs, Resolution::Never);
         } else if volume.spec.size < claim.spec.size {
-            match (claim.refused, claim.work) {
-                (Some(rule), _) => chain.end(rule, about, Ends::Never),
-                (None, Some(Work::Asked(end))) => chain.end(Rule::Growing, about, Ends::Between(end, end)),
+            match (claim.last_error, claim.driver_call) {
+                (Some(rule), _) => chain.push_resolved(rule, refs, Resolution::Never),
+                (None, Some(DriverCall::InFlight(end))) => chain.push_resolved(Rule::Resizing, refs, Resolution::Between(end, end)),
                 (None, _) => {}
             }
-        } else if let Some(pending) = claim.node_resize {
-            let mounted = self.mounted_by(claim).map(|(_, since)| since.max(pending)).min();
+        } else if let Some(pending) = claim.fs_resize_pending_since {
+            let mounted = self.expandable_mounts(claim).map(|(_, since)| since.max(pending)).min();
             match mounted {
-                Some(_) if driver.expand == Expand::Offline => {
-                    chain.end(Rule::OfflineOnly, about, Ends::Never);
+                Some(_) if driver.expansion == ExpansionSupport::Offline => {
+                    chain.push_resolved(Rule::OfflineExpansionOnly, refs, Resolution::Never);
                 }
                 Some(since) => {
-                    let ends = Ends::after(since, self.timings.node_expand);
-                    chain.end(Rule::NodeResizePending, about, ends);
+                    let resolution = Resolution::after(since, self.timings.node_expand);
+                    chain.push_resolved(Rule::FileSystemResizePending, refs, resolution);
                 }
-                None => chain.end(Rule::NodeResizePending, about, Ends::Never),
+                None => chain.push_resolved(Rule::FileSystemResizePending, refs, Resolution::Never),
             }
         }
     }
 
     /// Appends the reason why a PVC's data source cannot be copied yet.
-    pub(crate) fn why_source(&self, claim: &Claim, chain: &mut Chain) {
+    pub(crate) fn explain_data_source(&self, claim: &Claim, chain: &mut BlockerChain) {
         let namespace = &claim.spec.namespace;
-        match &claim.spec.source {
+        match &claim.spec.data_source {
             Some(Source::Snapshot(name)) => {
                 if let Some(id) = self.snapshot_named(namespace, name) {
-                    self.why_snapshot_stays(id, chain);
+                    self.explain_snapshot(id, chain);
                 }
             }
             Some(Source::Claim(name)) => {
                 if let Some(id) = self.claim_named(namespace, name) {
-                    self.why_claim_stays(id, chain);
+                    self.explain_claim(id, chain);
                 }
             }
             None => {}
@@ -62,26 +62,26 @@ impl World {
 
     /// Returns the chain of blockers for a snapshot that is not ready or not being removed.
     #[must_use]
-    pub fn why_snapshot(&self, id: SnapshotId) -> Vec<Link> {
-        let mut chain = Chain::default();
-        self.why_snapshot_stays(id, &mut chain);
-        closed(chain)
+    pub fn snapshot_blockers(&self, id: SnapshotId) -> Vec<Blocker> {
+        let mut chain = BlockerChain::default();
+        self.explain_snapshot(id, &mut chain);
+        finish_chain(chain)
     }
 
-    fn why_snapshot_stays(&self, id: SnapshotId, chain: &mut Chain) {
-        let there = self.snapshot(id).filter(|snapshot| !snapshot.gone && !chain.full());
-        let Some(snapshot) = there else { return };
-        let about = About::snapshot(id);
-        if let Some(Work::Asked(at)) = snapshot.work {
-            chain.end(Rule::SnapshotUnderWay, about, Ends::Between(at, at));
-        } else if snapshot.deleted.is_some() {
-            if let Some(claim) = self.restored_from(id) {
-                let about = About { snapshot: Some(id), ..About::claim(claim) };
-                chain.link(Rule::SnapshotInUse, about);
-                self.why_unbound(claim, chain);
+    fn explain_snapshot(&self, id: SnapshotId, chain: &mut BlockerChain) {
+        let existing = self.snapshot(id).filter(|snapshot| !snapshot.removed && !chain.is_full());
+        let Some(snapshot) = existing else { return };
+        let refs = ObjectRefs::snapshot(id);
+        if let Some(DriverCall::InFlight(time)) = snapshot.driver_call {
+            chain.push_resolved(Rule::SnapshotInProgress, refs, Resolution::Between(time, time));
+        } else if snapshot.deletion_timestamp.is_some() {
+            if let Some(claim) = self.claim_restoring_from(id) {
+                let refs = ObjectRefs { snapshot: Some(id), ..ObjectRefs::claim(claim) };
+                chain.push(Rule::SnapshotInUse, refs);
+                self.explain_unbound_claim(claim, chain);
             }
-        } else if let Some(rule) = snapshot.refused {
-            chain.end(rule, about, Ends::Never);
+        } else if let Some(rule) = snapshot.last_error {
+            chain.push_resolved(rule, refs, Resolution::Never);
         }
     }
 }

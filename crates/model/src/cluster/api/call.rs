@@ -7,43 +7,43 @@ use crate::time::Timing;
 
 /// The kind of operation on a volume and a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Kind {
+pub enum OperationKind {
     /// `ControllerPublishVolume`, requested through a VolumeAttachment.
     Attach,
     /// `ControllerUnpublishVolume`.
     Detach,
 }
 
-impl Kind {
+impl OperationKind {
     /// Returns how long the call takes.
-    pub(crate) const fn takes(self, timings: &Timings) -> Timing {
+    pub(crate) const fn duration(self, timings: &Timings) -> Timing {
         match self {
-            Kind::Attach => timings.attach,
-            Kind::Detach => timings.detach,
+            OperationKind::Attach => timings.attach,
+            OperationKind::Detach => timings.detach,
         }
     }
 }
 
 /// An attach or detach call in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Call {
+pub struct AttachOperation {
     /// Whether this is an attach or a detach.
-    pub kind: Kind,
+    pub kind: OperationKind,
     /// The volume.
     pub volume: VolumeId,
     /// The node.
     pub node: NodeId,
     /// For a detach, whether to read the Node again first and fail if `status.volumesInUse` still
     /// lists the volume. The check passes if the Node has been deleted.
-    pub verify: bool,
+    pub verify_safe_to_detach: bool,
     /// For a detach, why the volume is detached although the node may still use it.
-    pub forced: Option<Forced>,
-    pub(crate) many_nodes: bool,
+    pub forced: Option<ForceDetachReason>,
+    pub(crate) multi_attach_allowed: bool,
 }
 
 /// The reason why a volume is detached from a node that has not confirmed the unmount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Forced {
+pub enum ForceDetachReason {
     /// The node is NotReady and the six-minute timeout has expired.
     Timeout,
     /// The node has the out-of-service taint.

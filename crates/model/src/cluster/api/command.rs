@@ -1,16 +1,16 @@
 //! The commands of the cluster model, and the actors that issue them.
 
-use super::call::Call;
+use super::call::AttachOperation;
 use super::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
-use super::object::Effect;
+use super::object::TaintEffect;
 use super::operation::Operation;
 use super::quantity::Quantity;
 use super::snapshot::SnapshotSpec;
-use super::spec::{ClaimSpec, Class, NodeSpec, PodSpec, VolumeSpec, WorkloadKind, WorkloadSpec};
+use super::spec::{ClaimSpec, StorageClass, NodeSpec, PodSpec, VolumeSpec, WorkloadKind, WorkloadSpec};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use crate::variants::variants;
-use crate::volume::Reclaim;
+use crate::volume::ReclaimPolicy;
 use strum::VariantArray;
 
 /// An input to the cluster model: an action by a user or the environment, the passing of time, or a
@@ -24,15 +24,15 @@ pub enum Command {
     /// Changes the requested size of a PVC.
     ResizeClaim(ClaimId, Quantity),
     /// Changes the requested size in the `volumeClaimTemplates` of a StatefulSet.
-    ResizeTemplate(WorkloadId, Quantity),
+    ResizeClaimTemplate(WorkloadId, Quantity),
     /// Sets `allowVolumeExpansion` on a StorageClass.
-    AllowExpansion(ClassId, bool),
+    SetAllowVolumeExpansion(ClassId, bool),
     /// Creates a VolumeSnapshot.
     CreateSnapshot(SnapshotSpec),
     /// Deletes a VolumeSnapshot.
     DeleteSnapshot(SnapshotId),
     /// Creates a StorageClass.
-    CreateClass(Class),
+    CreateStorageClass(StorageClass),
     /// Creates a statically provisioned PV.
     CreateVolume(VolumeSpec),
     /// Deletes a PV. It is removed once it is no longer bound to a PVC.
@@ -41,7 +41,7 @@ pub enum Command {
     /// the PV for the next PVC with that name.
     ClearClaimRef(VolumeId, bool),
     /// Changes the `persistentVolumeReclaimPolicy` of a PV.
-    SetReclaim(VolumeId, Reclaim),
+    SetReclaimPolicy(VolumeId, ReclaimPolicy),
     /// A pod's process exits on its own, successfully if the flag is `true`.
     FinishPod(PodId, bool),
     /// Creates a pod.
@@ -53,7 +53,7 @@ pub enum Command {
         /// The name of the PVC.
         claim: Name,
         /// The data to write.
-        word: Name,
+        record: Name,
         /// Whether to wait until the data is on disk (`fsync`).
         sync: bool,
     },
@@ -66,7 +66,7 @@ pub enum Command {
     /// Changes the pod template of a workload, for example to a new image.
     Rollout(WorkloadId),
     /// Reverts to the previous pod template (`kubectl rollout undo`).
-    Undo(WorkloadId),
+    RolloutUndo(WorkloadId),
     /// Replaces the spec of a workload and keeps its pods. The number is the revision of the given
     /// pod template. For immutable fields, this stands for deleting the workload with
     /// `--cascade=orphan` and recreating it.
@@ -86,9 +86,9 @@ pub enum Command {
     /// A machine reconnects to the API server.
     Connect(NodeId),
     /// Adds the `node.kubernetes.io/out-of-service` taint to a node.
-    TaintOutOfService(NodeId, Effect),
+    TaintOutOfService(NodeId, TaintEffect),
     /// Removes the out-of-service taint.
-    Untaint(NodeId),
+    RemoveOutOfServiceTaint(NodeId),
     /// Removes the taints with this key from [`NodeSpec::taints`].
     RemoveTaint(NodeId, alloc::sync::Arc<str>),
     /// Deletes the ResourceQuota with the given namespace and name, if it exists.
@@ -100,20 +100,20 @@ pub enum Command {
     /// Deletes a Node object.
     DeleteNode(NodeId),
     /// Registers a node. If it reuses the name of a deleted Node, it is still a different machine.
-    Join(NodeSpec),
+    RegisterNode(NodeSpec),
     /// The controllers restart or change leader, which resets their timers.
     RestartControllers,
     /// The API server stops accepting writes, as when etcd loses quorum.
-    LoseWrites,
+    StartApiOutage,
     /// The API server accepts writes again.
-    RegainWrites,
+    EndApiOutage,
     /// Detaches the backing volume manually, and removes its VolumeAttachment including the
     /// finalizers.
     RemoveAttachment(VolumeId, NodeId),
     /// The scheduler misses the current or next event that would make this pod schedulable.
-    MissEvent(PodId),
+    DropSchedulerEvent(PodId),
     /// The call in flight for this volume and node takes effect, but its response is lost.
-    LoseAnswer(VolumeId, NodeId),
+    DropCallResponse(VolumeId, NodeId),
     /// The call in flight for this volume and node fails without any effect.
     FailCall(VolumeId, NodeId),
     /// An operation starts failing for a reason outside the model.
@@ -127,71 +127,71 @@ pub enum Command {
     /// Advances the clock to the next time at which an action is due, without running it.
     Tick,
     /// Runs a single controller action, which must be due.
-    Move(Move),
+    RunController(ControllerAction),
 }
 
 /// An action that a controller or kubelet takes on its own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Move {
+pub enum ControllerAction {
     /// Creates or deletes the pods of a workload.
-    Sync(WorkloadId),
+    SyncWorkload(WorkloadId),
     /// Binds a PVC, or reports why it is still Pending.
     SyncClaim(ClaimId),
     /// Calls the driver to provision a volume, or handles its response.
     Provision(ClaimId),
     /// Expands the backing volume of a PVC.
-    Grow(ClaimId),
+    ControllerExpand(ClaimId),
     /// Expands the filesystem of a PVC on the node.
-    Expand(ClaimId),
+    NodeExpand(ClaimId),
     /// Takes, completes or deletes a snapshot.
-    Snap(SnapshotId),
+    SyncSnapshot(SnapshotId),
     /// Deletes a Released PV, or reports why it cannot be deleted.
     Reclaim(VolumeId),
     /// Selects a node for a pod.
     Schedule(PodId),
     /// Runs one iteration of the attach/detach reconciler.
-    Pass,
+    ReconcileAttachments,
     /// Completes an attach or detach call.
-    EndCall(Call),
+    CompleteCall(AttachOperation),
     /// The kubelet resumes its heartbeats.
-    Answer(NodeId),
+    ResumeHeartbeat(NodeId),
     /// The kubelet reports `status.volumesInUse`.
-    Report(NodeId),
+    ReportVolumesInUse(NodeId),
     /// A node flushes its page cache.
     WriteBack(NodeId),
     /// The kubelet mounts a pod's volumes.
     Mount(PodId),
     /// A pod's container starts running.
-    Start(PodId),
+    StartContainer(PodId),
     /// A pod's container stops.
-    Stop(PodId),
+    StopContainer(PodId),
     /// The kubelet unmounts a pod's volumes and removes the Pod object.
     Unmount(PodId),
     /// Marks a node as unreachable.
-    Lose(NodeId),
+    MarkNodeUnreachable(NodeId),
     /// Adds the NoExecute taint to an unreachable node.
-    Taint(NodeId),
+    TaintNode(NodeId),
     /// Evicts a pod.
     Evict(PodId),
     /// The pod garbage collector deletes a pod.
-    Collect(PodId),
+    GarbageCollectPod(PodId),
     /// A controller acquires the leader lease that was lost.
-    Lead,
+    AcquireLeadership,
 }
 
 /// The user or component that performs an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
 pub enum Actor {
     /// A user with `kubectl`.
-    Person,
+    User,
     /// Hardware, the network and chance.
-    Nature,
+    Environment,
     /// The clock.
     Clock,
     /// The Deployment and StatefulSet controllers.
-    Workloads,
+    WorkloadController,
     /// The PersistentVolume controller.
-    Volumes,
+    PvController,
     /// The external-provisioner and its driver.
     Provisioner,
     /// The external-resizer and its driver.
@@ -201,7 +201,7 @@ pub enum Actor {
     /// The scheduler.
     Scheduler,
     /// The attach/detach controller.
-    AttachDetach,
+    AttachDetachController,
     /// The external-attacher and its driver.
     Attacher,
     /// A node's kubelet.
@@ -228,53 +228,53 @@ impl Command {
             | Command::PowerOn(_)
             | Command::Disconnect(_)
             | Command::Connect(_)
-            | Command::LoseAnswer(..)
+            | Command::DropCallResponse(..)
             | Command::FailCall(..)
             | Command::Stall(_)
             | Command::Repair(_)
-            | Command::MissEvent(_)
+            | Command::DropSchedulerEvent(_)
             | Command::FinishPod(..)
             | Command::Write { .. }
             | Command::RestartControllers
-            | Command::LoseWrites
-            | Command::RegainWrites => Actor::Nature,
+            | Command::StartApiOutage
+            | Command::EndApiOutage => Actor::Environment,
             Command::Advance(_) | Command::Settle(_) | Command::Tick => Actor::Clock,
-            Command::Move(made) => made.actor(),
-            _ => Actor::Person,
+            Command::RunController(action) => action.actor(),
+            _ => Actor::User,
         }
     }
 }
 
-impl Move {
+impl ControllerAction {
     /// Returns `true` if a leader-elected component performs this action through the API server.
-    pub(crate) const fn controls(self) -> bool {
-        !matches!(self.actor(), Actor::Kubelet | Actor::Nature)
+    pub(crate) const fn is_control_plane(self) -> bool {
+        !matches!(self.actor(), Actor::Kubelet | Actor::Environment)
     }
 
     /// Returns who performs this action.
     #[must_use]
     pub const fn actor(self) -> Actor {
         match self {
-            Move::Sync(_) => Actor::Workloads,
-            Move::SyncClaim(_) => Actor::Volumes,
-            Move::Provision(_) | Move::Reclaim(_) => Actor::Provisioner,
-            Move::Grow(_) => Actor::Resizer,
-            Move::Snap(_) => Actor::Snapshotter,
-            Move::Schedule(_) => Actor::Scheduler,
-            Move::Pass => Actor::AttachDetach,
-            Move::EndCall(_) => Actor::Attacher,
-            Move::Expand(_)
-            | Move::Answer(_)
-            | Move::Report(_)
-            | Move::Mount(_)
-            | Move::Start(_)
-            | Move::Stop(_)
-            | Move::Unmount(_) => Actor::Kubelet,
-            Move::WriteBack(_) => Actor::Nature,
-            Move::Lose(_) | Move::Taint(_) => Actor::NodeLifecycle,
-            Move::Evict(_) => Actor::TaintEviction,
-            Move::Collect(_) => Actor::PodGc,
-            Move::Lead => Actor::Nature,
+            ControllerAction::SyncWorkload(_) => Actor::WorkloadController,
+            ControllerAction::SyncClaim(_) => Actor::PvController,
+            ControllerAction::Provision(_) | ControllerAction::Reclaim(_) => Actor::Provisioner,
+            ControllerAction::ControllerExpand(_) => Actor::Resizer,
+            ControllerAction::SyncSnapshot(_) => Actor::Snapshotter,
+            ControllerAction::Schedule(_) => Actor::Scheduler,
+            ControllerAction::ReconcileAttachments => Actor::AttachDetachController,
+            ControllerAction::CompleteCall(_) => Actor::Attacher,
+            ControllerAction::NodeExpand(_)
+            | ControllerAction::ResumeHeartbeat(_)
+            | ControllerAction::ReportVolumesInUse(_)
+            | ControllerAction::Mount(_)
+            | ControllerAction::StartContainer(_)
+            | ControllerAction::StopContainer(_)
+            | ControllerAction::Unmount(_) => Actor::Kubelet,
+            ControllerAction::WriteBack(_) => Actor::Environment,
+            ControllerAction::MarkNodeUnreachable(_) | ControllerAction::TaintNode(_) => Actor::NodeLifecycle,
+            ControllerAction::Evict(_) => Actor::TaintEviction,
+            ControllerAction::GarbageCollectPod(_) => Actor::PodGc,
+            ControllerAction::AcquireLeadership => Actor::Environment,
         }
     }
 }

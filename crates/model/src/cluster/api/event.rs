@@ -16,23 +16,23 @@ pub struct Event {
     /// The component that caused the event.
     pub actor: Actor,
     /// The kind of event.
-    pub what: What,
+    pub kind: EventKind,
     /// The objects involved.
-    pub about: About,
+    pub refs: ObjectRefs,
 }
 
 /// The objects that an event, rejection or blocker refers to. Look up their names in the cluster
 /// state, which also keeps deleted objects.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct About {
+pub struct ObjectRefs {
     /// The pod.
     pub pod: Option<PodId>,
     /// A second pod, such as the one that holds the volume.
-    pub other: Option<PodId>,
+    pub other_pod: Option<PodId>,
     /// The node.
     pub node: Option<NodeId>,
     /// A second node, such as the one to which the volume is attached.
-    pub holder: Option<NodeId>,
+    pub other_node: Option<NodeId>,
     /// The PV.
     pub volume: Option<VolumeId>,
     /// The PVC.
@@ -52,52 +52,52 @@ pub struct About {
 }
 
 /// Constructors and builder methods.
-impl About {
-    pub(crate) fn pod(pod: PodId) -> About {
-        About { pod: Some(pod), ..About::default() }
+impl ObjectRefs {
+    pub(crate) fn pod(pod: PodId) -> ObjectRefs {
+        ObjectRefs { pod: Some(pod), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn node(node: NodeId) -> About {
-        About { node: Some(node), ..About::default() }
+    pub(crate) fn node(node: NodeId) -> ObjectRefs {
+        ObjectRefs { node: Some(node), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn volume(volume: VolumeId) -> About {
-        About { volume: Some(volume), ..About::default() }
+    pub(crate) fn volume(volume: VolumeId) -> ObjectRefs {
+        ObjectRefs { volume: Some(volume), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn claim(claim: ClaimId) -> About {
-        About { claim: Some(claim), ..About::default() }
+    pub(crate) fn claim(claim: ClaimId) -> ObjectRefs {
+        ObjectRefs { claim: Some(claim), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn snapshot(snapshot: SnapshotId) -> About {
-        About { snapshot: Some(snapshot), ..About::default() }
+    pub(crate) fn snapshot(snapshot: SnapshotId) -> ObjectRefs {
+        ObjectRefs { snapshot: Some(snapshot), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn workload(workload: WorkloadId) -> About {
-        About { workload: Some(workload), ..About::default() }
+    pub(crate) fn workload(workload: WorkloadId) -> ObjectRefs {
+        ObjectRefs { workload: Some(workload), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn on(mut self, node: Option<NodeId>) -> About {
+    pub(crate) fn with_node(mut self, node: Option<NodeId>) -> ObjectRefs {
         self.node = node;
         self
     }
 
-    pub(crate) fn held(mut self, holder: Option<NodeId>, other: Option<PodId>) -> About {
-        (self.holder, self.other) = (holder, other);
+    pub(crate) fn with_holder(mut self, other_node: Option<NodeId>, other_pod: Option<PodId>) -> ObjectRefs {
+        (self.other_node, self.other_pod) = (other_node, other_pod);
         self
     }
 
-    pub(crate) fn of(mut self, volume: Option<VolumeId>) -> About {
+    pub(crate) fn with_volume(mut self, volume: Option<VolumeId>) -> ObjectRefs {
         self.volume = volume;
         self
     }
 
-    pub(crate) fn by(mut self, rule: Rule) -> About {
+    pub(crate) fn with_rule(mut self, rule: Rule) -> ObjectRefs {
         self.rule = Some(rule);
         self
     }
 
-    pub(crate) fn many(mut self, count: usize) -> About {
+    pub(crate) fn with_count(mut self, count: usize) -> ObjectRefs {
         self.count = count as u32;
         self
     }
@@ -105,7 +105,7 @@ impl About {
 
 /// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, VariantArray)]
-pub enum What {
+pub enum EventKind {
     /// Time passed without any other event.
     TimePassed,
     /// The command had no effect, because the state was already as requested.
@@ -113,9 +113,9 @@ pub enum What {
     /// A PVC was created.
     ClaimCreated,
     /// A PVC without a `storageClassName` was assigned the default StorageClass.
-    DefaultClass,
+    DefaultClassAssigned,
     /// A StorageClass was created.
-    ClassCreated,
+    StorageClassCreated,
     /// A PV was created.
     VolumeCreated,
     /// A pod was created.
@@ -133,9 +133,9 @@ pub enum What {
     /// A workload was deleted.
     WorkloadDeleted,
     /// The PVC is waiting for its first consumer. Reported once.
-    WaitsForFirstConsumer,
+    WaitForFirstConsumer,
     /// The PVC stays Pending. Reported once for each reason.
-    ClaimWaits,
+    ClaimPending,
     /// The driver was asked to provision a volume.
     Provisioning,
     /// A volume was provisioned for a PVC.
@@ -143,7 +143,7 @@ pub enum What {
     /// The driver failed to provision a volume. The call will be retried.
     ProvisioningFailed,
     /// The selected node of a PVC was cleared, so the pod will be rescheduled.
-    NodeUnchosen,
+    SelectedNodeCleared,
     /// A PVC was bound to a PV.
     Bound,
     /// Volume expansion was enabled on a StorageClass.
@@ -151,23 +151,23 @@ pub enum What {
     /// Volume expansion was disabled on a StorageClass.
     ExpansionForbidden,
     /// The requested size of a PVC was changed.
-    MoreAsked,
+    ResizeRequested,
     /// The driver was asked to expand a volume.
-    Growing,
+    Resizing,
     /// The backing volume was expanded. Its filesystem may not be yet.
-    Grown,
+    VolumeResized,
     /// The driver expands volumes only on the node, so the new size was just recorded.
-    GrownOnPaper,
+    ControllerResizeSkipped,
     /// The driver failed to expand a volume. The call will be retried.
-    GrowthFailed,
+    VolumeResizeFailed,
     /// The filesystem was expanded to the size of its volume.
-    FileSystemGrown,
+    FileSystemResized,
     /// A VolumeSnapshot was created.
     SnapshotCreated,
     /// A snapshot cannot be taken yet. Reported once for each reason.
-    SnapshotWaits,
+    SnapshotPending,
     /// The driver was asked to take a snapshot.
-    Snapping,
+    CreatingSnapshot,
     /// The snapshot was cut. It does not contain later writes.
     SnapshotTaken,
     /// The snapshot is ready to use as a data source.
@@ -175,17 +175,17 @@ pub enum What {
     /// A VolumeSnapshot was marked for deletion.
     SnapshotTerminating,
     /// A VolumeSnapshot was deleted, along with the snapshot in the storage backend.
-    SnapshotErased,
+    SnapshotContentDeleted,
     /// A VolumeSnapshot was deleted, but the snapshot in the storage backend was retained.
-    SnapshotKept,
+    SnapshotContentRetained,
     /// A VolumeSnapshot was deleted before it was taken.
-    SnapshotGone,
+    SnapshotDeleted,
     /// The scheduler found no suitable node. Reported whenever the reasons change.
     Unschedulable,
     /// The scheduler selected a node, and is waiting for the pod's volumes to be provisioned there.
-    NodeChosen,
+    NodeSelected,
     /// The scheduler missed an event that would have made a pod schedulable.
-    EventMissed,
+    SchedulerEventDropped,
     /// A pod was bound to a node.
     Scheduled,
     /// A lower-priority pod was preempted.
@@ -205,9 +205,9 @@ pub enum What {
     /// The detach failed, or its result is unknown.
     DetachFailed,
     /// `FailedAttachVolume`, "Multi-Attach error": the volume is attached to another node.
-    MultiAttachNode,
+    MultiAttachByNode,
     /// `FailedAttachVolume`, "Multi-Attach error": a pod on another node uses the volume.
-    MultiAttachPod,
+    MultiAttachByPod,
     /// A node reported `status.volumesInUse`.
     ReportedInUse,
     /// A volume was staged for its first pod on a node.
@@ -217,11 +217,11 @@ pub enum What {
     /// A pod is running.
     Running,
     /// A pod wrote a record to its node's page cache.
-    Written,
+    WriteCached,
     /// A pod wrote a record through to disk.
-    WrittenThrough,
+    WriteSynced,
     /// A node flushed its cached writes to disk.
-    WrittenOut,
+    WritesFlushed,
     /// A node's unflushed writes were lost.
     WritesLost,
     /// A pod's process was stopped.
@@ -233,21 +233,21 @@ pub enum What {
     /// A volume was unstaged after its last pod on the node unmounted it.
     Unstaged,
     /// Two processes are writing to a volume, although its access mode forbids it.
-    TwoWriters,
+    ConcurrentWriters,
     /// A volume was detached while a process was writing to it.
-    CutWhileWriting,
+    DetachedWhileWriting,
     /// A StatefulSet adopted a pod orphaned by an earlier StatefulSet with the same name.
     Adopted,
     /// A pod was marked for deletion (`deletionTimestamp`).
     PodTerminating,
     /// A Pod object was removed. Its process may still be running.
-    PodGone,
+    PodDeleted,
     /// A Pod object was removed without confirmation that its process has stopped.
-    ProcessLeft,
+    ProcessOrphaned,
     /// A PVC was marked for deletion. It remains while a pod uses it.
     ClaimTerminating,
     /// A PVC was removed.
-    ClaimGone,
+    ClaimDeleted,
     /// A PV became Released, because its PVC was removed.
     Released,
     /// A PVC became Lost, because its PV is gone.
@@ -257,13 +257,13 @@ pub enum What {
     /// The UID in the `claimRef` of a PV was removed.
     ClaimUidCleared,
     /// The reclaim policy of a PV was changed.
-    ReclaimChanged,
+    ReclaimPolicyChanged,
     /// A PV was marked for deletion.
     VolumeTerminating,
     /// A PV was removed, but its backing volume still exists.
-    VolumeForgotten,
+    VolumeObjectDeleted,
     /// A volume is not being deleted. Reported once, with the reason.
-    VolumeStays,
+    VolumeNotDeleted,
     /// A PV was deleted, along with its backing volume and data.
     VolumeDeleted,
     /// A machine lost power.
@@ -277,7 +277,7 @@ pub enum What {
     /// A node became Ready.
     NodeReady,
     /// A node's Ready condition became Unknown.
-    NodeLost,
+    NodeUnreachable,
     /// The `unreachable:NoExecute` taint was added to a node.
     NodeTainted,
     /// The `unreachable:NoExecute` taint was removed from a node.
@@ -295,24 +295,24 @@ pub enum What {
     /// A Node object was deleted.
     NodeDeleted,
     /// A node was registered.
-    NodeJoined,
+    NodeRegistered,
     /// The controllers restarted and lost their in-memory state.
-    Restarted,
+    ControllersRestarted,
     /// The API server stopped accepting writes.
-    Unwritable,
+    ApiOutageStarted,
     /// The API server accepts writes again.
-    Writable,
+    ApiOutageEnded,
     /// A VolumeAttachment was removed manually.
     AttachmentRemoved,
     /// A call in flight will fail or lose its response.
-    CallFaulted,
+    CallFaultInjected,
     /// An operation started failing.
     Stalled,
     /// The cause of a stalled operation was removed, so its next retry will succeed.
     Repaired,
 }
 
-impl What {
+impl EventKind {
     /// All event kinds.
-    pub const ALL: &[What] = What::VARIANTS;
+    pub const ALL: &[EventKind] = EventKind::VARIANTS;
 }

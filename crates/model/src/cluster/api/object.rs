@@ -19,47 +19,47 @@ pub struct Node {
     /// All labels, including those derived from the name and zone.
     pub labels: Vec<Label>,
     /// When the Node object was deleted.
-    pub gone: Option<Millis>,
+    pub removed_at: Option<Millis>,
     /// Whether the machine has power.
     pub powered: bool,
     /// Whether the machine can reach the API server.
     pub connected: bool,
     /// Whether the API server accepts writes, and can therefore record the node's heartbeats.
-    pub(crate) served: bool,
+    pub(crate) api_writable: bool,
     /// Distinguishes machines that register under the same node name.
-    pub machine: u32,
+    pub machine_generation: u32,
     /// When the node's heartbeats stopped.
-    pub silent: Option<Millis>,
+    pub unreachable_since: Option<Millis>,
     /// When the kubelet resumes its heartbeats after power or the network is restored.
-    pub answers: Option<Millis>,
+    pub heartbeat_resumes_at: Option<Millis>,
     /// Since when the kubelet has been in sync with the API server.
-    pub heard: Millis,
+    pub connected_since: Millis,
     /// Since when the Ready condition has not been True.
-    pub not_ready: Option<Millis>,
+    pub not_ready_since: Option<Millis>,
     /// When the node was queued for the `unreachable:NoExecute` taint.
-    pub queued: Option<Millis>,
+    pub taint_queued_at: Option<Millis>,
     /// When the `unreachable:NoExecute` taint was added.
-    pub no_execute: Option<Millis>,
+    pub no_execute_since: Option<Millis>,
     /// `spec.unschedulable`: no new pods are scheduled to the node.
     pub cordoned: bool,
     /// The effect of the `out-of-service` taint, and when it was added.
-    pub out_of_service: Option<(Effect, Millis)>,
+    pub out_of_service: Option<(TaintEffect, Millis)>,
     /// `status.volumesInUse`, sorted.
-    pub in_use: Vec<VolumeId>,
+    pub volumes_in_use: Vec<VolumeId>,
     /// `status.volumesAttached`, sorted.
-    pub attached: Vec<VolumeId>,
+    pub volumes_attached: Vec<VolumeId>,
     /// Since when the kubelet has had a changed list of volumes in use to report.
-    pub unreported: Option<Millis>,
+    pub status_dirty_since: Option<Millis>,
     /// Since when the attach/detach controller has assumed that a volume is in use although the
     /// node does not list it.
-    pub doubted: Option<Millis>,
+    pub in_use_mismatch_since: Option<Millis>,
     /// The pods that are bound to the node, and those whose process still runs on its machine.
     pub pods: Vec<PodId>,
 }
 
 /// The effect of a taint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Effect {
+pub enum TaintEffect {
     /// Pods that do not tolerate the taint are evicted.
     NoExecute,
     /// Pods that do not tolerate the taint are not scheduled to the node.
@@ -70,14 +70,14 @@ impl Node {
     /// Returns `true` if the kubelet is running and connected to the API server, whether or not the
     /// Node object exists.
     #[must_use]
-    pub fn answering(&self) -> bool {
-        self.powered && self.connected && self.served && self.answers.is_none()
+    pub fn is_reachable(&self) -> bool {
+        self.powered && self.connected && self.api_writable && self.heartbeat_resumes_at.is_none()
     }
 
     /// Returns `true` if the Node object exists and is Ready.
     #[must_use]
     pub fn ready(&self) -> bool {
-        self.gone.is_none() && self.not_ready.is_none()
+        self.removed_at.is_none() && self.not_ready_since.is_none()
     }
 }
 
@@ -91,40 +91,40 @@ pub struct Pod {
     /// The workload that owns the pod.
     pub owner: Option<Owner>,
     /// The deleted StatefulSet that orphaned the pod. A new StatefulSet with that name adopts it.
-    pub(crate) left_by: Option<Name>,
+    pub(crate) orphaned_by: Option<Name>,
     /// `spec.nodeName`, and when it was set.
     pub node: Option<(NodeId, Millis)>,
     /// The node that the scheduler selected, while the pod's volumes are being provisioned.
-    pub chosen: Option<NodeId>,
+    pub selected_node: Option<NodeId>,
     /// The phase as recorded in the API.
     pub phase: PodPhase,
     /// The Ready condition.
     pub ready: bool,
     /// `deletionTimestamp`
-    pub deleted: Option<Millis>,
+    pub deletion_timestamp: Option<Millis>,
     /// Whether the Pod object has been removed from the API.
-    pub gone: bool,
+    pub removed: bool,
     /// The PVs of the pod's PVCs, once all are bound.
     pub volumes: Option<Vec<VolumeId>>,
     /// Whether the pod is in the attach/detach controller's desired state of the world.
-    pub(crate) wished: bool,
+    pub(crate) in_desired_state: bool,
     /// Whether the process is running, regardless of the status in the API.
-    pub alive: bool,
+    pub process_running: bool,
     /// Set while the pod's volumes are mounted: when they were mounted, or when the container
     /// exited.
-    pub mounted: Option<Millis>,
+    pub mounted_at: Option<Millis>,
     /// When the pod started running.
     pub running_since: Option<Millis>,
     /// Why the pod is unschedulable: each reason, with the number of nodes that it excludes.
     pub unschedulable: Vec<(Rule, u32)>,
     /// The number of Multi-Attach events reported for the pod.
-    pub multi_attach: u32,
+    pub multi_attach_events: u32,
     /// When the last Multi-Attach event was reported.
-    pub multi_attach_at: Option<Millis>,
+    pub last_multi_attach_at: Option<Millis>,
     /// When the scheduler missed an event that would have made the pod schedulable.
-    pub missed: Option<Millis>,
+    pub missed_event_at: Option<Millis>,
     /// The generation of the cluster state at the last scheduling attempt.
-    pub(crate) tried: u64,
+    pub(crate) last_attempt_generation: u64,
 }
 
 /// A pod's reference to the workload that owns it.
@@ -168,32 +168,32 @@ impl Pod {
     ///
     /// Source: Kubernetes `pkg/volume/util/util.go`, `IsPodTerminated`.
     #[must_use]
-    pub fn wants_volumes(&self) -> bool {
-        let ended = self.ended() || self.deleted.is_some() && self.phase != PodPhase::Running;
-        !ended && self.node.is_some()
+    pub fn needs_volumes(&self) -> bool {
+        let terminated = self.is_finished_or_removed() || self.deletion_timestamp.is_some() && self.phase != PodPhase::Running;
+        !terminated && self.node.is_some()
     }
 
     /// Returns `true` if the pod has Succeeded or Failed.
     #[must_use]
-    pub const fn finished(&self) -> bool {
+    pub const fn is_finished(&self) -> bool {
         matches!(self.phase, PodPhase::Succeeded | PodPhase::Failed)
     }
 
     /// Returns `true` if the scheduler no longer counts the pod.
-    pub(crate) const fn ended(&self) -> bool {
-        self.gone || self.finished()
+    pub(crate) const fn is_finished_or_removed(&self) -> bool {
+        self.removed || self.is_finished()
     }
 
     /// Returns `true` if the pod is neither Terminating nor removed, so that it counts toward its
     /// workload's replicas.
     #[must_use]
-    pub const fn active(&self) -> bool {
-        !self.gone && self.deleted.is_none()
+    pub const fn is_active(&self) -> bool {
+        !self.removed && self.deletion_timestamp.is_none()
     }
 
     /// Returns the node to which the pod is bound.
     #[must_use]
-    pub fn on(&self) -> Option<NodeId> {
+    pub fn node_id(&self) -> Option<NodeId> {
         self.node.map(|(node, _)| node)
     }
 }
@@ -210,39 +210,39 @@ pub struct Claim {
     /// Whether the PVC is bound.
     pub bound: bool,
     /// Whether the bound PV no longer refers back to this PVC.
-    pub(crate) astray: bool,
+    pub(crate) claim_ref_mismatch: bool,
     /// `status.capacity`, once the PVC is bound.
     pub capacity: Option<Quantity>,
     /// Since when the backing volume has been expanded but its filesystem has not (the
     /// FileSystemResizePending condition).
-    pub node_resize: Option<Millis>,
+    pub fs_resize_pending_since: Option<Millis>,
     /// `volume.kubernetes.io/selected-node`
-    pub selected: Option<NodeId>,
+    pub selected_node: Option<NodeId>,
     /// The driver call that is in flight or waiting to be retried.
-    pub work: Option<Work>,
+    pub driver_call: Option<DriverCall>,
     /// The driver's last provisioning or expansion error.
-    pub refused: Option<Rule>,
+    pub last_error: Option<Rule>,
     /// When the PV controller next syncs the PVC after a change.
-    pub(crate) looks: Option<Millis>,
+    pub(crate) next_sync_at: Option<Millis>,
     /// Whether the event that the PVC is waiting has been reported.
-    pub(crate) told: bool,
+    pub(crate) pending_reported: bool,
     /// `deletionTimestamp`
-    pub deleted: Option<Millis>,
+    pub deletion_timestamp: Option<Millis>,
     /// The pod in its `ownerReferences`, with which it is garbage-collected.
-    pub(crate) goes_with: Option<PodId>,
+    pub(crate) owning_pod: Option<PodId>,
     /// The workload in its `ownerReferences`, with which it is garbage-collected.
     pub(crate) owning_workload: Option<WorkloadId>,
     /// Whether the PVC has been removed from the API.
-    pub gone: bool,
+    pub removed: bool,
 }
 
 /// The state of a call to a CSI driver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Work {
+pub enum DriverCall {
     /// The call is in flight and returns at this time.
-    Asked(Millis),
+    InFlight(Millis),
     /// The call failed and is retried at this time. The number counts the failures so far.
-    Again(Millis, u32),
+    Backoff(Millis, u32),
 }
 
 /// A PersistentVolume and its backing volume.
@@ -253,13 +253,13 @@ pub struct Volume {
     /// The uid in its `claimRef`.
     pub claim: Option<ClaimId>,
     /// `deletionTimestamp`
-    pub deleted: Option<Millis>,
+    pub deletion_timestamp: Option<Millis>,
     /// The PV's phase.
     pub phase: VolumePhase,
     /// Why the PV has not been deleted although it should be.
-    pub refused: Option<Rule>,
+    pub delete_blocker: Option<Rule>,
     /// The periods in which pods could write to the volume, sorted by start time.
-    pub writes: Vec<Session>,
+    pub writes: Vec<WriteSession>,
     /// Since when the provisioner has been failing to delete it.
     pub delete_failing_since: Option<Millis>,
     /// When the provisioner retries, once the cause of those failures is gone.
@@ -283,36 +283,36 @@ pub enum VolumePhase {
 
 /// A period during which a pod's process could write to a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Session {
+pub struct WriteSession {
     /// The writer.
     pub pod: PodId,
     /// The node on which the pod ran.
     pub node: NodeId,
     /// When the pod started writing.
-    pub from: Millis,
+    pub start: Millis,
     /// When the pod stopped writing, or `None` if it is still writing.
-    pub to: Option<Millis>,
+    pub end: Option<Millis>,
     /// Whether the volume was detached while the pod was writing.
-    pub cut: bool,
+    pub interrupted: bool,
 }
 
 /// A VolumeAttachment: the intent to attach a volume to a node, and its status.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Attachment {
+pub struct VolumeAttachment {
     /// The volume.
     pub volume: VolumeId,
     /// The node.
     pub node: NodeId,
     /// The generation of the machine to which the backing volume is attached.
-    pub machine: u32,
+    pub machine_generation: u32,
     /// `status.attached`
     pub attached: bool,
     /// Whether `deletionTimestamp` is set.
     pub deleting: bool,
     /// Whether the volume is really attached in the storage backend, regardless of the status.
-    pub landed: bool,
+    pub attached_in_backend: bool,
     /// Why the last attach or detach call failed.
-    pub refused: Option<Rule>,
+    pub last_error: Option<Rule>,
 }
 
 /// A Deployment or a StatefulSet.
@@ -325,17 +325,17 @@ pub struct Workload {
     /// The revision of the current pod template.
     pub revision: u32,
     /// The ReplicaSets of a Deployment, sorted by revision.
-    pub sets: Vec<ReplicaSet>,
+    pub replica_sets: Vec<ReplicaSet>,
     /// The templates of other revisions, oldest first. A revision that is not listed uses the current template.
     pub old_templates: Vec<(u32, Arc<PodSpec>)>,
     /// The number of pods created so far, used to generate pod names.
-    pub made: u32,
+    pub pods_created: u32,
     /// Set while a StatefulSet still waits for a PVC that is already gone.
     pub(crate) missed_deletion: Option<MissedDeletion>,
     /// The pods that have not been removed, sorted by ID.
     pub pods: Vec<PodId>,
     /// Whether the workload has been deleted.
-    pub gone: bool,
+    pub removed: bool,
 }
 
 /// A ReplicaSet, which manages the pods of one revision of a Deployment.
@@ -357,7 +357,7 @@ impl Workload {
 
     /// Returns the revision at which a StatefulSet creates the pod with this ordinal.
     pub(crate) fn revision_for(&self, ordinal: u32) -> u32 {
-        let old = self.old_templates.first().filter(|_| ordinal < self.spec.stateful.partition);
+        let old = self.old_templates.first().filter(|_| ordinal < self.spec.stateful_set_policy.partition);
         old.map_or(self.revision, |(revision, _)| *revision)
     }
 
@@ -379,8 +379,8 @@ impl Workload {
 
 impl Pod {
     /// Returns `true` if neither the Pod object nor its process or mounts remain.
-    pub(crate) fn over(&self) -> bool {
-        self.gone && !self.alive && self.mounted.is_none()
+    pub(crate) fn is_fully_removed(&self) -> bool {
+        self.removed && !self.process_running && self.mounted_at.is_none()
     }
 }
 
@@ -389,12 +389,12 @@ impl Pod {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct MissedDeletion {
     pub(crate) claim: ClaimId,
-    pub(crate) watched: Watched,
+    pub(crate) sync_triggers: SyncTriggers,
 }
 
 /// The state that triggers a sync when it changes. Scaling also triggers one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Watched {
+pub(crate) struct SyncTriggers {
     pub(crate) controller_start: Millis,
     pub(crate) revision: u32,
     /// Each pod, whether it is Ready, and whether it is active.
@@ -404,28 +404,28 @@ pub(crate) struct Watched {
 impl Claim {
     /// Returns `true` if `spec.resources` requests more than `status.capacity`.
     #[must_use]
-    pub fn wants_more(&self) -> bool {
-        self.bound && !self.gone && self.capacity.as_ref().is_some_and(|capacity| *capacity < self.spec.size)
+    pub fn needs_expansion(&self) -> bool {
+        self.bound && !self.removed && self.capacity.as_ref().is_some_and(|capacity| *capacity < self.spec.size)
     }
 
     /// Returns the condition of an expansion in progress.
     #[must_use]
-    pub fn condition(&self) -> Option<Condition> {
-        if !self.wants_more() {
+    pub fn resize_condition(&self) -> Option<ResizeCondition> {
+        if !self.needs_expansion() {
             None
-        } else if self.node_resize.is_some() {
-            Some(Condition::FileSystemResizePending)
-        } else if self.refused.is_some() {
-            Some(Condition::ControllerResizeError)
+        } else if self.fs_resize_pending_since.is_some() {
+            Some(ResizeCondition::FileSystemResizePending)
+        } else if self.last_error.is_some() {
+            Some(ResizeCondition::ControllerResizeError)
         } else {
-            self.work.map(|_| Condition::Resizing)
+            self.driver_call.map(|_| ResizeCondition::Resizing)
         }
     }
 }
 
 /// A condition of a PVC that is being expanded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
-pub enum Condition {
+pub enum ResizeCondition {
     /// The driver is expanding the volume.
     #[strum(serialize = "Resizing")]
     Resizing,
@@ -437,7 +437,7 @@ pub enum Condition {
     FileSystemResizePending,
 }
 
-impl Condition {
+impl ResizeCondition {
     /// Returns the condition's `type`.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -460,23 +460,23 @@ impl Node {
         Node {
             spec,
             labels,
-            gone: None,
+            removed_at: None,
             powered: true,
             connected: true,
-            served: true,
-            machine: 0,
-            silent: None,
-            answers: None,
-            heard: Millis::ZERO,
-            not_ready: None,
-            queued: None,
-            no_execute: None,
+            api_writable: true,
+            machine_generation: 0,
+            unreachable_since: None,
+            heartbeat_resumes_at: None,
+            connected_since: Millis::ZERO,
+            not_ready_since: None,
+            taint_queued_at: None,
+            no_execute_since: None,
             cordoned: false,
             out_of_service: None,
-            in_use: Vec::new(),
-            attached: Vec::new(),
-            unreported: None,
-            doubted: None,
+            volumes_in_use: Vec::new(),
+            volumes_attached: Vec::new(),
+            status_dirty_since: None,
+            in_use_mismatch_since: None,
             pods: Vec::new(),
         }
     }
@@ -490,9 +490,9 @@ impl Volume {
         Volume {
             spec,
             claim: None,
-            deleted: None,
+            deletion_timestamp: None,
             phase,
-            refused: None,
+            delete_blocker: None,
             writes: Vec::new(),
             delete_failing_since: None,
             delete_retry: None,

@@ -1,6 +1,6 @@
 //! Operations that can be made to fail repeatedly, and their retry intervals.
 
-use super::event::About;
+use super::event::ObjectRefs;
 use super::id::{ClaimId, PodId, VolumeId};
 use crate::place::NodeId;
 use crate::time::Timing;
@@ -35,7 +35,7 @@ pub enum Operation {
 impl Operation {
     /// Returns the time from a repair to the next retry, which can be anywhere within the
     /// component's maximum backoff.
-    pub(crate) const fn back_off(self) -> Timing {
+    pub(crate) const fn backoff(self) -> Timing {
         match self {
             // `podMaxBackoffSeconds` of the scheduler
             Operation::Schedule(_) => Timing::secs(0, 5, 10),
@@ -55,19 +55,19 @@ impl Operation {
         }
     }
 
-    pub(crate) fn about(self) -> About {
-        let about = match self {
+    pub(crate) fn object_refs(self) -> ObjectRefs {
+        let object_refs = match self {
             Operation::Schedule(pod)
             | Operation::Mount(pod)
             | Operation::Start(pod)
             | Operation::Unmount(pod)
-            | Operation::FinalizePod(pod) => About::pod(pod),
+            | Operation::FinalizePod(pod) => ObjectRefs::pod(pod),
             Operation::Provision(claim) | Operation::Expand(claim) | Operation::FinalizeClaim(claim) => {
-                About::claim(claim)
+                ObjectRefs::claim(claim)
             }
-            Operation::Attach(volume, node) => About::volume(volume).on(Some(node)),
-            Operation::Detach(volume) | Operation::FinalizeVolume(volume) => About::volume(volume),
+            Operation::Attach(volume, node) => ObjectRefs::volume(volume).with_node(Some(node)),
+            Operation::Detach(volume) | Operation::FinalizeVolume(volume) => ObjectRefs::volume(volume),
         };
-        About { operation: Some(self), ..about }
+        ObjectRefs { operation: Some(self), ..object_refs }
     }
 }

@@ -25,7 +25,7 @@ pub enum Format {
 
 /// An error from parsing a quantity.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum BadQuantity {
+pub enum ParseQuantityError {
     /// The input is not a number with an optional suffix.
     Format,
     /// The suffix is unknown, as in `1K` or `1e`.
@@ -47,9 +47,9 @@ pub struct Quantity {
 /// The smallest exponent. Finer fractions are rounded away from zero.
 const NANO: i64 = -9;
 
-const DECIMAL: [&str; 10] = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
+const DECIMAL_SUFFIXES: [&str; 10] = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
 
-const BINARY: [&str; 7] = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
+const BINARY_SUFFIXES: [&str; 7] = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
 
 impl Quantity {
     /// Parses a quantity.
@@ -57,25 +57,25 @@ impl Quantity {
     /// # Errors
     /// Fails if `text` is not a valid quantity. Surrounding whitespace is rejected here, although
     /// it is trimmed when an object's field is decoded.
-    pub fn parse(text: &str) -> Result<Quantity, BadQuantity> {
+    pub fn parse(text: &str) -> Result<Quantity, ParseQuantityError> {
         if text.is_empty() {
-            return Err(BadQuantity::Format);
+            return Err(ParseQuantityError::Format);
         }
         let negative = text.starts_with('-');
         let rest = text.strip_prefix(['-', '+']).unwrap_or(text);
-        let (whole, rest) = leading(rest, |byte| byte.is_ascii_digit());
-        let (part, suffix) = match rest.strip_prefix('.') {
-            Some(rest) => leading(rest, |byte| byte.is_ascii_digit()),
+        let (integer, rest) = split_prefix(rest, |byte| byte.is_ascii_digit());
+        let (fraction, suffix) = match rest.strip_prefix('.') {
+            Some(rest) => split_prefix(rest, |byte| byte.is_ascii_digit()),
             None => ("", rest),
         };
-        let (_, rest) = leading(suffix, |byte| b"eEinumkKMGTP".contains(&byte));
-        let (_, rest) = leading(rest.strip_prefix(['-', '+']).unwrap_or(rest), |byte| byte.is_ascii_digit());
+        let (_, rest) = split_prefix(suffix, |byte| b"eEinumkKMGTP".contains(&byte));
+        let (_, rest) = split_prefix(rest.strip_prefix(['-', '+']).unwrap_or(rest), |byte| byte.is_ascii_digit());
         if !rest.is_empty() {
-            return Err(BadQuantity::Format);
+            return Err(ParseQuantityError::Format);
         }
-        let (format, power) = unit(suffix).ok_or(BadQuantity::Suffix)?;
-        let mut digits: Vec<u8> = whole.bytes().chain(part.bytes()).map(|byte| byte - b'0').collect();
-        let mut exponent = -(part.len() as i64);
+        let (format, power) = parse_suffix(suffix).ok_or(ParseQuantityError::Suffix)?;
+        let mut digits: Vec<u8> = integer.bytes().chain(fraction.bytes()).map(|byte| byte - b'0').collect();
+        let mut exponent = -(fraction.len() as i64);
         if format == Format::BinarySI {
             (0..power).for_each(|_| double(&mut digits));
         } else {
@@ -83,15 +83,15 @@ impl Quantity {
         }
         let amount = Quantity::rounded(negative, digits, exponent, NANO, format);
         // Only amounts with a binary suffix are capped.
-        let most = Quantity { negative, ..Quantity::bytes(i64::MAX as u64) };
-        let over = format == Format::BinarySI && amount.digits_above(&most) == Ordering::Greater;
-        Ok(if over { Quantity { format, ..most } } else { amount })
+        let max = Quantity { negative, ..Quantity::from_bytes(i64::MAX as u64) };
+        let overflows = format == Format::BinarySI && amount.cmp_magnitude(&max) == Ordering::Greater;
+        Ok(if overflows { Quantity { format, ..max } } else { amount })
     }
 
     /// Creates a quantity from a number of bytes.
     #[must_use]
-    pub fn bytes(bytes: u64) -> Quantity {
-        let (mut digits, mut rest) = (Vec::new(), bytes);
+    pub fn from_bytes(from_bytes: u64) -> Quantity {
+        let (mut digits, mut rest) = (Vec::new(), from_bytes);
         while rest > 0 {
             digits.insert(0, (rest % 10) as u8);
             rest /= 10;
@@ -101,22 +101,22 @@ impl Quantity {
 
     /// Creates a quantity from a number of GiB.
     #[must_use]
-    pub fn gi(gibibytes: u32) -> Quantity {
-        Quantity::bytes(u64::from(gibibytes) << 30)
+    pub fn from_gib(gibibytes: u32) -> Quantity {
+        Quantity::from_bytes(u64::from(gibibytes) << 30)
     }
 
     fn rounded(
         negative: bool,
         mut digits: Vec<u8>,
         mut exponent: i64,
-        finest: i64,
+        min_exponent: i64,
         format: Format,
     ) -> Quantity {
-        if exponent < finest {
-            let kept = digits.len() - digits.len().min(finest.abs_diff(exponent) as usize);
-            let up = digits.drain(kept..).any(|digit| digit > 0);
-            exponent = finest;
-            if up {
+        if exponent < min_exponent {
+            let kept = digits.len() - digits.len().min(min_exponent.abs_diff(exponent) as usize);
+            let round_up = digits.drain(kept..).any(|digit| digit > 0);
+            exponent = min_exponent;
+            if round_up {
                 increment(&mut digits);
             }
         }
@@ -146,8 +146,8 @@ impl Quantity {
     #[must_use]
     pub fn format(&self) -> Format {
         // Binary suffixes cannot express fractions, so amounts below 1 use decimal suffixes.
-        let less = || self.digits_above(&Quantity::bytes(1)) == Ordering::Less;
-        if self.format == Format::BinarySI && self.sign() != 0 && less() {
+        let below_one = || self.cmp_magnitude(&Quantity::from_bytes(1)) == Ordering::Less;
+        if self.format == Format::BinarySI && self.sign() != 0 && below_one() {
             Format::DecimalSI
         } else {
             self.format
@@ -158,11 +158,11 @@ impl Quantity {
     /// bits.
     #[must_use]
     pub fn value(&self) -> Option<i64> {
-        let whole = self.whole();
-        let digits = whole.digits.iter().copied().chain((0..whole.exponent).map(|_| 0));
+        let rounded = self.round_to_bytes();
+        let digits = rounded.digits.iter().copied().chain((0..rounded.exponent).map(|_| 0));
         let mut value = 0_i64;
         for digit in digits.take(20) {
-            let digit = i64::from(digit) * i64::from(whole.sign());
+            let digit = i64::from(digit) * i64::from(rounded.sign());
             value = value.checked_mul(10)?.checked_add(digit)?;
         }
         Some(value)
@@ -181,16 +181,16 @@ impl Quantity {
 
     /// Returns the quantity rounded away from zero to whole bytes.
     #[must_use]
-    pub fn whole(&self) -> Quantity {
+    pub fn round_to_bytes(&self) -> Quantity {
         Quantity::rounded(self.negative, self.digits.to_vec(), self.exponent, 0, self.format)
     }
 
-    fn digits_above(&self, other: &Quantity) -> Ordering {
-        let first = |one: &Quantity| match one.digits.len() as i64 {
+    fn cmp_magnitude(&self, other: &Quantity) -> Ordering {
+        let magnitude = |item: &Quantity| match item.digits.len() as i64 {
             0 => i64::MIN,
-            count => count + one.exponent,
+            count => count + item.exponent,
         };
-        first(self).cmp(&first(other)).then_with(|| self.digits.cmp(&other.digits))
+        magnitude(self).cmp(&magnitude(other)).then_with(|| self.digits.cmp(&other.digits))
     }
 }
 
@@ -199,7 +199,7 @@ impl Ord for Quantity {
         let by_sign = self.sign().cmp(&other.sign());
         by_sign.then_with(|| {
             let (small, large) = if self.negative { (other, self) } else { (self, other) };
-            small.digits_above(large)
+            small.cmp_magnitude(large)
         })
     }
 }
@@ -232,19 +232,19 @@ impl fmt::Display for Quantity {
             let mut value = self.value().unwrap_or(if self.negative { i64::MIN } else { i64::MAX });
             let mut suffix = 0;
             if value.unsigned_abs() >= 1024 {
-                while value % 1024 == 0 && suffix + 1 < BINARY.len() {
+                while value % 1024 == 0 && suffix + 1 < BINARY_SUFFIXES.len() {
                     value /= 1024;
                     suffix += 1;
                 }
             }
-            return write!(f, "{value}{}", BINARY[suffix]);
+            return write!(f, "{value}{}", BINARY_SUFFIXES[suffix]);
         }
         if digits.is_empty() {
             return f.write_str("0");
         }
-        let thirds = self.exponent.div_euclid(3) * 3;
+        let si_exponent = self.exponent.div_euclid(3) * 3;
         let largest = if self.format == Format::DecimalExponent { i64::MAX } else { 18 };
-        let exponent = thirds.min(largest);
+        let exponent = si_exponent.min(largest);
         digits.extend((exponent..self.exponent).map(|_| 0));
         if self.negative {
             f.write_str("-")?;
@@ -254,19 +254,19 @@ impl fmt::Display for Quantity {
         match self.format {
             Format::DecimalExponent if exponent == 0 => Ok(()),
             Format::DecimalExponent => write!(f, "e{exponent}"),
-            _ => f.write_str(DECIMAL[((exponent - NANO) / 3) as usize]),
+            _ => f.write_str(DECIMAL_SUFFIXES[((exponent - NANO) / 3) as usize]),
         }
     }
 }
 
 /// Returns the format of a suffix and its exponent, which is base 2 for binary suffixes and base 10
 /// otherwise.
-fn unit(suffix: &str) -> Option<(Format, i64)> {
-    if let Some(at) = DECIMAL.iter().position(|&one| one == suffix) {
-        return Some((Format::DecimalSI, at as i64 * 3 + NANO));
+fn parse_suffix(suffix: &str) -> Option<(Format, i64)> {
+    if let Some(index) = DECIMAL_SUFFIXES.iter().position(|&item| item == suffix) {
+        return Some((Format::DecimalSI, index as i64 * 3 + NANO));
     }
-    if let Some(at) = BINARY.iter().position(|&one| one == suffix) {
-        return Some((Format::BinarySI, at as i64 * 10));
+    if let Some(index) = BINARY_SUFFIXES.iter().position(|&item| item == suffix) {
+        return Some((Format::BinarySI, index as i64 * 10));
     }
     let exponent: i64 = suffix.strip_prefix(['e', 'E'])?.parse().ok()?;
     // Kubernetes truncates the exponent to 32 bits.
@@ -274,8 +274,8 @@ fn unit(suffix: &str) -> Option<(Format, i64)> {
 }
 
 /// Splits `text` after its longest prefix of matching bytes.
-fn leading(text: &str, is: impl Fn(u8) -> bool) -> (&str, &str) {
-    let count = text.bytes().take_while(|&byte| is(byte)).count();
+fn split_prefix(text: &str, predicate: impl Fn(u8) -> bool) -> (&str, &str) {
+    let count = text.bytes().take_while(|&byte| predicate(byte)).count();
     text.split_at(count)
 }
 

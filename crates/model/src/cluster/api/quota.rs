@@ -35,7 +35,7 @@ pub struct QuotaUsage {
 impl ResourceQuota {
     pub(crate) fn covers(&self, pod: &PodSpec) -> bool {
         pod.namespace == self.namespace
-            && self.scopes.iter().all(|scope| scope.holds(&pod.quota_usage.scopes))
+            && self.scopes.iter().all(|scope| scope.matches(&pod.quota_usage.scopes))
     }
 
     /// Returns the total that this quota charges for the given pods and PVCs, counting only those

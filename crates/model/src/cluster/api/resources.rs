@@ -33,8 +33,8 @@ impl ResourceList {
     /// Sets the amount of a resource.
     pub fn set(&mut self, name: &str, amount: u64) {
         match self.0.binary_search_by(|(key, _)| (**key).cmp(name)) {
-            Ok(at) => self.0[at].1 = amount,
-            Err(at) => self.0.insert(at, (name.into(), amount)),
+            Ok(index) => self.0[index].1 = amount,
+            Err(index) => self.0.insert(index, (name.into(), amount)),
         }
     }
 

@@ -2,9 +2,9 @@
 //!
 //! Source: Kubernetes v1.36, `k8s.io/api/core/v1`.
 
-use super::object::Effect;
+use super::object::TaintEffect;
 use super::resources::ResourceList;
-use super::selector::{Requirement, Term, met};
+use super::selector::{Requirement, NodeSelectorTerm, matches_any_term};
 use super::spec::Label;
 use crate::place::Name;
 use alloc::sync::Arc;
@@ -32,9 +32,9 @@ pub struct Scheduling {
     /// The host ports of all containers.
     pub host_ports: Vec<HostPort>,
     /// Required node affinity: at least one term must match. `None` matches every node.
-    pub node_affinity: Option<Vec<Term>>,
+    pub node_affinity: Option<Vec<NodeSelectorTerm>>,
     /// Preferred node affinity, as weight and term.
-    pub preferred_nodes: Vec<(u32, Term)>,
+    pub preferred_nodes: Vec<(u32, NodeSelectorTerm)>,
     /// Nodes that are known to be infeasible for a reason outside the simulation.
     pub excluded_nodes: Vec<Name>,
     /// `spec.tolerations`
@@ -56,18 +56,18 @@ impl Scheduling {
         let terms = self.node_affinity.as_deref();
         let mut requirements = terms.into_iter().flatten().flat_map(|term| &term.expressions);
         if requirements.any(|requirement| *requirement.key == *NODE_NAME_FIELD) {
-            return met(terms, &[labels, &[Label::new(NODE_NAME_FIELD, name)]].concat());
+            return matches_any_term(terms, &[labels, &[Label::new(NODE_NAME_FIELD, name)]].concat());
         }
-        met(terms, labels)
+        matches_any_term(terms, labels)
     }
 
     /// Returns the first toleration that matches a taint.
     #[must_use]
-    pub fn toleration(&self, key: &str, value: &str, effect: Effect) -> Option<&Toleration> {
+    pub fn toleration(&self, key: &str, value: &str, effect: TaintEffect) -> Option<&Toleration> {
         self.tolerations.iter().find(|toleration| {
-            toleration.key.as_deref().is_none_or(|wanted| wanted == key)
-                && toleration.value.as_deref().is_none_or(|wanted| wanted == value)
-                && toleration.effect.is_none_or(|wanted| wanted == effect)
+            toleration.key.as_deref().is_none_or(|expected| expected == key)
+                && toleration.value.as_deref().is_none_or(|expected| expected == value)
+                && toleration.effect.is_none_or(|expected| expected == effect)
         })
     }
 
@@ -116,7 +116,7 @@ pub struct Taint {
     /// `value`, which may be empty.
     pub value: Arc<str>,
     /// `effect`
-    pub effect: Effect,
+    pub effect: TaintEffect,
 }
 
 impl Taint {
@@ -138,7 +138,7 @@ pub struct Toleration {
     /// `value`; `None` for `operator: Exists`.
     pub value: Option<Arc<str>>,
     /// `effect`
-    pub effect: Option<Effect>,
+    pub effect: Option<TaintEffect>,
     /// `tolerationSeconds`; `None` for no limit.
     pub seconds: Option<u32>,
 }
@@ -158,9 +158,9 @@ impl PodSelector {
     /// Returns `true` if a pod with this namespace and these labels is selected.
     #[must_use]
     pub fn matches(&self, namespace: &str, labels: &[Label]) -> bool {
-        let all_hold = |all: &[Requirement], labels: &[Label]| all.iter().all(|one| one.holds(labels));
-        let by_label = |all| all_hold(all, &[Label::new(NAMESPACE_NAME_LABEL, namespace)]);
-        self.labels.as_deref().is_some_and(|all| all_hold(all, labels))
+        let all_match = |requirements: &[Requirement], labels: &[Label]| requirements.iter().all(|requirement| requirement.matches(labels));
+        let by_label = |requirements| all_match(requirements, &[Label::new(NAMESPACE_NAME_LABEL, namespace)]);
+        self.labels.as_deref().is_some_and(|requirements| all_match(requirements, labels))
             && (self.namespaces.iter().any(|name| name.as_str() == namespace)
                 || self.namespace_selector.as_deref().is_some_and(by_label))
     }

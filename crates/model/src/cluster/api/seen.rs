@@ -37,29 +37,29 @@
 //! evicts nobody ([`Rule::EvictionStopped`]); add a Ready node unless
 //! all of them were seen.
 
-use super::access_modes::Modes;
-use super::object::{Effect, PodPhase, ReplicaSet, VolumePhase, Work};
+use super::access_modes::AccessModes;
+use super::object::{TaintEffect, PodPhase, ReplicaSet, VolumePhase, DriverCall};
 use super::quantity::Quantity;
 use super::quota::ResourceQuota;
 use super::rule::Rule;
 use super::snapshot::{Snapshot, SnapshotClass};
-use super::spec::{ClaimName, ClaimSpec, Class, Driver, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec};
+use super::spec::{ClaimRef, ClaimSpec, StorageClass, CsiDriver, NodeSpec, PodSpec, VolumeSpec, WorkloadSpec};
 use super::timings::Timings;
 use crate::place::Name;
 use crate::time::{Millis, Pace};
-use crate::volume::{AccessMode, Reclaim};
+use crate::volume::{AccessMode, ReclaimPolicy};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 /// The observed state of a cluster at one instant.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Seen {
+pub struct ClusterSnapshot {
     /// The time of the snapshot.
     pub now: Millis,
     /// The CSI drivers. Must include every driver that a StorageClass or PV refers to.
-    pub drivers: Vec<Driver>,
+    pub drivers: Vec<CsiDriver>,
     /// The StorageClasses.
-    pub classes: Vec<Class>,
+    pub classes: Vec<StorageClass>,
     /// The VolumeSnapshotClasses.
     pub snapshot_classes: Vec<SnapshotClass>,
     /// The nodes. Must include every node that a pod or VolumeAttachment refers to.
@@ -84,19 +84,19 @@ pub struct Seen {
     /// The durations of operations.
     pub timings: Timings,
     /// `--disable-force-detach-on-timeout`
-    pub never_force: bool,
+    pub disable_force_detach: bool,
     /// When the current kube-controller-manager became the leader. Its in-memory timers cannot be
     /// older.
-    pub leads_since: Millis,
+    pub leader_since: Millis,
     /// When the API server stopped accepting writes.
-    pub unwritable: Option<Millis>,
+    pub api_outage_since: Option<Millis>,
 }
 
-impl Seen {
+impl ClusterSnapshot {
     /// Creates an empty snapshot with the given time.
     #[must_use]
-    pub fn at(now: Millis) -> Seen {
-        Seen { now, ..Seen::default() }
+    pub fn empty_at(now: Millis) -> ClusterSnapshot {
+        ClusterSnapshot { now, ..ClusterSnapshot::default() }
     }
 }
 
@@ -110,25 +110,25 @@ pub struct Node {
     /// Whether the Ready condition is True.
     pub ready: bool,
     /// The `lastTransitionTime` of the Ready condition.
-    pub since: Millis,
+    pub last_transition_time: Millis,
     /// The last heartbeat, if heartbeats have stopped: `lastHeartbeatTime` or the Lease's
     /// `renewTime`. A node stays Ready for about 50 s without heartbeats, and can also be NotReady
     /// while its kubelet is reachable.
-    pub silent: Option<Millis>,
+    pub unreachable_since: Option<Millis>,
     /// Whether the machine has power, or `None` if unknown. On an unreachable machine with power,
     /// pods keep running and may write.
     pub powered: Option<bool>,
     /// When the kubelet will resume its heartbeats, if the node is known to be coming back.
-    pub answers: Option<Millis>,
+    pub heartbeat_resumes_at: Option<Millis>,
     /// The `timeAdded` of the `node.kubernetes.io/unreachable:NoExecute` (or `not-ready`) taint.
-    pub no_execute: Option<Millis>,
+    pub no_execute_since: Option<Millis>,
     /// The effect of the `node.kubernetes.io/out-of-service` taint, and when it was added.
-    pub out_of_service: Option<(Effect, Millis)>,
+    pub out_of_service: Option<(TaintEffect, Millis)>,
     /// When the Node object was deleted, for a node that pods or VolumeAttachments still refer to.
-    pub gone: Option<Millis>,
+    pub removed: Option<Millis>,
     /// `status.volumesInUse`, or `None` if it was not observed. It then defaults to the volumes of
     /// the node's pods, plus the attached volumes if the node is unreachable.
-    pub in_use: Option<Vec<Name>>,
+    pub volumes_in_use: Option<Vec<Name>>,
 }
 
 impl Node {
@@ -140,29 +140,29 @@ impl Node {
             spec,
             cordoned: false,
             ready: true,
-            since: Millis::ZERO,
-            silent: None,
+            last_transition_time: Millis::ZERO,
+            unreachable_since: None,
             powered: None,
-            answers: None,
-            no_execute: None,
+            heartbeat_resumes_at: None,
+            no_execute_since: None,
             out_of_service: None,
-            gone: None,
-            in_use: None,
+            removed: None,
+            volumes_in_use: None,
         }
     }
 
     /// Creates a node whose Ready condition has been Unknown since the given time. Its machine may
     /// still be running.
     #[must_use]
-    pub fn lost(name: Name, since: Millis) -> Node {
-        let silent = Some(since - Timings::default().lost.usual);
-        Node { ready: false, since, silent, no_execute: Some(since), ..Node::ready(name) }
+    pub fn unreachable(name: Name, last_transition_time: Millis) -> Node {
+        let unreachable_since = Some(last_transition_time - Timings::default().node_unreachable.typical);
+        Node { ready: false, last_transition_time, unreachable_since, no_execute_since: Some(last_transition_time), ..Node::ready(name) }
     }
 
     /// Creates a node whose Node object was deleted at the given time.
     #[must_use]
-    pub fn gone(name: Name, since: Millis) -> Node {
-        Node { gone: Some(since), silent: Some(since), ..Node::ready(name) }
+    pub fn removed(name: Name, last_transition_time: Millis) -> Node {
+        Node { removed: Some(last_transition_time), unreachable_since: Some(last_transition_time), ..Node::ready(name) }
     }
 }
 
@@ -175,7 +175,7 @@ pub struct Volume {
     /// `status.phase`
     pub phase: VolumePhase,
     /// `deletionTimestamp`
-    pub deleted: Option<Millis>,
+    pub deletion_timestamp: Option<Millis>,
 }
 
 impl Volume {
@@ -187,17 +187,17 @@ impl Volume {
             name,
             driver,
             class: None,
-            size: Quantity::bytes(1 << 30),
-            modes: AccessMode::ReadWriteOnce.into(),
+            size: Quantity::from_bytes(1 << 30),
+            access_modes: AccessMode::ReadWriteOnce.into(),
             block: false,
-            attributes: None,
-            claim_ref: Some(ClaimName { namespace, name: claim }),
-            affinity: None,
+            attributes_class: None,
+            claim_ref: Some(ClaimRef { namespace, name: claim }),
+            node_affinity: None,
             labels: Vec::new(),
-            reclaim: Reclaim::Delete,
+            reclaim_policy: ReclaimPolicy::Delete,
             read_only: false,
         };
-        Volume { spec, phase: VolumePhase::Bound, deleted: None }
+        Volume { spec, phase: VolumePhase::Bound, deletion_timestamp: None }
     }
 }
 
@@ -222,15 +222,15 @@ pub struct Claim {
     /// `status.capacity`. `None` means the requested size.
     pub capacity: Option<Quantity>,
     /// `deletionTimestamp`
-    pub deleted: Option<Millis>,
+    pub deletion_timestamp: Option<Millis>,
     /// The `volume.kubernetes.io/selected-node` annotation.
-    pub selected: Option<Name>,
+    pub selected_node: Option<Name>,
     /// The provisioning or expansion call that is in flight or waiting to be retried.
-    pub work: Option<Work>,
+    pub driver_call: Option<DriverCall>,
     /// The driver's last error.
-    pub refused: Option<Rule>,
+    pub last_error: Option<Rule>,
     /// Since when the FileSystemResizePending condition has been True.
-    pub node_resize: Option<Millis>,
+    pub fs_resize_pending_since: Option<Millis>,
     /// `ownerReferences`. An owner that is not in the cluster is ignored.
     pub owner: Option<ClaimOwner>,
 }
@@ -252,25 +252,25 @@ impl Claim {
             namespace,
             name,
             class: None,
-            classless: false,
-            size: Quantity::bytes(1 << 30),
-            modes: Modes::from(AccessMode::ReadWriteOnce),
+            explicitly_no_class: false,
+            size: Quantity::from_bytes(1 << 30),
+            access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
             block: false,
-            source: None,
-            attributes: None,
+            data_source: None,
+            attributes_class: None,
             selector: Vec::new(),
-            volume: None,
+            volume_name: None,
         };
         let phase = ClaimPhase::Pending;
         Claim {
             spec,
             phase,
             capacity: None,
-            deleted: None,
-            selected: None,
-            work: None,
-            refused: None,
-            node_resize: None,
+            deletion_timestamp: None,
+            selected_node: None,
+            driver_call: None,
+            last_error: None,
+            fs_resize_pending_since: None,
             owner: None,
         }
     }
@@ -279,7 +279,7 @@ impl Claim {
     #[must_use]
     pub fn bound(namespace: Name, name: Name, volume: Name) -> Claim {
         let mut claim = Claim::pending(namespace, name);
-        (claim.spec.volume, claim.phase) = (Some(volume), ClaimPhase::Bound);
+        (claim.spec.volume_name, claim.phase) = (Some(volume), ClaimPhase::Bound);
         claim
     }
 }
@@ -293,11 +293,11 @@ pub struct Workload {
     pub revision: u32,
     /// The ReplicaSets of a Deployment that have or should have pods, sorted by revision. If
     /// `None`, they were not observed, and each one's desired count is its current pod count.
-    pub sets: Option<Vec<ReplicaSet>>,
+    pub replica_sets: Option<Vec<ReplicaSet>>,
     /// The templates of other revisions, oldest first. A revision that is not listed uses the current template.
     pub old_templates: Vec<(u32, Arc<PodSpec>)>,
     /// The number of pods created so far. New pod names continue from it.
-    pub made: u32,
+    pub pods_created: u32,
 }
 
 /// A reference to the workload that owns a pod, in the pod's namespace.
@@ -319,7 +319,7 @@ pub struct Pod {
     /// The workload that owns the pod.
     pub owner: Option<Owner>,
     /// The StatefulSet that was deleted with `--cascade=orphan` and left this pod behind.
-    pub left_by: Option<Name>,
+    pub orphaned_by: Option<Name>,
     /// `spec.nodeName`, and when the pod was scheduled (the PodScheduled condition).
     pub node: Option<(Name, Millis)>,
     /// The pod's phase. A pod in `ContainerCreating` is Pending. [`PodPhase::Stopped`] is Running
@@ -328,24 +328,24 @@ pub struct Pod {
     /// The Ready condition.
     pub ready: bool,
     /// When the container started.
-    pub started: Option<Millis>,
+    pub started_at: Option<Millis>,
     /// When deletion was requested: `deletionTimestamp` minus `deletionGracePeriodSeconds`.
-    pub deleted: Option<Millis>,
+    pub deletion_requested_at: Option<Millis>,
     /// The number of Multi-Attach events reported for the pod. Events expire after an hour, even if
     /// the pod is still waiting.
-    pub multi_attach: u32,
+    pub multi_attach_events: u32,
     /// When the last Multi-Attach event was reported.
-    pub multi_attach_at: Option<Millis>,
+    pub last_multi_attach_at: Option<Millis>,
     /// Since when the pod has been schedulable but not scheduled, because the scheduler missed the
     /// event ([`Rule::EventMissed`]).
-    pub missed: Option<Millis>,
+    pub missed_event_at: Option<Millis>,
     /// When the pod's volumes were mounted, if known. Otherwise it is inferred from the phase.
-    pub mounted: Option<Millis>,
+    pub mounted_at: Option<Millis>,
     /// Whether the Pod object was force deleted. Its process may still be running.
-    pub gone: bool,
+    pub removed: bool,
     /// Whether the process is running, if known. Otherwise it is assumed to run if the phase is
     /// Running and the machine has power.
-    pub alive: Option<bool>,
+    pub process_running: Option<bool>,
 }
 
 impl Pod {
@@ -355,31 +355,31 @@ impl Pod {
         Pod {
             spec,
             owner: None,
-            left_by: None,
+            orphaned_by: None,
             node: None,
             phase: PodPhase::Pending,
             ready: false,
-            started: None,
-            deleted: None,
-            multi_attach: 0,
-            multi_attach_at: None,
-            missed: None,
-            mounted: None,
-            gone: false,
-            alive: None,
+            started_at: None,
+            deletion_requested_at: None,
+            multi_attach_events: 0,
+            last_multi_attach_at: None,
+            missed_event_at: None,
+            mounted_at: None,
+            removed: false,
+            process_running: None,
         }
     }
 
     /// Creates a pod that was scheduled to a node at the given time and has not started.
     #[must_use]
-    pub fn placed(spec: PodSpec, node: Name, since: Millis) -> Pod {
+    pub fn scheduled(spec: PodSpec, node: Name, since: Millis) -> Pod {
         Pod { node: Some((node, since)), ..Pod::pending(spec) }
     }
 
     /// Creates a Ready pod that has been running since the given time.
     #[must_use]
     pub fn running(spec: PodSpec, node: Name, since: Millis) -> Pod {
-        Pod { phase: PodPhase::Running, ready: true, started: Some(since), ..Pod::placed(spec, node, since) }
+        Pod { phase: PodPhase::Running, ready: true, started_at: Some(since), ..Pod::scheduled(spec, node, since) }
     }
 }
 
@@ -395,18 +395,18 @@ pub struct Attachment {
     /// Whether `deletionTimestamp` is set.
     pub deleting: bool,
     /// When the pending attach or detach call started.
-    pub asked: Option<Millis>,
+    pub call_started_at: Option<Millis>,
     /// `status.attachError` or `detachError`.
     pub error: Option<CallError>,
     /// Since when no pod has needed the volume on the node and the controller has waited for the
     /// unmount. This starts the six-minute force detach timer. If it is `None` and no pod needs the
     /// volume, the timer starts now.
-    pub unwanted: Option<Millis>,
+    pub detach_requested_at: Option<Millis>,
     /// Whether the volume is attached to an earlier machine with the same node name.
-    pub other_machine: bool,
+    pub on_old_machine: bool,
     /// Whether the volume is really attached in the storage backend, if known. Defaults to
     /// `attached`.
-    pub landed: Option<bool>,
+    pub attached_in_backend: Option<bool>,
 }
 
 /// An attach or detach error from the driver.
@@ -417,7 +417,7 @@ pub struct CallError {
     /// When the error was reported.
     pub at: Millis,
     /// The number of consecutive failures, at least 1. It determines the backoff.
-    pub times: u32,
+    pub count: u32,
 }
 
 impl Attachment {
@@ -429,47 +429,47 @@ impl Attachment {
             node,
             attached: true,
             deleting: false,
-            asked: None,
+            call_started_at: None,
             error: None,
-            unwanted: None,
-            other_machine: false,
-            landed: None,
+            detach_requested_at: None,
+            on_old_machine: false,
+            attached_in_backend: None,
         }
     }
 
     /// Creates an attachment that has been attaching since the given time (`creationTimestamp`).
     #[must_use]
     pub fn attaching(volume: Name, node: Name, since: Millis) -> Attachment {
-        Attachment { attached: false, asked: Some(since), ..Attachment::attached(volume, node) }
+        Attachment { attached: false, call_started_at: Some(since), ..Attachment::attached(volume, node) }
     }
 
     /// Creates an attachment that has been detaching since the given time (`deletionTimestamp`).
     #[must_use]
     pub fn detaching(volume: Name, node: Name, since: Millis) -> Attachment {
-        Attachment { deleting: true, asked: Some(since), ..Attachment::attached(volume, node) }
+        Attachment { deleting: true, call_started_at: Some(since), ..Attachment::attached(volume, node) }
     }
 }
 
 /// An inconsistency in a cluster snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct BadSeen {
+pub struct InvalidSnapshot {
     /// The kind of the invalid object, as `kubectl` abbreviates it: `pod`, `node`, `pvc` and so on.
     pub kind: &'static str,
     /// The pod's name.
     pub name: Name,
     /// What is wrong with the object.
-    pub wrong: Wrong,
+    pub problem: SnapshotProblem,
 }
 
 /// The problem with an object in a cluster snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Wrong {
+pub enum SnapshotProblem {
     /// The object appears twice.
-    Twice,
+    Duplicate,
     /// The object refers to a missing object with this kind and name.
-    Unknown(&'static str, Name),
+    MissingReference(&'static str, Name),
     /// The object is bound or running, but does not name its counterpart or node.
-    Nowhere,
+    MissingBinding,
     /// The single-node volume is also attached to this node.
-    TwoNodes(Name),
+    MultiAttached(Name),
 }

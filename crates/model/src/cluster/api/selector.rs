@@ -51,26 +51,26 @@ impl Operator {
 impl Requirement {
     /// Creates a requirement that matches exactly this label.
     #[must_use]
-    pub fn is(label: Label) -> Requirement {
+    pub fn from_label(label: Label) -> Requirement {
         Requirement { key: label.key, operator: Operator::In, values: Vec::from([label.value]) }
     }
 
     /// Returns `true` if the labels satisfy the requirement.
     #[must_use]
-    pub fn holds(&self, labels: &[Label]) -> bool {
-        let found = Label::find(labels, &self.key);
-        let listed = || found.is_some_and(|found| self.values.iter().any(|value| **value == *found));
+    pub fn matches(&self, labels: &[Label]) -> bool {
+        let actual = Label::find(labels, &self.key);
+        let listed = || actual.is_some_and(|actual| self.values.iter().any(|value| **value == *actual));
         let numbers = || {
             let value = self.values.first()?.parse::<i64>().ok()?;
-            Some((found?.parse::<i64>().ok()?, value))
+            Some((actual?.parse::<i64>().ok()?, value))
         };
         match self.operator {
             Operator::In => listed(),
             Operator::NotIn => !listed(),
-            Operator::Exists => found.is_some(),
-            Operator::DoesNotExist => found.is_none(),
-            Operator::Gt => numbers().is_some_and(|(found, value)| found > value),
-            Operator::Lt => numbers().is_some_and(|(found, value)| found < value),
+            Operator::Exists => actual.is_some(),
+            Operator::DoesNotExist => actual.is_none(),
+            Operator::Gt => numbers().is_some_and(|(actual, value)| actual > value),
+            Operator::Lt => numbers().is_some_and(|(actual, value)| actual < value),
         }
     }
 }
@@ -78,34 +78,34 @@ impl Requirement {
 /// One term of `nodeAffinity.required`. All of its requirements must match. A PV is accessible from
 /// nodes that match any of its terms.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Term {
+pub struct NodeSelectorTerm {
     /// `matchExpressions`
     pub expressions: Vec<Requirement>,
     /// Whether the term also has `matchFields`. They are ignored for a PV, because the check sees
     /// only the node's labels and not its name.
-    pub fields: bool,
+    pub has_match_fields: bool,
 }
 
-impl Term {
+impl NodeSelectorTerm {
     /// Returns `true` if a node with these labels matches the term. An empty term matches no node.
     #[must_use]
-    pub fn holds(&self, node: &[Label]) -> bool {
-        let empty = self.expressions.is_empty() && !self.fields;
-        !empty && self.expressions.iter().all(|one| one.holds(node))
+    pub fn matches(&self, node: &[Label]) -> bool {
+        let empty = self.expressions.is_empty() && !self.has_match_fields;
+        !empty && self.expressions.iter().all(|requirement| requirement.matches(node))
     }
 }
 
 /// Returns `true` if the labels match any of the terms. `None` matches all labels.
-pub(crate) fn met(terms: Option<&[Term]>, labels: &[Label]) -> bool {
-    terms.is_none_or(|terms| terms.iter().any(|term| term.holds(labels)))
+pub(crate) fn matches_any_term(terms: Option<&[NodeSelectorTerm]>, labels: &[Label]) -> bool {
+    terms.is_none_or(|terms| terms.iter().any(|term| term.matches(labels)))
 }
 
 /// Returns the terms that match any of the given labels, which must share one key. Returns `None`
 /// for an empty list.
 #[must_use]
-pub fn one_of(labels: Vec<Label>) -> Option<Vec<Term>> {
+pub fn terms_for_any_label(labels: Vec<Label>) -> Option<Vec<NodeSelectorTerm>> {
     let mut labels = labels.into_iter();
-    let mut all = Requirement::is(labels.next()?);
-    all.values.extend(labels.map(|label| label.value));
-    Some(Vec::from([Term { expressions: Vec::from([all]), fields: false }]))
+    let mut requirement = Requirement::from_label(labels.next()?);
+    requirement.values.extend(labels.map(|label| label.value));
+    Some(Vec::from([NodeSelectorTerm { expressions: Vec::from([requirement]), has_match_fields: false }]))
 }

@@ -1,13 +1,13 @@
 //! The `snapshot.storage.k8s.io/v1` types: VolumeSnapshot and VolumeSnapshotClass.
 
 use super::id::VolumeId;
-use super::object::Work;
+use super::object::DriverCall;
 use super::quantity::Quantity;
 use super::rule::Rule;
-use super::selector::Term;
+use super::selector::NodeSelectorTerm;
 use crate::place::Name;
 use crate::time::Millis;
-use crate::volume::Reclaim;
+use crate::volume::ReclaimPolicy;
 use alloc::vec::Vec;
 
 /// A VolumeSnapshotClass.
@@ -18,7 +18,7 @@ pub struct SnapshotClass {
     /// The CSI driver.
     pub driver: Name,
     /// `deletionPolicy`
-    pub deletion: Reclaim,
+    pub deletion_policy: ReclaimPolicy,
     /// Whether this is the default class for snapshots of the driver's volumes.
     pub default: bool,
 }
@@ -42,26 +42,26 @@ pub struct Snapshot {
     /// The snapshot's spec.
     pub spec: SnapshotSpec,
     /// The content in the storage backend, once the snapshot has been cut.
-    pub taken: Option<Taken>,
+    pub content: Option<SnapshotContent>,
     /// `status.readyToUse`
     pub ready: bool,
     /// The driver call or upload in progress.
-    pub work: Option<Work>,
+    pub driver_call: Option<DriverCall>,
     /// Why the snapshot cannot be taken.
-    pub refused: Option<Rule>,
+    pub last_error: Option<Rule>,
     /// `deletionTimestamp`
-    pub deleted: Option<Millis>,
+    pub deletion_timestamp: Option<Millis>,
     /// Whether the VolumeSnapshot has been removed from the API.
-    pub gone: bool,
+    pub removed: bool,
     /// Whether the driver has deleted the content.
-    pub erased: bool,
+    pub content_deleted: bool,
 }
 
 /// A point-in-time copy of a volume.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Taken {
+pub struct SnapshotContent {
     /// When the snapshot was cut.
-    pub at: Millis,
+    pub creation_time: Millis,
     /// The source volume.
     pub volume: VolumeId,
     /// `restoreSize`: the minimum size of a volume restored from the snapshot.
@@ -71,9 +71,9 @@ pub struct Taken {
     /// `volumeMode: Block`
     pub block: bool,
     /// The node affinity of the source volume.
-    pub places: Option<Vec<Term>>,
+    pub topology: Option<Vec<NodeSelectorTerm>>,
     /// What happens to the content when the VolumeSnapshot is deleted.
-    pub deletion: Reclaim,
+    pub deletion_policy: ReclaimPolicy,
     /// The data that was on disk. Unflushed writes are not included.
-    pub words: Vec<Name>,
+    pub records: Vec<Name>,
 }

@@ -1,15 +1,15 @@
 //! The specs of API objects: CSI drivers, StorageClasses, nodes, PVs, PVCs, pods and workloads.
 
-use super::access_modes::Modes;
+use super::access_modes::AccessModes;
 use super::quantity::Quantity;
 use super::quota::QuotaUsage;
 use super::resources::ResourceList;
 use super::rule::Rule;
 use super::scheduling::{Background, Scheduling, Taint};
-use super::selector::{Requirement, Term};
+use super::selector::{Requirement, NodeSelectorTerm};
 use crate::place::{Name, Zone};
 use crate::time::Millis;
-use crate::volume::{AccessMode, Binding, Reclaim};
+use crate::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
@@ -44,24 +44,24 @@ impl Label {
 
 /// A CSI driver and its capabilities.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Driver {
+pub struct CsiDriver {
     /// The driver's name.
     pub name: Name,
     /// The CSIDriver's `attachRequired`. Without attachments, nothing limits a volume to one node.
-    pub attach: bool,
+    pub attach_required: bool,
     /// The node label that determines where the driver's volumes are accessible. `None` means
     /// everywhere.
-    pub topology: Option<Arc<str>>,
+    pub topology_key: Option<Arc<str>>,
     /// Which multi-node volumes the driver can provision.
-    pub many_nodes: ManyNodes,
+    pub multi_node: MultiNodeSupport,
     /// Whether a provisioner creates and deletes volumes. If not (`kubernetes.io/no-provisioner`),
     /// an administrator does.
-    pub provisions: bool,
+    pub has_provisioner: bool,
     /// Whether detaching from a machine that no longer exists succeeds instead of returning an
     /// error.
-    pub forgives_gone_machine: bool,
+    pub detaches_from_missing_node: bool,
     /// When volumes can be expanded.
-    pub expand: Expand,
+    pub expansion: ExpansionSupport,
     /// The controller's EXPAND_VOLUME capability: the backing volume is expanded before the node's
     /// step.
     pub controller_expand: bool,
@@ -69,22 +69,22 @@ pub struct Driver {
     /// backing volume.
     pub node_expand: bool,
     /// The maximum size of a volume.
-    pub largest: Option<Quantity>,
+    pub max_size: Option<Quantity>,
     /// CREATE_DELETE_SNAPSHOT: the driver can take and restore snapshots.
     pub snapshots: bool,
     /// Whether a snapshot can be restored outside the topology of its source volume.
-    pub snapshots_travel: bool,
+    pub cross_zone_restore: bool,
     /// Whether a volume cannot be deleted while it has snapshots.
-    pub snapshots_hold: bool,
+    pub snapshots_block_delete: bool,
     /// CLONE_VOLUME: the driver can clone volumes.
     pub clones: bool,
     /// STAGE_UNSTAGE_VOLUME: volumes are staged on a node before they are published to pods.
-    pub stage: bool,
+    pub stage_unstage: bool,
     /// SINGLE_NODE_MULTI_WRITER: the driver distinguishes single-pod from single-node access.
     pub multi_writer: bool,
     /// Whether the driver follows the specification strictly, and limits SINGLE_NODE_WRITER to one
     /// pod per node.
-    pub one_target: bool,
+    pub strict_single_writer: bool,
     /// The external-attacher's `--controller-publish-readonly`: volumes that are only ReadOnlyMany
     /// are attached read-only.
     pub publish_read_only: bool,
@@ -92,7 +92,7 @@ pub struct Driver {
 
 /// When a driver can expand volumes (VolumeExpansion ONLINE or OFFLINE).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum Expand {
+pub enum ExpansionSupport {
     /// Never, because the driver has no external-resizer.
     Never,
     /// Only while the volume is neither attached nor mounted.
@@ -104,7 +104,7 @@ pub enum Expand {
 
 /// Which multi-node volumes a driver can provision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub enum ManyNodes {
+pub enum MultiNodeSupport {
     /// None.
     #[default]
     Never,
@@ -114,46 +114,46 @@ pub enum ManyNodes {
     Always,
 }
 
-impl Driver {
+impl CsiDriver {
     /// Creates a driver for zonal, single-node disks.
     #[must_use]
-    pub fn disk(name: Name) -> Driver {
-        Driver {
+    pub fn disk(name: Name) -> CsiDriver {
+        CsiDriver {
             name,
-            attach: true,
-            topology: Some(ZONE.into()),
-            many_nodes: ManyNodes::Never,
-            provisions: true,
-            forgives_gone_machine: true,
-            expand: Expand::Online,
+            attach_required: true,
+            topology_key: Some(ZONE.into()),
+            multi_node: MultiNodeSupport::Never,
+            has_provisioner: true,
+            detaches_from_missing_node: true,
+            expansion: ExpansionSupport::Online,
             controller_expand: true,
             node_expand: true,
-            largest: None,
+            max_size: None,
             snapshots: true,
-            snapshots_travel: true,
-            snapshots_hold: false,
+            cross_zone_restore: true,
+            snapshots_block_delete: false,
             clones: true,
-            stage: true,
+            stage_unstage: true,
             multi_writer: false,
-            one_target: false,
+            strict_single_writer: false,
             publish_read_only: false,
         }
     }
 
     /// Returns why the driver can never provision a volume for this PVC, if there is a reason.
     #[must_use]
-    pub fn refuses(&self, wanted: &ClaimSpec) -> Option<Rule> {
-        let any = match self.many_nodes {
-            ManyNodes::Always => true,
-            ManyNodes::Block => wanted.block,
-            ManyNodes::Never => false,
+    pub fn provisioning_error(&self, claim: &ClaimSpec) -> Option<Rule> {
+        let multi_node = match self.multi_node {
+            MultiNodeSupport::Always => true,
+            MultiNodeSupport::Block => claim.block,
+            MultiNodeSupport::Never => false,
         };
-        if self.largest.as_ref().is_some_and(|largest| *largest < wanted.size) {
+        if self.max_size.as_ref().is_some_and(|max_size| *max_size < claim.size) {
             Some(Rule::SizeOutOfRange)
-        } else if wanted.modes.has(AccessMode::ReadWriteMany) && !any {
-            Some(Rule::ManyNodesUnsupported)
-        } else if wanted.modes.has(AccessMode::ReadOnlyMany) && !any && wanted.source.is_none() {
-            Some(Rule::EmptyReadOnly)
+        } else if claim.access_modes.contains(AccessMode::ReadWriteMany) && !multi_node {
+            Some(Rule::MultiNodeUnsupported)
+        } else if claim.access_modes.contains(AccessMode::ReadOnlyMany) && !multi_node && claim.data_source.is_none() {
+            Some(Rule::ReadOnlyWithoutSource)
         } else {
             None
         }
@@ -162,49 +162,49 @@ impl Driver {
     /// Creates a driver for a shared filesystem, which needs no attach, has no zone and supports
     /// any number of nodes.
     #[must_use]
-    pub fn file(name: Name) -> Driver {
-        Driver {
-            attach: false,
-            topology: None,
-            many_nodes: ManyNodes::Always,
+    pub fn file(name: Name) -> CsiDriver {
+        CsiDriver {
+            attach_required: false,
+            topology_key: None,
+            multi_node: MultiNodeSupport::Always,
             node_expand: false,
-            stage: false,
-            ..Driver::disk(name)
+            stage_unstage: false,
+            ..CsiDriver::disk(name)
         }
     }
 
     /// Creates a driver for node-local disks.
     #[must_use]
-    pub fn local(name: Name) -> Driver {
-        Driver {
-            attach: false,
-            topology: Some(HOSTNAME.into()),
-            expand: Expand::Never,
+    pub fn local(name: Name) -> CsiDriver {
+        CsiDriver {
+            attach_required: false,
+            topology_key: Some(HOSTNAME.into()),
+            expansion: ExpansionSupport::Never,
             snapshots: false,
             clones: false,
-            stage: false,
-            ..Driver::disk(name)
+            stage_unstage: false,
+            ..CsiDriver::disk(name)
         }
     }
 }
 
 /// A StorageClass.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Class {
+pub struct StorageClass {
     /// The name of the StorageClass.
     pub name: Name,
     /// The provisioner.
     pub driver: Name,
     /// `volumeBindingMode`: when volumes are provisioned and bound.
-    pub binding: Binding,
+    pub binding_mode: VolumeBindingMode,
     /// The `reclaimPolicy` of provisioned PVs.
-    pub reclaim: Reclaim,
+    pub reclaim_policy: ReclaimPolicy,
     /// `allowVolumeExpansion`
-    pub expand: bool,
+    pub allow_volume_expansion: bool,
     /// `storageclass.kubernetes.io/is-default-class`
-    pub default: bool,
+    pub is_default: bool,
     /// `allowedTopologies`, as the allowed values of one key. An empty list allows all.
-    pub allowed: Vec<Label>,
+    pub allowed_topologies: Vec<Label>,
 }
 
 /// The properties with which a node registers.
@@ -217,9 +217,9 @@ pub struct NodeSpec {
     /// Additional labels.
     pub labels: Vec<Label>,
     /// The node's abstract capacity, in the unit of [`PodSpec::capacity_request`].
-    pub room: u32,
+    pub capacity: u32,
     /// The volume limit of each driver (CSINode).
-    pub limits: Vec<Limit>,
+    pub limits: Vec<VolumeLimit>,
     /// `status.allocatable`; `None` if requests are not checked.
     pub allocatable: Option<ResourceList>,
     /// The node's taints, except those that follow from being cordoned, NotReady or out of service.
@@ -236,7 +236,7 @@ impl NodeSpec {
             name,
             zone: None,
             labels: Vec::new(),
-            room: u32::MAX,
+            capacity: u32::MAX,
             limits: Vec::new(),
             allocatable: None,
             taints: Vec::new(),
@@ -247,13 +247,13 @@ impl NodeSpec {
 
 /// The maximum number of a driver's volumes on a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Limit {
+pub struct VolumeLimit {
     /// The driver.
     pub driver: Name,
     /// The CSINode's `allocatable.count`, or `None` if it advertises no limit.
-    pub told: Option<u32>,
+    pub advertised: Option<u32>,
     /// The number that the machine can really attach, or `None` if it is unlimited.
-    pub real: Option<u32>,
+    pub actual: Option<u32>,
 }
 
 /// The spec of a PersistentVolume.
@@ -270,26 +270,26 @@ pub struct VolumeSpec {
     /// `capacity.storage`
     pub size: Quantity,
     /// `accessModes`
-    pub modes: Modes,
+    pub access_modes: AccessModes,
     /// `volumeMode: Block`
     pub block: bool,
     /// `volumeAttributesClassName`
-    pub attributes: Option<Name>,
+    pub attributes_class: Option<Name>,
     /// A `claimRef` without a UID, which reserves the PV for the PVC with that name.
-    pub claim_ref: Option<ClaimName>,
+    pub claim_ref: Option<ClaimRef>,
     /// `nodeAffinity.required`. A node must match one of the terms. `None` matches every node.
-    pub affinity: Option<Vec<Term>>,
+    pub node_affinity: Option<Vec<NodeSelectorTerm>>,
     /// The PV's labels.
     pub labels: Vec<Label>,
     /// `persistentVolumeReclaimPolicy`
-    pub reclaim: Reclaim,
+    pub reclaim_policy: ReclaimPolicy,
     /// `spec.csi.readOnly`: no pod may write.
     pub read_only: bool,
 }
 
 /// A reference to a PVC by name, without a UID.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct ClaimName {
+pub struct ClaimRef {
     /// The PVC's namespace.
     pub namespace: Name,
     /// The PVC's name.
@@ -307,21 +307,21 @@ pub struct ClaimSpec {
     /// is assigned.
     pub class: Option<Name>,
     /// `storageClassName: ""`: the PVC has no StorageClass, and the default is not assigned.
-    pub classless: bool,
+    pub explicitly_no_class: bool,
     /// `resources.requests.storage`: the minimum size.
     pub size: Quantity,
     /// `accessModes`
-    pub modes: Modes,
+    pub access_modes: AccessModes,
     /// `volumeMode: Block`
     pub block: bool,
     /// `dataSource`: the snapshot or PVC to copy.
-    pub source: Option<Source>,
+    pub data_source: Option<Source>,
     /// `volumeAttributesClassName`
-    pub attributes: Option<Name>,
+    pub attributes_class: Option<Name>,
     /// `selector`: the labels that the PV must have.
     pub selector: Vec<Requirement>,
     /// `spec.volumeName`: the specific PV to bind to.
-    pub volume: Option<Name>,
+    pub volume_name: Option<Name>,
 }
 
 impl ClaimSpec {
@@ -329,10 +329,10 @@ impl ClaimSpec {
     ///
     /// # Errors
     /// Returns the rule that the PVC violates.
-    pub fn valid(&self) -> Result<(), Rule> {
-        let single = self.modes.has(AccessMode::ReadWriteOncePod);
-        if self.modes.is_empty() || (single && self.modes != AccessMode::ReadWriteOncePod.into()) {
-            return Err(Rule::InvalidModes);
+    pub fn validate(&self) -> Result<(), Rule> {
+        let has_rwop = self.access_modes.contains(AccessMode::ReadWriteOncePod);
+        if self.access_modes.is_empty() || (has_rwop && self.access_modes != AccessMode::ReadWriteOncePod.into()) {
+            return Err(Rule::InvalidAccessModes);
         }
         if self.size.sign() <= 0 { Err(Rule::InvalidSize) } else { Ok(()) }
     }
@@ -352,16 +352,16 @@ pub struct PodSpec {
     /// A `spec.nodeName` set by the user, which bypasses the scheduler.
     pub node_name: Option<Name>,
     /// `nodeSelector`
-    pub selector: Vec<Label>,
+    pub node_selector: Vec<Label>,
     /// Required anti-affinity to the other pods of the same workload, which allows one pod per
     /// node.
-    pub apart: bool,
+    pub one_per_node: bool,
     /// How much of a node's abstract capacity the pod needs.
-    pub room: u32,
+    pub capacity_request: u32,
     /// The pod's priority. It may preempt pods with a lower one.
     pub priority: i32,
     /// How long the pod tolerates the NoExecute taints of a NotReady or unreachable node.
-    pub tolerates: Tolerates,
+    pub unreachable_toleration: NoExecuteToleration,
     /// `terminationGracePeriodSeconds`. Raises the worst-case time to stop if it exceeds the cluster's timing.
     pub termination_grace: Millis,
     /// The pod's labels, requests and other scheduling constraints.
@@ -372,16 +372,16 @@ pub struct PodSpec {
 
 /// How long a pod stays on a node with a NoExecute taint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Tolerates {
+pub enum NoExecuteToleration {
     /// For this long. The API server defaults `tolerationSeconds` to 300.
     For(Millis),
     /// Indefinitely, like DaemonSet pods. This also tolerates the `out-of-service` taint.
     Forever,
 }
 
-impl Default for Tolerates {
-    fn default() -> Tolerates {
-        Tolerates::For(Millis::secs(300))
+impl Default for NoExecuteToleration {
+    fn default() -> NoExecuteToleration {
+        NoExecuteToleration::For(Millis::secs(300))
     }
 }
 
@@ -391,16 +391,16 @@ impl PodSpec {
     #[must_use]
     pub fn new(name: Name, claims: Vec<Name>) -> PodSpec {
         PodSpec {
-            namespace: Name::made("default"),
+            namespace: Name::new_unchecked("default"),
             name,
             claims,
             read_only: Vec::new(),
             node_name: None,
-            selector: Vec::new(),
-            apart: false,
-            room: 1,
+            node_selector: Vec::new(),
+            one_per_node: false,
+            capacity_request: 1,
             priority: 0,
-            tolerates: Tolerates::default(),
+            unreachable_toleration: NoExecuteToleration::default(),
             termination_grace: Millis::ZERO,
             scheduling: Arc::default(),
             quota_usage: Arc::default(),
@@ -418,13 +418,13 @@ pub struct WorkloadSpec {
     /// The pod template. It also provides the workload's name and namespace.
     pub template: PodSpec,
     /// The `volumeClaimTemplates` of a StatefulSet, from which each pod gets its own PVCs.
-    pub claims: Vec<ClaimSpec>,
+    pub claim_templates: Vec<ClaimSpec>,
     /// What happens to a pod's PVCs when the StatefulSet is scaled down.
-    pub when_scaled: Reclaim,
+    pub when_scaled: ReclaimPolicy,
     /// What happens to the PVCs when the StatefulSet is deleted.
-    pub when_deleted: Reclaim,
+    pub when_deleted: ReclaimPolicy,
     /// How a StatefulSet orders and updates its pods.
-    pub stateful: StatefulSetPolicy,
+    pub stateful_set_policy: StatefulSetPolicy,
 }
 
 /// `podManagementPolicy` and `updateStrategy` of a StatefulSet. The default is `OrderedReady` with `RollingUpdate`.
@@ -444,9 +444,9 @@ pub enum WorkloadKind {
     /// A Deployment that replaces its pods gradually.
     RollingUpdate {
         /// `maxSurge`: how many pods may exist above the desired number.
-        surge: u32,
+        max_surge: u32,
         /// `maxUnavailable`: how many of the desired pods may be not Ready.
-        unavailable: u32,
+        max_unavailable: u32,
     },
     /// A Deployment that terminates all old pods before it creates new ones.
     Recreate,

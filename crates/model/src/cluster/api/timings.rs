@@ -13,25 +13,25 @@ pub struct Timings {
     /// From the last contact with a node until its Ready condition is Unknown. This is the 50 s
     /// grace period, minus the age of the last lease (up to 10 s), checked every 5 s. The grace
     /// period was 40 s up to v1.31. Source: `pkg/controller/nodelifecycle`.
-    pub lost: Timing,
+    pub node_unreachable: Timing,
     /// From the first node's return after all were unreachable until a node is tainted again. The
     /// return is noticed within 5 s, and the new rate limiter starts empty (10 s). Observed on
     /// v1.33 and v1.34. Source: `pkg/controller/nodelifecycle/scheduler`, `SwapLimiter`.
-    pub taint_again: Timing,
+    pub retaint: Timing,
     /// Until the next run of the pod garbage collector (every 20 s). Source:
     /// `pkg/controller/podgc`.
-    pub collect: Timing,
+    pub pod_gc: Timing,
     /// From the deletion of a Node until its pods are garbage collected: a 40 s quarantine between
     /// two runs.
-    pub orphaned: Timing,
+    pub orphaned_pod_gc: Timing,
     /// Until the kubelet reports a change of `volumesInUse` (`nodeStatusUpdateFrequency`, 10 s).
-    pub report: Timing,
+    pub node_status_update: Timing,
     /// Until the kubelet reports an unchanged status (`nodeStatusReportFrequency`, 5 minutes).
-    pub status: Timing,
+    pub node_status_report: Timing,
     /// From the end of an API outage until the controllers have a leader again. A standby that had
     /// already observed the old lease takes over on its next attempt (2 s). One that observes it
     /// for the first time waits another 15 s.
-    pub lead: Timing,
+    pub leader_election: Timing,
     /// From `CreateVolume` until the PV is bound. The maximum is the provisioner's 10 s timeout.
     /// The other values here are estimates, as are the following timings without a source.
     pub provision: Timing,
@@ -40,9 +40,9 @@ pub struct Timings {
     /// `ControllerUnpublishVolume`. The maximum is the attacher's 15 s timeout.
     pub detach: Timing,
     /// Staging, publishing and starting the container.
-    pub start: Timing,
+    pub container_start: Timing,
     /// Stopping a container. The maximum is the 30 s grace period.
-    pub stop: Timing,
+    pub container_stop: Timing,
     /// Unpublishing and unstaging.
     pub unmount: Timing,
     /// From power-on until the kubelet sends heartbeats.
@@ -55,15 +55,15 @@ pub struct Timings {
     /// From cutting a snapshot until it is `readyToUse`.
     pub snapshot_ready: Timing,
     /// `ControllerExpandVolume`.
-    pub expand: Timing,
+    pub controller_expand: Timing,
     /// Until the kubelet notices that a mounted volume was expanded and `NodeExpandVolume`
     /// completes.
     pub node_expand: Timing,
     /// The initial delay before a failed driver call is retried.
-    pub retry: Timing,
+    pub initial_retry: Timing,
     /// Until the PV controller resyncs a Pending PVC after another object has changed. It syncs all
     /// PVCs every 15 s (`PVClaimBinderSyncPeriod`).
-    pub binder: Timing,
+    pub pv_controller_sync: Timing,
     /// The additional delay for a PVC with a `volumeName`. The PV controller's two workers both
     /// write the PV's phase, and if the PVC's worker loses the conflict, it waits for the next
     /// resync. Observed on v1.33 and v1.34. Source:
@@ -71,35 +71,35 @@ pub struct Timings {
     pub bind_conflict: Timing,
     /// Until the scheduler retries a pod whose event it missed: after 5 minutes, checked every 30
     /// s. Source: `pkg/scheduler/backend/queue`, `flushUnschedulableEntitiesLeftover`.
-    pub flush: Timing,
+    pub scheduler_flush: Timing,
 }
 
 impl Default for Timings {
     fn default() -> Timings {
         Timings {
-            lost: Timing::secs(40, 50, 60),
-            taint_again: Timing::secs(10, 12, 15),
-            collect: Timing::secs(0, 10, 20),
-            orphaned: Timing::secs(40, 60, 80),
-            report: Timing::secs(0, 5, 10),
-            status: Timing::secs(0, 150, 300),
-            lead: Timing::secs(0, 2, 17),
+            node_unreachable: Timing::secs(40, 50, 60),
+            retaint: Timing::secs(10, 12, 15),
+            pod_gc: Timing::secs(0, 10, 20),
+            orphaned_pod_gc: Timing::secs(40, 60, 80),
+            node_status_update: Timing::secs(0, 5, 10),
+            node_status_report: Timing::secs(0, 150, 300),
+            leader_election: Timing::secs(0, 2, 17),
             provision: Timing::secs(1, 3, 10),
             attach: Timing::secs(1, 3, 15),
             detach: Timing::secs(1, 3, 15),
-            start: Timing::secs(1, 3, 10),
-            stop: Timing::secs(1, 2, 30),
+            container_start: Timing::secs(1, 3, 10),
+            container_stop: Timing::secs(1, 2, 30),
             unmount: Timing::secs(0, 1, 20),
             boot: Timing::secs(10, 40, 120),
             write_back: Timing::secs(1, 30, 35),
             snapshot: Timing::secs(1, 3, 10),
             snapshot_ready: Timing::secs(0, 30, 300),
-            expand: Timing::secs(1, 3, 10),
+            controller_expand: Timing::secs(1, 3, 10),
             node_expand: Timing::secs(1, 45, 90),
-            retry: Timing::exact(Millis::secs(1)),
-            binder: Timing::secs(0, 7, 15),
+            initial_retry: Timing::exact(Millis::secs(1)),
+            pv_controller_sync: Timing::secs(0, 7, 15),
             bind_conflict: Timing::secs(0, 0, 15),
-            flush: Timing::secs(300, 315, 330),
+            scheduler_flush: Timing::secs(300, 315, 330),
         }
     }
 }

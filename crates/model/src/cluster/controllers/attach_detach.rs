@@ -10,284 +10,284 @@
 //! volume is detached.
 
 use super::sidecar_backoff::MAX_INTERVAL;
-use super::work_queue::Plans;
-use crate::cluster::api::call::{Call, Forced, Kind};
-use crate::cluster::api::command::{Actor, Move};
-use crate::cluster::api::event::{About, What};
+use super::work_queue::Agenda;
+use crate::cluster::api::call::{AttachOperation, ForceDetachReason, OperationKind};
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{ObjectRefs, EventKind};
 use crate::cluster::api::id::{PodId, VolumeId};
-use crate::cluster::api::object::Attachment;
+use crate::cluster::api::object::VolumeAttachment;
 use crate::cluster::api::rule::Rule;
-use crate::cluster::state::attach::reconciler::{Blocker, on_the_loop};
-use crate::cluster::state::attach::{LOOP, Wish};
-use crate::cluster::state::world::{Fault, Flight, Log, World};
+use crate::cluster::state::attach::reconciler::{MultiAttachCause, next_loop_tick};
+use crate::cluster::state::attach::{RECONCILER_LOOP_PERIOD, ScheduledPod};
+use crate::cluster::state::world::{CallFault, InFlightCall, EventLog, World};
 use crate::place::NodeId;
 use crate::time::Millis;
 use alloc::vec::Vec;
 
 /// The time needed to read the Node again before a detach.
-const READ: Millis = Millis(10);
+const NODE_READ_LATENCY: Millis = Millis(10);
 
 impl World {
-    pub(crate) fn plan_attach(&self, plans: &mut Plans) {
-        for flight in &self.flights {
-            plans.add(Some(flight.ends), Move::EndCall(flight.call));
+    pub(crate) fn plan_attach(&self, plans: &mut Agenda) {
+        for in_flight in &self.in_flight_calls {
+            plans.add(Some(in_flight.ends_at), ControllerAction::CompleteCall(in_flight.call));
         }
-        plans.add(self.when_pass(), Move::Pass);
+        plans.add(self.next_reconcile_at(), ControllerAction::ReconcileAttachments);
     }
 
     /// Returns the time of the next reconciliation: aligned to the loop period, and at least one
     /// period after the last.
-    pub(crate) fn when_pass(&self) -> Option<Millis> {
-        let reason = on_the_loop(self.pass?);
-        Some(self.passed.map_or(reason, |passed| reason.max(passed + LOOP)))
+    pub(crate) fn next_reconcile_at(&self) -> Option<Millis> {
+        let requested = next_loop_tick(self.reconcile_requested_at?);
+        Some(self.last_reconcile_at.map_or(requested, |last| requested.max(last + RECONCILER_LOOP_PERIOD)))
     }
 
-    pub(crate) fn when_call_ends(&self, call: &Call) -> Option<Millis> {
-        self.flights.iter().find(|flight| flight.call == *call).map(|flight| flight.ends)
+    pub(crate) fn call_end_at(&self, call: &AttachOperation) -> Option<Millis> {
+        self.in_flight_calls.iter().find(|in_flight| in_flight.call == *call).map(|in_flight| in_flight.ends_at)
     }
 
     /// Requests a reconciliation as soon as possible.
-    pub(crate) fn poke(&mut self) {
-        self.pass = Some(self.pass.map_or(self.now, |at| at.min(self.now)));
+    pub(crate) fn request_reconcile(&mut self) {
+        self.reconcile_requested_at = Some(self.reconcile_requested_at.map_or(self.now, |requested| requested.min(self.now)));
     }
 
     /// Updates the controller's desired state if the pod has started or stopped needing its
     /// volumes.
-    pub(crate) fn wish(&mut self, id: PodId) {
+    pub(crate) fn sync_desired_state(&mut self, id: PodId) {
         let pod = &self.pods[id.index()];
-        let wants = pod.wants_volumes() && pod.volumes.is_some();
-        let (Some(node), true) = (pod.on(), wants != pod.wished) else { return };
+        let needs_volumes = pod.needs_volumes() && pod.volumes.is_some();
+        let (Some(node), true) = (pod.node_id(), needs_volumes != pod.in_desired_state) else { return };
         let namespace = pod.spec.namespace.clone();
         for volume in pod.volumes.clone().unwrap_or_default() {
-            if !self.attachable(volume) {
+            if !self.is_attachable(volume) {
                 continue;
             }
-            let many_nodes = self.modes_of(volume).many_nodes();
-            if wants {
-                let wish = Wish { pod: id, namespace: namespace.clone() };
-                self.controller.want(node, volume, many_nodes, wish);
+            let multi_attach_allowed = self.access_modes_of(volume).is_multi_attach_allowed();
+            if needs_volumes {
+                let scheduled_pod = ScheduledPod { pod: id, namespace: namespace.clone() };
+                self.controller.add_pod(node, volume, multi_attach_allowed, scheduled_pod);
             } else {
-                self.controller.unwant(node, volume, id);
+                self.controller.delete_pod(node, volume, id);
             }
         }
-        self.pods[id.index()].wished = wants;
-        self.poke();
+        self.pods[id.index()].in_desired_state = needs_volumes;
+        self.request_reconcile();
     }
 
     /// Adds a volume that is attached in the initial state.
-    pub(crate) fn given_attached(&mut self, volume: VolumeId, node: NodeId) {
-        if let Err(at) = self.attachment(volume, node) {
-            let there = Attachment {
+    pub(crate) fn add_initial_attachment(&mut self, volume: VolumeId, node: NodeId) {
+        if let Err(index) = self.attachment_index(volume, node) {
+            let attachment = VolumeAttachment {
                 volume,
                 node,
-                machine: 0,
+                machine_generation: 0,
                 attached: true,
                 deleting: false,
-                landed: true,
-                refused: None,
+                attached_in_backend: true,
+                last_error: None,
             };
-            self.attachments.insert(at, there);
-            self.controller.found(volume, node, self.modes_of(volume).many_nodes());
-            self.poke();
+            self.attachments.insert(index, attachment);
+            self.controller.mark_volume_attached(volume, node, self.access_modes_of(volume).is_multi_attach_allowed());
+            self.request_reconcile();
         }
     }
 
-    pub(crate) fn pass(&mut self, log: &mut Log) {
+    pub(crate) fn reconcile_attachments(&mut self, log: &mut EventLog) {
         let now = self.now;
         let mut order: Vec<NodeId> = (0..self.nodes.len() as u32).map(NodeId).collect();
-        if self.last_first {
+        if self.reverse_tie_break {
             order.reverse();
         }
-        let pass = self.controller.pass(now, order);
-        (self.passed, self.pass) = (Some(now), pass.wake);
-        for (node, volumes) in pass.status {
-            let found = &mut self.nodes[node.index()];
-            if found.gone.is_none() {
-                found.attached = volumes;
-                found.doubted = None;
+        let result = self.controller.reconcile(now, order);
+        (self.last_reconcile_at, self.reconcile_requested_at) = (Some(now), result.requeue_at);
+        for (node, volumes) in result.status_updates {
+            let node_object = &mut self.nodes[node.index()];
+            if node_object.removed_at.is_none() {
+                node_object.volumes_attached = volumes;
+                node_object.in_use_mismatch_since = None;
                 // The status write triggers a Node update event, which carries the node's own
                 // `volumesInUse`.
-                self.controller.saw_in_use(node, &found.in_use);
+                self.controller.set_volumes_in_use(node, &node_object.volumes_in_use);
             }
         }
-        for told in pass.told {
-            let (what, other) = match told.by {
-                Blocker::Attached => (What::MultiAttachNode, None),
-                Blocker::Pods { named, .. } => (What::MultiAttachPod, named.first().copied()),
+        for multi_attach_error in result.multi_attach_errors {
+            let (kind, other) = match multi_attach_error.cause {
+                MultiAttachCause::AttachedElsewhere => (EventKind::MultiAttachByNode, None),
+                MultiAttachCause::UsedByPods { same_namespace, .. } => (EventKind::MultiAttachByPod, same_namespace.first().copied()),
             };
-            let mut held = self.controller.entries(told.volume).filter(|entry| entry.confirmed);
-            let holder = held.find(|entry| entry.node != told.node).map(|entry| entry.node);
-            let about = About::pod(told.pod).of(Some(told.volume)).on(Some(told.node)).held(holder, other);
-            let pod = &mut self.pods[told.pod.index()];
-            (pod.multi_attach, pod.multi_attach_at) = (pod.multi_attach + 1, Some(now));
-            self.tell(log, Actor::AttachDetach, what, about.by(Rule::AttachedElsewhere));
+            let mut confirmed = self.controller.entries(multi_attach_error.volume).filter(|entry| entry.confirmed);
+            let holder = confirmed.find(|entry| entry.node != multi_attach_error.node).map(|entry| entry.node);
+            let refs = ObjectRefs::pod(multi_attach_error.pod).with_volume(Some(multi_attach_error.volume)).with_node(Some(multi_attach_error.node)).with_holder(holder, other);
+            let pod = &mut self.pods[multi_attach_error.pod.index()];
+            (pod.multi_attach_events, pod.last_multi_attach_at) = (pod.multi_attach_events + 1, Some(now));
+            self.record_event(log, Actor::AttachDetachController, kind, refs.with_rule(Rule::AttachedElsewhere));
         }
-        for call in pass.calls {
+        for call in result.calls {
             self.begin_call(call, log);
         }
     }
 
-    fn begin_call(&mut self, call: Call, log: &mut Log) {
-        let Call { kind, volume, node, .. } = call;
-        let found = self.attachment(volume, node);
-        let what = match (kind, call.forced) {
-            (Kind::Attach, _) => What::Attaching,
-            (Kind::Detach, None) => What::Detaching,
-            (Kind::Detach, Some(_)) => What::ForceDetaching,
+    fn begin_call(&mut self, call: AttachOperation, log: &mut EventLog) {
+        let AttachOperation { kind, volume, node, .. } = call;
+        let existing = self.attachment_index(volume, node);
+        let event_kind = match (kind, call.forced) {
+            (OperationKind::Attach, _) => EventKind::Attaching,
+            (OperationKind::Detach, None) => EventKind::Detaching,
+            (OperationKind::Detach, Some(_)) => EventKind::ForceDetaching,
         };
-        let about = About::volume(volume).on(Some(node));
-        let length = match kind {
-            Kind::Attach => {
-                let machine = self.nodes[node.index()].machine;
-                if let Err(at) = found {
-                    let fresh = Attachment {
+        let refs = ObjectRefs::volume(volume).with_node(Some(node));
+        let duration = match kind {
+            OperationKind::Attach => {
+                let machine = self.nodes[node.index()].machine_generation;
+                if let Err(index) = existing {
+                    let attachment = VolumeAttachment {
                         volume,
                         node,
-                        machine,
+                        machine_generation: machine,
                         attached: false,
                         deleting: false,
-                        landed: false,
-                        refused: None,
+                        attached_in_backend: false,
+                        last_error: None,
                     };
-                    self.attachments.insert(at, fresh);
+                    self.attachments.insert(index, attachment);
                 }
-                self.takes(|timings| timings.attach)
+                self.duration_of(|timings| timings.attach)
             }
-            Kind::Detach if self.used_after_all(&call) => READ,
-            Kind::Detach => {
-                if let Ok(at) = found {
-                    self.attachments[at].deleting = true;
+            OperationKind::Detach if self.is_still_in_use(&call) => NODE_READ_LATENCY,
+            OperationKind::Detach => {
+                if let Ok(index) = existing {
+                    self.attachments[index].deleting = true;
                 }
-                self.takes(|timings| timings.detach)
+                self.duration_of(|timings| timings.detach)
             }
         };
         let rule = call.forced.map(|forced| match forced {
-            Forced::Timeout => Rule::NodeSilent,
-            Forced::OutOfService => Rule::NodeUnavailable,
+            ForceDetachReason::Timeout => Rule::NodeUnreachable,
+            ForceDetachReason::OutOfService => Rule::NodeUnavailable,
         });
-        self.tell(log, Actor::AttachDetach, what, About { rule, ..about });
-        self.flights.push(Flight { call, began: self.now, ends: self.now + length, fault: None });
+        self.record_event(log, Actor::AttachDetachController, event_kind, ObjectRefs { rule, ..refs });
+        self.in_flight_calls.push(InFlightCall { call, started_at: self.now, ends_at: self.now + duration, fault: None });
     }
 
     /// Returns `true` if the Node still lists the volume as in use when it is read again before a
     /// detach.
-    fn used_after_all(&self, call: &Call) -> bool {
+    fn is_still_in_use(&self, call: &AttachOperation) -> bool {
         let node = &self.nodes[call.node.index()];
-        call.verify && node.gone.is_none() && node.in_use.contains(&call.volume)
+        call.verify_safe_to_detach && node.removed_at.is_none() && node.volumes_in_use.contains(&call.volume)
     }
 
-    pub(crate) fn end_call(&mut self, call: &Call, log: &mut Log) {
-        let Some(at) = self.flights.iter().position(|flight| flight.call == *call) else { return };
-        let fault = self.flights.remove(at).fault;
-        let refused = match call.kind {
-            _ if fault == Some(Fault::Failed) => Some(Rule::CallFailed),
-            Kind::Attach => self.attach_refused(call),
-            Kind::Detach => self.detach_refused(call),
+    pub(crate) fn end_call(&mut self, call: &AttachOperation, log: &mut EventLog) {
+        let Some(index) = self.in_flight_calls.iter().position(|in_flight| in_flight.call == *call) else { return };
+        let fault = self.in_flight_calls.remove(index).fault;
+        let rejection = match call.kind {
+            _ if fault == Some(CallFault::Failed) => Some(Rule::CallFailed),
+            OperationKind::Attach => self.attach_error(call),
+            OperationKind::Detach => self.detach_error(call),
         };
-        if refused.is_none() && fault.is_none() && self.await_attacher_retry(call) {
+        if rejection.is_none() && fault.is_none() && self.await_attacher_retry(call) {
             return;
         }
-        let lost = fault.map(|_| Rule::CallFailed);
-        let told = refused.or(lost);
-        let what = match (call.kind, told) {
-            (Kind::Attach, None) => What::Attached,
-            (Kind::Attach, Some(_)) => What::AttachFailed,
-            (Kind::Detach, None) => What::Detached,
-            (Kind::Detach, Some(_)) => What::DetachFailed,
+        let timeout = fault.map(|_| Rule::CallFailed);
+        let error = rejection.or(timeout);
+        let kind = match (call.kind, error) {
+            (OperationKind::Attach, None) => EventKind::Attached,
+            (OperationKind::Attach, Some(_)) => EventKind::AttachFailed,
+            (OperationKind::Detach, None) => EventKind::Detached,
+            (OperationKind::Detach, Some(_)) => EventKind::DetachFailed,
         };
-        let holder = self.attachments_of(call.volume).find(|one| one.landed && one.node != call.node);
-        let about = About::volume(call.volume).on(Some(call.node)).held(holder.map(|one| one.node), None);
-        self.tell(log, Actor::Attacher, what, About { rule: told, ..about });
-        if let Ok(at) = self.attachment(call.volume, call.node) {
-            self.attachments[at].refused = told;
+        let holder = self.attachments_of(call.volume).find(|attachment| attachment.attached_in_backend && attachment.node != call.node);
+        let refs = ObjectRefs::volume(call.volume).with_node(Some(call.node)).with_holder(holder.map(|attachment| attachment.node), None);
+        self.record_event(log, Actor::Attacher, kind, ObjectRefs { rule: error, ..refs });
+        if let Ok(index) = self.attachment_index(call.volume, call.node) {
+            self.attachments[index].last_error = error;
         }
-        if refused.is_none() {
-            self.carry_call(call, told.is_none(), log);
+        if rejection.is_none() {
+            self.apply_call_effect(call, error.is_none(), log);
         }
-        self.controller.ended(self.now, call, told.is_none());
+        self.controller.complete_operation(self.now, call, error.is_none());
         let node = &mut self.nodes[call.node.index()];
-        if self.controller.in_use(call.volume, call.node) && !node.in_use.contains(&call.volume) {
-            node.doubted.get_or_insert(self.now);
+        if self.controller.in_use(call.volume, call.node) && !node.volumes_in_use.contains(&call.volume) {
+            node.in_use_mismatch_since.get_or_insert(self.now);
         }
-        self.poke();
-        self.changed();
+        self.request_reconcile();
+        self.bump_generation();
     }
 
     /// Postpones a call that would now succeed until the external-attacher retries it. Returns `false` if
     /// the attacher is not backing off.
-    fn await_attacher_retry(&mut self, call: &Call) -> bool {
-        use Rule::{HeldElsewhere, LimitReached, MachineGone, NodeGone};
-        let Ok(at) = self.attachment(call.volume, call.node) else { return false };
+    fn await_attacher_retry(&mut self, call: &AttachOperation) -> bool {
+        use Rule::{PublishedToAnotherNode, AttachLimitReached, InstanceNotFound, NodeDeleted};
+        let Ok(index) = self.attachment_index(call.volume, call.node) else { return false };
         let backs_off = matches!(
-            (call.kind, self.attachments[at].refused),
-            (Kind::Attach, Some(HeldElsewhere | LimitReached | NodeGone)) | (Kind::Detach, Some(MachineGone))
+            (call.kind, self.attachments[index].last_error),
+            (OperationKind::Attach, Some(PublishedToAnotherNode | AttachLimitReached | NodeDeleted)) | (OperationKind::Detach, Some(InstanceNotFound))
         );
         if !backs_off {
             return false;
         }
         // A VolumeAttachment does not record how often it has failed, so assume the longest interval.
-        let began = self.next_retry(MAX_INTERVAL);
-        let ends = began + self.takes(|timings| call.kind.takes(timings));
-        self.attachments[at].refused = None;
-        self.flights.push(Flight { call: *call, began, ends, fault: None });
+        let started_at = self.next_retry(MAX_INTERVAL);
+        let ends_at = started_at + self.duration_of(|timings| call.kind.duration(timings));
+        self.attachments[index].last_error = None;
+        self.in_flight_calls.push(InFlightCall { call: *call, started_at, ends_at, fault: None });
         true
     }
 
     /// Applies the effect of a call that the driver accepted, whether or not its response arrives.
-    fn carry_call(&mut self, call: &Call, heard: bool, log: &mut Log) {
-        let Ok(at) = self.attachment(call.volume, call.node) else { return };
+    fn apply_call_effect(&mut self, call: &AttachOperation, response_received: bool, log: &mut EventLog) {
+        let Ok(index) = self.attachment_index(call.volume, call.node) else { return };
         match call.kind {
-            Kind::Attach => {
-                let machine = self.nodes[call.node.index()].machine;
-                let one = &mut self.attachments[at];
-                (one.landed, one.attached) = (true, heard);
-                one.machine = machine;
+            OperationKind::Attach => {
+                let machine = self.nodes[call.node.index()].machine_generation;
+                let attachment = &mut self.attachments[index];
+                (attachment.attached_in_backend, attachment.attached) = (true, response_received);
+                attachment.machine_generation = machine;
             }
-            Kind::Detach => {
-                self.cut(call.volume, call.node, log);
-                if heard {
-                    self.attachments.remove(at);
+            OperationKind::Detach => {
+                self.interrupt_writers(call.volume, call.node, log);
+                if response_received {
+                    self.attachments.remove(index);
                 } else {
-                    self.attachments[at].landed = false;
+                    self.attachments[index].attached_in_backend = false;
                 }
             }
         }
     }
 
-    fn attach_refused(&self, call: &Call) -> Option<Rule> {
-        let Ok(at) = self.attachment(call.volume, call.node) else { return Some(Rule::CallFailed) };
+    fn attach_error(&self, call: &AttachOperation) -> Option<Rule> {
+        let Ok(index) = self.attachment_index(call.volume, call.node) else { return Some(Rule::CallFailed) };
         let node = &self.nodes[call.node.index()];
-        let modes = self.modes_of(call.volume);
-        let many = modes.many_nodes();
-        let landed = |one: &&Attachment| one.landed;
-        if self.attachments[at].deleting {
+        let modes = self.access_modes_of(call.volume);
+        let multi_attach_allowed = modes.is_multi_attach_allowed();
+        let is_attached_in_backend = |attachment: &&VolumeAttachment| attachment.attached_in_backend;
+        if self.attachments[index].deleting {
             Some(Rule::AttachmentDeleting)
-        } else if self.volumes[call.volume.index()].deleted.is_some() {
-            Some(Rule::VolumeMarked)
-        } else if node.gone.is_some() {
-            Some(Rule::NodeGone)
-        } else if let Err(rule) = modes.csi(false) {
+        } else if self.volumes[call.volume.index()].deletion_timestamp.is_some() {
+            Some(Rule::VolumeMarkedForDeletion)
+        } else if node.removed_at.is_some() {
+            Some(Rule::NodeDeleted)
+        } else if let Err(rule) = modes.to_csi(false) {
             Some(rule)
-        } else if !many && self.attachments_of(call.volume).filter(landed).any(|one| one.node != call.node) {
-            Some(Rule::HeldElsewhere)
+        } else if !multi_attach_allowed && self.attachments_of(call.volume).filter(is_attached_in_backend).any(|attachment| attachment.node != call.node) {
+            Some(Rule::PublishedToAnotherNode)
         } else {
             let driver = &self.volumes[call.volume.index()].spec.driver;
-            let limit = node.spec.limits.iter().find(|limit| limit.driver == *driver)?.real?;
-            let here = self.attachments.iter().filter(landed);
-            let here = here.filter(|one| one.node == call.node && one.volume != call.volume);
-            let count = here.filter(|one| self.volumes[one.volume.index()].spec.driver == *driver).count();
-            (count >= limit as usize).then_some(Rule::LimitReached)
+            let limit = node.spec.limits.iter().find(|limit| limit.driver == *driver)?.actual?;
+            let on_node = self.attachments.iter().filter(is_attached_in_backend);
+            let on_node = on_node.filter(|attachment| attachment.node == call.node && attachment.volume != call.volume);
+            let count = on_node.filter(|attachment| self.volumes[attachment.volume.index()].spec.driver == *driver).count();
+            (count >= limit as usize).then_some(Rule::AttachLimitReached)
         }
     }
 
-    fn detach_refused(&self, call: &Call) -> Option<Rule> {
-        if self.used_after_all(call) {
+    fn detach_error(&self, call: &AttachOperation) -> Option<Rule> {
+        if self.is_still_in_use(call) {
             return Some(Rule::StillInUse);
         }
-        let at = self.attachment(call.volume, call.node).ok()?;
+        let index = self.attachment_index(call.volume, call.node).ok()?;
         let node = &self.nodes[call.node.index()];
-        let gone = self.attachments[at].machine != node.machine || (node.gone.is_some() && !node.powered);
-        let forgives = self.driver_of(call.volume).is_some_and(|driver| driver.forgives_gone_machine);
-        (gone && !forgives).then_some(Rule::MachineGone)
+        let machine_gone = self.attachments[index].machine_generation != node.machine_generation || (node.removed_at.is_some() && !node.powered);
+        let tolerates_missing_node = self.driver_of(call.volume).is_some_and(|driver| driver.detaches_from_missing_node);
+        (machine_gone && !tolerates_missing_node).then_some(Rule::InstanceNotFound)
     }
 }

@@ -10,7 +10,7 @@
 
 pub(crate) mod access_mode;
 
-use crate::cluster::api::event::{About, Event, What};
+use crate::cluster::api::event::{ObjectRefs, Event, EventKind};
 use crate::cluster::api::id::{PodId, VolumeId};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::state::world::World;
@@ -19,7 +19,7 @@ use crate::variants::variants;
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantArray};
 
-pub use access_mode::Mode;
+pub use access_mode::CsiAccessMode;
 
 /// A CSI RPC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr, VariantArray)]
@@ -81,7 +81,7 @@ pub enum Code {
 
 /// The lifecycle state of a volume on a node, as named in the figures of the CSI specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
-pub enum State {
+pub enum VolumeState {
     /// The volume exists.
     #[strum(serialize = "CREATED")]
     Created,
@@ -98,7 +98,7 @@ pub enum State {
 
 /// A completed CSI call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Call {
+pub struct RpcCall {
     /// The RPC that was called.
     pub rpc: Rpc,
     /// The volume, or `None` if no volume was created.
@@ -125,7 +125,7 @@ impl Rpc {
     /// pod, or unpublishing from one of several, leaves the volume PUBLISHED. Drivers that do not
     /// attach or stage skip those transitions.
     #[must_use]
-    pub const fn arrow(self) -> Option<(State, State)> {
+    pub const fn transition(self) -> Option<(VolumeState, VolumeState)> {
         match self {
             Rpc::CreateVolume
             | Rpc::DeleteVolume
@@ -133,39 +133,39 @@ impl Rpc {
             | Rpc::NodeExpandVolume
             | Rpc::CreateSnapshot
             | Rpc::DeleteSnapshot => None,
-            Rpc::ControllerPublishVolume => Some((State::Created, State::NodeReady)),
-            Rpc::ControllerUnpublishVolume => Some((State::NodeReady, State::Created)),
-            Rpc::NodeStageVolume => Some((State::NodeReady, State::VolReady)),
-            Rpc::NodeUnstageVolume => Some((State::VolReady, State::NodeReady)),
-            Rpc::NodePublishVolume => Some((State::VolReady, State::Published)),
-            Rpc::NodeUnpublishVolume => Some((State::Published, State::VolReady)),
+            Rpc::ControllerPublishVolume => Some((VolumeState::Created, VolumeState::NodeReady)),
+            Rpc::ControllerUnpublishVolume => Some((VolumeState::NodeReady, VolumeState::Created)),
+            Rpc::NodeStageVolume => Some((VolumeState::NodeReady, VolumeState::VolReady)),
+            Rpc::NodeUnstageVolume => Some((VolumeState::VolReady, VolumeState::NodeReady)),
+            Rpc::NodePublishVolume => Some((VolumeState::VolReady, VolumeState::Published)),
+            Rpc::NodeUnpublishVolume => Some((VolumeState::Published, VolumeState::VolReady)),
         }
     }
 
     /// Returns the reasons why a driver rejects this RPC, with their status codes.
     #[must_use]
-    pub const fn refusals(self) -> &'static [(Rule, Code)] {
+    pub const fn errors(self) -> &'static [(Rule, Code)] {
         match self {
             Rpc::CreateVolume => &[
-                (Rule::ManyNodesUnsupported, Code::InvalidArgument),
-                (Rule::SourceElsewhere, Code::ResourceExhausted),
+                (Rule::MultiNodeUnsupported, Code::InvalidArgument),
+                (Rule::SourceTopologyMismatch, Code::ResourceExhausted),
                 (Rule::SizeOutOfRange, Code::OutOfRange),
-                (Rule::EmptyReadOnly, Code::InvalidArgument),
+                (Rule::ReadOnlyWithoutSource, Code::InvalidArgument),
             ],
             Rpc::ControllerPublishVolume => &[
-                (Rule::HeldElsewhere, Code::FailedPrecondition),
-                (Rule::LimitReached, Code::ResourceExhausted),
+                (Rule::PublishedToAnotherNode, Code::FailedPrecondition),
+                (Rule::AttachLimitReached, Code::ResourceExhausted),
                 (Rule::CallFailed, Code::DeadlineExceeded),
             ],
             Rpc::ControllerUnpublishVolume => {
-                &[(Rule::MachineGone, Code::NotFound), (Rule::CallFailed, Code::DeadlineExceeded)]
+                &[(Rule::InstanceNotFound, Code::NotFound), (Rule::CallFailed, Code::DeadlineExceeded)]
             }
-            Rpc::NodeStageVolume => &[(Rule::OtherMachine, Code::NotFound)],
+            Rpc::NodeStageVolume => &[(Rule::AttachedToOldInstance, Code::NotFound)],
             Rpc::ControllerExpandVolume => {
-                &[(Rule::SizeOutOfRange, Code::OutOfRange), (Rule::OfflineOnly, Code::FailedPrecondition)]
+                &[(Rule::SizeOutOfRange, Code::OutOfRange), (Rule::OfflineExpansionOnly, Code::FailedPrecondition)]
             }
-            Rpc::NodeExpandVolume => &[(Rule::OfflineOnly, Code::FailedPrecondition)],
-            Rpc::NodePublishVolume => &[(Rule::SecondTarget, Code::FailedPrecondition)],
+            Rpc::NodeExpandVolume => &[(Rule::OfflineExpansionOnly, Code::FailedPrecondition)],
+            Rpc::NodePublishVolume => &[(Rule::SecondTargetPath, Code::FailedPrecondition)],
             Rpc::CreateSnapshot => &[(Rule::SnapshotUnsupported, Code::Unimplemented)],
             Rpc::DeleteVolume => &[(Rule::HasSnapshots, Code::FailedPrecondition)],
             Rpc::DeleteSnapshot | Rpc::NodeUnstageVolume | Rpc::NodeUnpublishVolume => &[],
@@ -178,8 +178,8 @@ impl Rule {
     /// not make the call.
     #[must_use]
     pub fn code(self) -> Option<Code> {
-        let mut all = Rpc::ALL.iter().flat_map(|rpc| rpc.refusals());
-        all.find(|(rule, _)| *rule == self).map(|(_, code)| *code)
+        let mut errors = Rpc::ALL.iter().flat_map(|rpc| rpc.errors());
+        errors.find(|(rule, _)| *rule == self).map(|(_, code)| *code)
     }
 }
 
@@ -191,7 +191,7 @@ impl Code {
     }
 }
 
-impl State {
+impl VolumeState {
     /// Returns the name used in the CSI specification.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -204,69 +204,69 @@ impl World {
     /// believes. Returns `None` if the volume was detached while still mounted, a state that the
     /// diagram does not have.
     #[must_use]
-    pub fn csi_state(&self, volume: VolumeId, node: NodeId) -> Option<State> {
-        let attaches = self.attachable(volume);
-        let landed = self.attachment(volume, node).is_ok_and(|at| self.attachments[at].landed);
-        match (self.published(volume, node, None), landed || !attaches) {
-            (true, there) => there.then_some(State::Published),
-            (false, true) if attaches => Some(State::NodeReady),
-            (false, _) => Some(State::Created),
+    pub fn csi_state(&self, volume: VolumeId, node: NodeId) -> Option<VolumeState> {
+        let attaches = self.is_attachable(volume);
+        let attached = self.attachment_index(volume, node).is_ok_and(|at| self.attachments[at].attached_in_backend);
+        match (self.is_published(volume, node, None), attached || !attaches) {
+            (true, reachable) => reachable.then_some(VolumeState::Published),
+            (false, true) if attaches => Some(VolumeState::NodeReady),
+            (false, _) => Some(VolumeState::Created),
         }
     }
 
     /// Returns `true` if any pod on the node other than `except` has the volume mounted.
-    pub(crate) fn published(&self, volume: VolumeId, node: NodeId, but: Option<PodId>) -> bool {
-        self.nodes[node.index()].pods.iter().filter(|&&pod| Some(pod) != but).any(|pod| {
+    pub(crate) fn is_published(&self, volume: VolumeId, node: NodeId, except: Option<PodId>) -> bool {
+        self.nodes[node.index()].pods.iter().filter(|&&pod| Some(pod) != except).any(|pod| {
             let pod = &self.pods[pod.index()];
-            pod.mounted.is_some() && pod.volumes.iter().flatten().any(|&other| other == volume)
+            pod.mounted_at.is_some() && pod.volumes.iter().flatten().any(|&other| other == volume)
         })
     }
 
     /// Returns `true` if the volume is staged on a node before it is published to pods.
-    pub(crate) fn stages(&self, volume: VolumeId) -> bool {
-        self.driver_of(volume).is_some_and(|driver| driver.stage)
+    pub(crate) fn needs_staging(&self, volume: VolumeId) -> bool {
+        self.driver_of(volume).is_some_and(|driver| driver.stage_unstage)
     }
 
     /// Returns the CSI calls behind an event, in order. Operations that Kubernetes itself blocks
     /// make no call.
     #[must_use]
-    pub fn calls(&self, event: &Event) -> Vec<Call> {
-        let About { volume, node, pod, rule, .. } = event.about;
-        let code = match event.what {
-            What::AttachFailed
-            | What::DetachFailed
-            | What::ProvisioningFailed
-            | What::GrowthFailed
-            | What::SnapshotWaits
-            | What::VolumeStays => rule.and_then(Rule::code),
+    pub fn csi_calls(&self, event: &Event) -> Vec<RpcCall> {
+        let ObjectRefs { volume, node, pod, rule, .. } = event.refs;
+        let code = match event.kind {
+            EventKind::AttachFailed
+            | EventKind::DetachFailed
+            | EventKind::ProvisioningFailed
+            | EventKind::VolumeResizeFailed
+            | EventKind::SnapshotPending
+            | EventKind::VolumeNotDeleted => rule.and_then(Rule::code),
             _ => Some(Code::Ok),
         };
-        let (Some(rpc), Some(code)) = (event.what.rpc(), code) else { return Vec::new() };
+        let (Some(rpc), Some(code)) = (event.kind.rpc(), code) else { return Vec::new() };
         if matches!(rpc, Rpc::NodePublishVolume | Rpc::NodeUnpublishVolume) {
             let volumes = pod.and_then(|pod| self.pod(pod)?.volumes.as_deref()).unwrap_or(&[]);
-            return volumes.iter().map(|&one| Call { rpc, volume: Some(one), node, pod, code }).collect();
+            return volumes.iter().map(|&id| RpcCall { rpc, volume: Some(id), node, pod, code }).collect();
         }
-        Vec::from([Call { rpc, volume, node, pod: None, code }])
+        Vec::from([RpcCall { rpc, volume, node, pod: None, code }])
     }
 }
 
-impl What {
+impl EventKind {
     /// Returns the RPC whose completion this event reports.
     #[must_use]
     pub const fn rpc(self) -> Option<Rpc> {
         Some(match self {
-            What::Provisioned | What::ProvisioningFailed => Rpc::CreateVolume,
-            What::VolumeDeleted | What::VolumeStays => Rpc::DeleteVolume,
-            What::SnapshotTaken | What::SnapshotWaits => Rpc::CreateSnapshot,
-            What::SnapshotErased => Rpc::DeleteSnapshot,
-            What::Attached | What::AttachFailed => Rpc::ControllerPublishVolume,
-            What::Detached | What::DetachFailed => Rpc::ControllerUnpublishVolume,
-            What::Grown | What::GrowthFailed => Rpc::ControllerExpandVolume,
-            What::FileSystemGrown => Rpc::NodeExpandVolume,
-            What::Staged => Rpc::NodeStageVolume,
-            What::Unstaged => Rpc::NodeUnstageVolume,
-            What::Mounted => Rpc::NodePublishVolume,
-            What::Unmounted => Rpc::NodeUnpublishVolume,
+            EventKind::Provisioned | EventKind::ProvisioningFailed => Rpc::CreateVolume,
+            EventKind::VolumeDeleted | EventKind::VolumeNotDeleted => Rpc::DeleteVolume,
+            EventKind::SnapshotTaken | EventKind::SnapshotPending => Rpc::CreateSnapshot,
+            EventKind::SnapshotContentDeleted => Rpc::DeleteSnapshot,
+            EventKind::Attached | EventKind::AttachFailed => Rpc::ControllerPublishVolume,
+            EventKind::Detached | EventKind::DetachFailed => Rpc::ControllerUnpublishVolume,
+            EventKind::VolumeResized | EventKind::VolumeResizeFailed => Rpc::ControllerExpandVolume,
+            EventKind::FileSystemResized => Rpc::NodeExpandVolume,
+            EventKind::Staged => Rpc::NodeStageVolume,
+            EventKind::Unstaged => Rpc::NodeUnstageVolume,
+            EventKind::Mounted => Rpc::NodePublishVolume,
+            EventKind::Unmounted => Rpc::NodeUnpublishVolume,
             _ => return None,
         })
     }

@@ -14,81 +14,81 @@
 //! up to 5 minutes for static pods that crash during the outage. Driver calls complete only when
 //! their result can be written.
 
-use super::work_queue::Plans;
-use crate::cluster::api::command::{Actor, Move};
-use crate::cluster::api::event::{About, What};
-use crate::cluster::state::world::{Log, World};
+use super::work_queue::Agenda;
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{ObjectRefs, EventKind};
+use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
 
 /// How long a leader continues without renewing its lease.
-const RENEW: Millis = Millis::secs(10);
+const LEASE_RENEW_DEADLINE: Millis = Millis::secs(10);
 
 impl World {
     /// Returns when the API server stopped accepting writes, or `None` if it accepts them.
     #[must_use]
-    pub fn unwritable(&self) -> Option<Millis> {
-        self.unwritable
+    pub fn api_outage_since(&self) -> Option<Millis> {
+        self.api_outage_since
     }
 
     /// Returns `true` if there is no leader that can write, so that only kubelets act.
-    pub(crate) fn idle(&self) -> bool {
-        self.unwritable.is_some() || self.lead.is_some()
+    pub(crate) fn is_control_plane_idle(&self) -> bool {
+        self.api_outage_since.is_some() || self.next_leader_at.is_some()
     }
 
-    pub(crate) fn plan_lead(&self, plans: &mut Plans) {
-        plans.add(self.when_lead(), Move::Lead);
+    pub(crate) fn plan_leader_election(&self, plans: &mut Agenda) {
+        plans.add(self.leader_elected_at(), ControllerAction::AcquireLeadership);
     }
 
-    pub(crate) fn when_lead(&self) -> Option<Millis> {
-        self.lead.filter(|_| self.unwritable.is_none())
+    pub(crate) fn leader_elected_at(&self) -> Option<Millis> {
+        self.next_leader_at.filter(|_| self.api_outage_since.is_none())
     }
 
-    pub(crate) fn take_lead(&mut self, log: &mut Log) {
-        self.lead = None;
-        self.begin_anew(log);
+    pub(crate) fn acquire_leadership(&mut self, log: &mut EventLog) {
+        self.next_leader_at = None;
+        self.restart_controllers(log);
     }
 
-    pub(crate) fn stop_writing(&mut self, log: &mut Log) {
+    pub(crate) fn start_api_outage(&mut self, log: &mut EventLog) {
         let now = self.now;
-        if self.unwritable.is_some() {
-            return self.tell(log, Actor::Nature, What::NothingToDo, About::default());
+        if self.api_outage_since.is_some() {
+            return self.record_event(log, Actor::Environment, EventKind::NothingToDo, ObjectRefs::default());
         }
-        self.unwritable = Some(now);
+        self.api_outage_since = Some(now);
         for node in &mut self.nodes {
-            node.served = false;
-            node.silent.get_or_insert(now);
+            node.api_writable = false;
+            node.unreachable_since.get_or_insert(now);
         }
-        self.tell(log, Actor::Nature, What::Unwritable, About::default());
+        self.record_event(log, Actor::Environment, EventKind::ApiOutageStarted, ObjectRefs::default());
     }
 
-    pub(crate) fn resume_writing(&mut self, log: &mut Log) {
+    pub(crate) fn end_api_outage(&mut self, log: &mut EventLog) {
         let now = self.now;
-        let Some(since) = self.unwritable.take() else {
-            return self.tell(log, Actor::Nature, What::NothingToDo, About::default());
+        let Some(since) = self.api_outage_since.take() else {
+            return self.record_event(log, Actor::Environment, EventKind::NothingToDo, ObjectRefs::default());
         };
         for node in &mut self.nodes {
-            node.served = true;
+            node.api_writable = true;
             if node.powered && node.connected {
-                node.answers.get_or_insert(now);
+                node.heartbeat_resumes_at.get_or_insert(now);
             }
         }
-        if now - since > RENEW {
-            self.lead = Some(now + self.takes(|timings| timings.lead));
+        if now - since > LEASE_RENEW_DEADLINE {
+            self.next_leader_at = Some(now + self.duration_of(|timings| timings.leader_election));
         }
-        self.tell(log, Actor::Nature, What::Writable, About::default());
+        self.record_event(log, Actor::Environment, EventKind::ApiOutageEnded, ObjectRefs::default());
     }
 
     /// Resets all in-memory state of the controllers.
-    pub(crate) fn begin_anew(&mut self, log: &mut Log) {
+    pub(crate) fn restart_controllers(&mut self, log: &mut EventLog) {
         let now = self.now;
-        self.counted = now;
+        self.leader_since = now;
         self.controller.restart();
         for node in &mut self.nodes {
-            node.no_execute = node.no_execute.map(|_| now);
-            node.gone = node.gone.map(|_| now);
+            node.no_execute_since = node.no_execute_since.map(|_| now);
+            node.removed_at = node.removed_at.map(|_| now);
         }
-        self.tell(log, Actor::Nature, What::Restarted, About::default());
-        self.poke();
-        self.changed();
+        self.record_event(log, Actor::Environment, EventKind::ControllersRestarted, ObjectRefs::default());
+        self.request_reconcile();
+        self.bump_generation();
     }
 }

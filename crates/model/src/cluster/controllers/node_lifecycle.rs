@@ -3,151 +3,151 @@
 //!
 //! Source: Kubernetes v1.36 `pkg/controller/nodelifecycle/node_lifecycle_controller.go`.
 
-use super::work_queue::Plans;
-use crate::cluster::api::command::{Actor, Move};
-use crate::cluster::api::event::{About, What};
+use super::work_queue::Agenda;
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{ObjectRefs, EventKind};
 use crate::cluster::api::object::{Node, PodPhase};
-use crate::cluster::state::world::{Log, World};
-use crate::cluster::state::zones::Shift;
+use crate::cluster::state::world::{EventLog, World};
+use crate::cluster::state::zones::DisruptionChange;
 use crate::place::{NodeId, Zone};
 use crate::time::Millis;
 use alloc::vec::Vec;
 
 /// How often the queue of nodes waiting for the NoExecute taint is processed.
-const QUEUE: Millis = Millis(100);
+const NODE_EVICTION_PERIOD: Millis = Millis(100);
 
 impl World {
-    pub(crate) fn plan_lifecycle(&self, plans: &mut Plans) {
+    pub(crate) fn plan_lifecycle(&self, plans: &mut Agenda) {
         for (id, _) in self.nodes() {
-            plans.add(self.when_lose(id), Move::Lose(id));
-            plans.add(self.when_taint(id), Move::Taint(id));
+            plans.add(self.unreachable_at(id), ControllerAction::MarkNodeUnreachable(id));
+            plans.add(self.taint_at(id), ControllerAction::TaintNode(id));
         }
     }
 
-    pub(crate) fn when_lose(&self, id: NodeId) -> Option<Millis> {
+    pub(crate) fn unreachable_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
-        let unheard = self.unheard(node).filter(|_| node.ready())?;
-        Some(unheard + self.takes(|timings| timings.lost))
+        let since = self.heartbeat_missing_since(node).filter(|_| node.ready())?;
+        Some(since + self.duration_of(|timings| timings.node_unreachable))
     }
 
     /// Returns since when the current leader has missed the node's heartbeats. A new leader counts
     /// from its own start.
-    pub(crate) fn unheard(&self, node: &Node) -> Option<Millis> {
-        node.silent.map(|since| since.max(self.lead.unwrap_or(self.counted)))
+    pub(crate) fn heartbeat_missing_since(&self, node: &Node) -> Option<Millis> {
+        node.unreachable_since.map(|since| since.max(self.next_leader_at.unwrap_or(self.leader_since)))
     }
 
-    pub(crate) fn when_taint(&self, id: NodeId) -> Option<Millis> {
+    pub(crate) fn taint_at(&self, id: NodeId) -> Option<Millis> {
         let node = &self.nodes[id.index()];
-        let queued = node.queued?;
-        let outlook = self.zones.all().iter().find(|outlook| outlook.zone == node.spec.zone)?;
-        outlook.rate?;
+        let queued = node.taint_queued_at?;
+        let zone_status = self.zones.all().iter().find(|zone_status| zone_status.zone == node.spec.zone)?;
+        zone_status.eviction_interval?;
         // Nodes are tainted in FIFO order.
-        let before = |(other, found): (NodeId, &Node)| {
-            let queued = found.queued.is_some_and(|at| (at, other) < (queued, id));
-            queued && found.spec.zone == node.spec.zone
+        let is_ahead = |(other, other_node): (NodeId, &Node)| {
+            let queued = other_node.taint_queued_at.is_some_and(|time| (time, other) < (queued, id));
+            queued && other_node.spec.zone == node.spec.zone
         };
-        (!self.nodes().any(before)).then_some((queued + QUEUE).max(outlook.next))
+        (!self.nodes().any(is_ahead)).then_some((queued + NODE_EVICTION_PERIOD).max(zone_status.next_taint_at))
     }
 
-    pub(crate) fn lose(&mut self, id: NodeId, log: &mut Log) {
+    pub(crate) fn mark_unreachable(&mut self, id: NodeId, log: &mut EventLog) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        (node.not_ready, node.queued) = (Some(now), Some(now));
+        (node.not_ready_since, node.taint_queued_at) = (Some(now), Some(now));
         for pod in node.pods.clone() {
             self.pods[pod.index()].ready = false;
         }
-        self.controller.saw_ready(id, false);
-        self.tell(log, Actor::NodeLifecycle, What::NodeLost, About::node(id));
-        self.look_at_zones(log);
-        self.poke();
-        self.changed();
+        self.controller.set_node_ready(id, false);
+        self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUnreachable, ObjectRefs::node(id));
+        self.update_zone_states(log);
+        self.request_reconcile();
+        self.bump_generation();
     }
 
-    pub(crate) fn taint(&mut self, id: NodeId, log: &mut Log) {
+    pub(crate) fn taint_unreachable(&mut self, id: NodeId, log: &mut EventLog) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        (node.queued, node.no_execute) = (None, Some(now));
+        (node.taint_queued_at, node.no_execute_since) = (None, Some(now));
         let zone = node.spec.zone.clone();
-        if let Some(outlook) = self.zones.of(&zone) {
-            outlook.next = now + outlook.rate.unwrap_or_default();
+        if let Some(zone_status) = self.zones.get_mut(&zone) {
+            zone_status.next_taint_at = now + zone_status.eviction_interval.unwrap_or_default();
         }
-        self.tell(log, Actor::NodeLifecycle, What::NodeTainted, About::node(id));
+        self.record_event(log, Actor::NodeLifecycle, EventKind::NodeTainted, ObjectRefs::node(id));
     }
 
     /// Handles a kubelet that resumes its heartbeats: the node becomes Ready and loses the
     /// unreachable taint.
-    pub(crate) fn answer(&mut self, id: NodeId, log: &mut Log) {
+    pub(crate) fn resume_heartbeat(&mut self, id: NodeId, log: &mut EventLog) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        (node.answers, node.silent, node.heard) = (None, None, now);
-        let lost = node.not_ready.take().is_some();
-        node.queued = None;
-        let tainted = node.no_execute.take().is_some();
-        let gone = node.gone.is_some();
-        self.reread(id);
+        (node.heartbeat_resumes_at, node.unreachable_since, node.connected_since) = (None, None, now);
+        let was_unreachable = node.not_ready_since.take().is_some();
+        node.taint_queued_at = None;
+        let tainted = node.no_execute_since.take().is_some();
+        let gone = node.removed_at.is_some();
+        self.resync_pod_statuses(id);
         if gone {
             return;
         }
-        self.controller.saw_ready(id, true);
-        self.tell(log, Actor::Kubelet, What::NodeReady, About::node(id).many(usize::from(lost)));
+        self.controller.set_node_ready(id, true);
+        self.record_event(log, Actor::Kubelet, EventKind::NodeReady, ObjectRefs::node(id).with_count(usize::from(was_unreachable)));
         if tainted {
-            self.tell(log, Actor::NodeLifecycle, What::NodeUntainted, About::node(id));
+            self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUntainted, ObjectRefs::node(id));
         }
-        self.look_at_zones(log);
-        self.touch(id);
-        self.poke();
-        self.changed();
+        self.update_zone_states(log);
+        self.mark_node_status_dirty(id);
+        self.request_reconcile();
+        self.bump_generation();
     }
 
     /// Updates the status of the node's pods after its kubelet reconnects.
-    pub(crate) fn reread(&mut self, id: NodeId) {
+    pub(crate) fn resync_pod_statuses(&mut self, id: NodeId) {
         let now = self.now;
         for id in self.nodes[id.index()].pods.clone() {
             let pod = &mut self.pods[id.index()];
-            pod.ready = pod.alive && pod.active();
-            if pod.alive {
+            pod.ready = pod.process_running && pod.is_active();
+            if pod.process_running {
                 pod.phase = PodPhase::Running;
                 pod.running_since.get_or_insert(now);
             } else if pod.phase == PodPhase::Running {
-                let ended = pod.deleted.is_some();
-                pod.phase = if ended { PodPhase::Stopped } else { PodPhase::Pending };
+                let terminating = pod.deletion_timestamp.is_some();
+                pod.phase = if terminating { PodPhase::Stopped } else { PodPhase::Pending };
                 pod.running_since = None;
             }
-            self.wish(id);
+            self.sync_desired_state(id);
         }
     }
 
     /// Counts the Ready nodes in each zone. If all zones are down, removes the taints and stops
     /// evicting.
-    pub(crate) fn look_at_zones(&mut self, log: &mut Log) {
-        let mut seen: Vec<(Option<Zone>, u32, u32)> = Vec::new();
-        for node in self.nodes.iter().filter(|node| node.gone.is_none()) {
-            let at = seen.iter().position(|zone| zone.0 == node.spec.zone);
-            let at = at.unwrap_or_else(|| {
-                seen.push((node.spec.zone.clone(), 0, 0));
-                seen.len() - 1
+    pub(crate) fn update_zone_states(&mut self, log: &mut EventLog) {
+        let mut counts: Vec<(Option<Zone>, u32, u32)> = Vec::new();
+        for node in self.nodes.iter().filter(|node| node.removed_at.is_none()) {
+            let index = counts.iter().position(|zone| zone.0 == node.spec.zone);
+            let index = index.unwrap_or_else(|| {
+                counts.push((node.spec.zone.clone(), 0, 0));
+                counts.len() - 1
             });
-            let count = if node.not_ready.is_none() { &mut seen[at].1 } else { &mut seen[at].2 };
+            let count = if node.not_ready_since.is_none() { &mut counts[index].1 } else { &mut counts[index].2 };
             *count += 1;
         }
         let now = self.now;
-        match self.zones.observe(&seen) {
-            Shift::None => {}
-            Shift::AllDown => {
-                self.tell(log, Actor::NodeLifecycle, What::EvictionStopped, About::default());
-                for at in 0..self.nodes.len() {
-                    let node = &mut self.nodes[at];
-                    if node.no_execute.take().is_some() {
-                        node.queued = Some(now);
-                        let about = About::node(NodeId(at as u32));
-                        self.tell(log, Actor::NodeLifecycle, What::NodeUntainted, about);
+        match self.zones.observe(&counts) {
+            DisruptionChange::None => {}
+            DisruptionChange::Entered => {
+                self.record_event(log, Actor::NodeLifecycle, EventKind::EvictionStopped, ObjectRefs::default());
+                for index in 0..self.nodes.len() {
+                    let node = &mut self.nodes[index];
+                    if node.no_execute_since.take().is_some() {
+                        node.taint_queued_at = Some(now);
+                        let refs = ObjectRefs::node(NodeId(index as u32));
+                        self.record_event(log, Actor::NodeLifecycle, EventKind::NodeUntainted, refs);
                     }
                 }
             }
-            Shift::NotAllDown => {
-                self.zones.hold_until(now + self.takes(|timings| timings.taint_again));
-                let waiting = self.nodes.iter_mut().filter(|node| node.not_ready.is_some());
-                waiting.for_each(|node| node.queued = Some(now));
+            DisruptionChange::Exited => {
+                self.zones.hold_until(now + self.duration_of(|timings| timings.retaint));
+                let waiting = self.nodes.iter_mut().filter(|node| node.not_ready_since.is_some());
+                waiting.for_each(|node| node.taint_queued_at = Some(now));
             }
         }
     }

@@ -4,36 +4,36 @@
 //! Source: Kubernetes v1.36 `pkg/controller/podgc/gc_controller.go`. It does not delete a
 //! Terminating pod on a node that is merely unreachable, so that pod stays.
 
-use super::work_queue::Plans;
-use crate::cluster::api::command::{Actor, Move};
+use super::work_queue::Agenda;
+use crate::cluster::api::command::{Actor, ControllerAction};
 use crate::cluster::api::id::PodId;
-use crate::cluster::state::world::{Log, World};
+use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
 
 impl World {
-    pub(crate) fn plan_collection(&self, plans: &mut Plans) {
+    pub(crate) fn plan_pod_gc(&self, plans: &mut Agenda) {
         for (_, node) in self.nodes() {
-            if node.gone.is_some() || node.out_of_service.is_some() {
-                node.pods.iter().for_each(|&pod| plans.add(self.when_collect(pod), Move::Collect(pod)));
+            if node.removed_at.is_some() || node.out_of_service.is_some() {
+                node.pods.iter().for_each(|&pod| plans.add(self.pod_gc_at(pod), ControllerAction::GarbageCollectPod(pod)));
             }
         }
     }
 
-    pub(crate) fn when_collect(&self, id: PodId) -> Option<Millis> {
+    pub(crate) fn pod_gc_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
-        let (node, bound) = pod.node.filter(|_| !pod.gone)?;
+        let (node, bound_at) = pod.node.filter(|_| !pod.removed)?;
         let node = &self.nodes[node.index()];
-        if let Some(gone) = node.gone {
-            return Some(gone.max(bound) + self.takes(|timings| timings.orphaned));
+        if let Some(removed_at) = node.removed_at {
+            return Some(removed_at.max(bound_at) + self.duration_of(|timings| timings.orphaned_pod_gc));
         }
-        let (_, tainted) = node.out_of_service?;
-        let since = tainted.max(node.not_ready?).max(pod.deleted?);
-        Some(since + self.takes(|timings| timings.collect))
+        let (_, tainted_at) = node.out_of_service?;
+        let since = tainted_at.max(node.not_ready_since?).max(pod.deletion_timestamp?);
+        Some(since + self.duration_of(|timings| timings.pod_gc))
     }
 
-    pub(crate) fn collect(&mut self, id: PodId, log: &mut Log) {
+    pub(crate) fn garbage_collect_pod(&mut self, id: PodId, log: &mut EventLog) {
         let now = self.now;
-        self.pods[id.index()].deleted.get_or_insert(now);
+        self.pods[id.index()].deletion_timestamp.get_or_insert(now);
         self.remove_pod(id, Actor::PodGc, log);
     }
 }

@@ -6,7 +6,7 @@
 //! Nothing in a cluster shows how much of the current interval has passed. So once the cause of a failure
 //! is removed, the next retry comes at any time within one interval, depending on the pace.
 
-use crate::cluster::api::object::Work;
+use crate::cluster::api::object::DriverCall;
 use crate::cluster::state::world::World;
 use crate::time::{Millis, Timing};
 
@@ -19,18 +19,18 @@ impl World {
     /// Returns the retry interval after this many consecutive failures.
     pub(crate) fn retry_interval(&self, failures: u32) -> Millis {
         let factor = 1 << failures.saturating_sub(1).min(MAX_DOUBLINGS);
-        Millis(self.takes(|timings| timings.retry).0.saturating_mul(factor)).min(MAX_INTERVAL)
+        Millis(self.duration_of(|timings| timings.initial_retry).0.saturating_mul(factor)).min(MAX_INTERVAL)
     }
 
     /// Schedules the retry of a call that has just failed, after `failures` earlier failures.
-    pub(crate) fn again(&self, failures: u32) -> Work {
-        Work::Again(self.now + self.retry_interval(failures + 1), failures + 1)
+    pub(crate) fn schedule_retry(&self, failures: u32) -> DriverCall {
+        DriverCall::Backoff(self.now + self.retry_interval(failures + 1), failures + 1)
     }
 
     /// Returns when a sidecar with this retry interval next retries, if the cause of its failures
     /// is removed now.
     pub(crate) fn next_retry(&self, interval: Millis) -> Millis {
         let latest = interval.min(MAX_INTERVAL);
-        self.now + Timing { earliest: Millis::ZERO, usual: Millis(latest.0 / 2), latest }.at(self.pace)
+        self.now + Timing { earliest: Millis::ZERO, typical: Millis(latest.0 / 2), latest }.at(self.pace)
     }
 }

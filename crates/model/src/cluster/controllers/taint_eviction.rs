@@ -5,32 +5,32 @@
 //! sets a deletion timestamp and never removes a pod. Its timers are held in memory, so a restart
 //! resets them.
 
-use super::work_queue::Plans;
-use crate::cluster::api::command::Move;
+use super::work_queue::Agenda;
+use crate::cluster::api::command::ControllerAction;
 use crate::cluster::api::id::PodId;
-use crate::cluster::api::object::Effect;
-use crate::cluster::api::spec::Tolerates;
+use crate::cluster::api::object::TaintEffect;
+use crate::cluster::api::spec::NoExecuteToleration;
 use crate::cluster::state::world::World;
 use crate::time::Millis;
 
 impl World {
-    pub(crate) fn plan_eviction(&self, plans: &mut Plans) {
+    pub(crate) fn plan_eviction(&self, plans: &mut Agenda) {
         for (_, node) in self.nodes() {
-            let executes = matches!(node.out_of_service, Some((Effect::NoExecute, _)));
-            if executes || node.no_execute.is_some() {
-                node.pods.iter().for_each(|&pod| plans.add(self.when_evict(pod), Move::Evict(pod)));
+            let has_no_execute = matches!(node.out_of_service, Some((TaintEffect::NoExecute, _)));
+            if has_no_execute || node.no_execute_since.is_some() {
+                node.pods.iter().for_each(|&pod| plans.add(self.eviction_at(pod), ControllerAction::Evict(pod)));
             }
         }
     }
 
-    pub(crate) fn when_evict(&self, id: PodId) -> Option<Millis> {
+    pub(crate) fn eviction_at(&self, id: PodId) -> Option<Millis> {
         let pod = &self.pods[id.index()];
-        let (node, bound) = pod.node.filter(|_| pod.active())?;
+        let (node, bound_at) = pod.node.filter(|_| pod.is_active())?;
         let node = &self.nodes[node.index()];
-        let Tolerates::For(length) = pod.spec.tolerates else { return None };
-        let lost = node.no_execute.map(|since| since.max(bound) + length);
-        let out = node.out_of_service.filter(|taint| taint.0 == Effect::NoExecute);
-        let out = out.map(|(_, since)| since.max(bound));
-        lost.into_iter().chain(out).min()
+        let NoExecuteToleration::For(toleration) = pod.spec.unreachable_toleration else { return None };
+        let unreachable = node.no_execute_since.map(|since| since.max(bound_at) + toleration);
+        let out_of_service = node.out_of_service.filter(|taint| taint.0 == TaintEffect::NoExecute);
+        let out_of_service = out_of_service.map(|(_, since)| since.max(bound_at));
+        unreachable.into_iter().chain(out_of_service).min()
     }
 }

@@ -1,51 +1,51 @@
 //! What people, machines and chance do. Checks stand before changes, in the order of
 //! [`Rule::ALL`](crate::cluster::Rule::ALL).
 
-use crate::cluster::api::call::Call;
+use crate::cluster::api::call::AttachOperation;
 use crate::cluster::api::command::{Actor, Command};
-use crate::cluster::api::event::{About, What};
+use crate::cluster::api::event::{ObjectRefs, EventKind};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId, WorkloadId};
-use crate::cluster::api::object::{Effect, Node, Workload};
+use crate::cluster::api::object::{TaintEffect, Node, Workload};
 use crate::cluster::api::quantity::Quantity;
-use crate::cluster::api::rule::{Refusal, Rule};
+use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::spec::{ClaimSpec, NodeSpec, PodSpec, WorkloadKind, WorkloadSpec};
-use crate::cluster::state::world::{Fault, Log, World, refuse};
+use crate::cluster::state::world::{CallFault, EventLog, World, reject};
 use crate::place::NodeId;
 use alloc::sync::Arc;
 use alloc::vec::Vec;
 
-type Answer = Result<(), Refusal>;
+type ApiResult = Result<(), Rejection>;
 
 impl World {
-    pub(crate) fn ask_api(&mut self, command: &Command, log: &mut Log) -> Answer {
-        if self.unwritable.is_some() && command.actor() == Actor::Person {
-            return refuse(Rule::NoWrites, About::default());
+    pub(crate) fn handle_command(&mut self, command: &Command, log: &mut EventLog) -> ApiResult {
+        if self.api_outage_since.is_some() && command.actor() == Actor::User {
+            return reject(Rule::ApiNotWritable, ObjectRefs::default());
         }
         match command {
             Command::CreateClaim(spec) => self.create_claim(spec, log),
             Command::DeleteClaim(id) => self.delete_claim(*id, log),
             Command::ResizeClaim(id, size) => self.resize_claim(*id, size, log),
-            Command::ResizeTemplate(id, size) => self.resize_template(*id, size, log),
-            Command::AllowExpansion(id, allow) => self.allow_expansion(*id, *allow, log),
+            Command::ResizeClaimTemplate(id, size) => self.resize_template(*id, size, log),
+            Command::SetAllowVolumeExpansion(id, allow) => self.set_allow_volume_expansion(*id, *allow, log),
             Command::CreateSnapshot(spec) => self.create_snapshot(spec, log),
             Command::DeleteSnapshot(id) => self.delete_snapshot(*id, log),
-            Command::CreateClass(class) => self.create_class(class, log),
+            Command::CreateStorageClass(class) => self.create_storage_class(class, log),
             Command::CreateVolume(spec) => self.create_volume(spec, log),
             Command::DeleteVolume(id) => self.delete_volume(*id, log),
             Command::ClearClaimRef(id, uid_only) => self.clear_claim_ref(*id, *uid_only, log),
-            Command::SetReclaim(id, reclaim) => self.set_reclaim(*id, *reclaim, log),
-            Command::FinishPod(id, well) => {
-                self.living_pod(*id)?;
-                self.finish_pod(*id, *well, log);
+            Command::SetReclaimPolicy(id, reclaim) => self.set_reclaim_policy(*id, *reclaim, log),
+            Command::FinishPod(id, succeeded) => {
+                self.require_pod(*id)?;
+                self.finish_pod(*id, *succeeded, log);
                 Ok(())
             }
             Command::CreatePod(spec) => self.create_pod(spec, log),
-            Command::Write { pod, claim, word, sync } => self.write((*pod, claim, word), *sync, log),
+            Command::Write { pod, claim, record: data, sync } => self.write((*pod, claim, data), *sync, log),
             Command::DeletePod(id) => self.delete_pod(*id, log),
             Command::ForceDeletePod(id) => self.force_delete_pod(*id, log),
             Command::CreateWorkload(spec) => self.create_workload(spec, log),
             Command::Rollout(id) => self.rollout(*id, log),
-            Command::Undo(id) => self.undo(*id, log),
+            Command::RolloutUndo(id) => self.undo(*id, log),
             Command::ReplaceWorkload(id, spec, revision) => self.replace_workload(*id, spec, *revision, log),
             Command::SetStrategy(id, kind) => self.set_strategy(*id, *kind, log),
             Command::DeleteWorkload(id, orphan) => self.delete_workload(*id, *orphan, log),
@@ -54,8 +54,8 @@ impl World {
             Command::PowerOn(id) => self.power_on(*id, log),
             Command::Disconnect(id) => self.disconnect(*id, log),
             Command::Connect(id) => self.connect(*id, log),
-            Command::TaintOutOfService(id, effect) => self.out_of_service(*id, Some(*effect), log),
-            Command::Untaint(id) => self.out_of_service(*id, None, log),
+            Command::TaintOutOfService(id, effect) => self.set_out_of_service_taint(*id, Some(*effect), log),
+            Command::RemoveOutOfServiceTaint(id) => self.set_out_of_service_taint(*id, None, log),
             Command::RemoveTaint(id, key) => self.remove_taint(*id, key, log),
             Command::DeleteQuota(namespace, name) => {
                 self.quotas.retain(|quota| quota.namespace != *namespace || quota.name != *name);
@@ -64,149 +64,149 @@ impl World {
             Command::Cordon(id) => self.cordon(*id, true, log),
             Command::Uncordon(id) => self.cordon(*id, false, log),
             Command::DeleteNode(id) => self.delete_node(*id, log),
-            Command::Join(spec) => self.join(spec, log),
+            Command::RegisterNode(spec) => self.join(spec, log),
             Command::RestartControllers => {
-                self.begin_anew(log);
+                self.restart_controllers(log);
                 Ok(())
             }
-            Command::LoseWrites => {
-                self.stop_writing(log);
+            Command::StartApiOutage => {
+                self.start_api_outage(log);
                 Ok(())
             }
-            Command::RegainWrites => {
-                self.resume_writing(log);
+            Command::EndApiOutage => {
+                self.end_api_outage(log);
                 Ok(())
             }
             Command::RemoveAttachment(volume, node) => self.remove_attachment(*volume, *node, log),
-            Command::MissEvent(id) => self.miss_event(*id, log),
-            Command::LoseAnswer(volume, node) => self.fault_call(*volume, *node, Fault::Lost, log),
-            Command::FailCall(volume, node) => self.fault_call(*volume, *node, Fault::Failed, log),
+            Command::DropSchedulerEvent(id) => self.miss_event(*id, log),
+            Command::DropCallResponse(volume, node) => self.inject_call_fault(*volume, *node, CallFault::ResponseLost, log),
+            Command::FailCall(volume, node) => self.inject_call_fault(*volume, *node, CallFault::Failed, log),
             Command::Stall(operation) => self.stall(*operation, log),
             Command::Repair(operation) => {
                 self.repair(*operation, log);
                 Ok(())
             }
             // Time and controller steps are handled elsewhere.
-            Command::Advance(_) | Command::Settle(_) | Command::Tick | Command::Move(_) => Ok(()),
+            Command::Advance(_) | Command::Settle(_) | Command::Tick | Command::RunController(_) => Ok(()),
         }
     }
 
     /// Checks that the Node object exists.
-    fn there(&self, id: NodeId) -> Result<(), Refusal> {
+    fn require_node(&self, id: NodeId) -> Result<(), Rejection> {
         match self.node(id) {
-            Some(node) if node.gone.is_none() => Ok(()),
-            _ => refuse(Rule::UnknownNode, About::node(id)),
+            Some(node) if node.removed_at.is_none() => Ok(()),
+            _ => reject(Rule::NodeNotFound, ObjectRefs::node(id)),
         }
     }
 
     /// Checks that the machine is known, even if its Node object has been deleted.
-    fn machine(&self, id: NodeId) -> Result<(), Refusal> {
-        self.node(id).map_or_else(|| refuse(Rule::UnknownNode, About::node(id)), |_| Ok(()))
+    fn require_machine(&self, id: NodeId) -> Result<(), Rejection> {
+        self.node(id).map_or_else(|| reject(Rule::NodeNotFound, ObjectRefs::node(id)), |_| Ok(()))
     }
 
-    pub(crate) fn living_pod(&self, id: PodId) -> Answer {
+    pub(crate) fn require_pod(&self, id: PodId) -> ApiResult {
         match self.pod(id) {
-            Some(pod) if !pod.gone => Ok(()),
-            _ => refuse(Rule::UnknownPod, About::pod(id)),
+            Some(pod) if !pod.removed => Ok(()),
+            _ => reject(Rule::PodNotFound, ObjectRefs::pod(id)),
         }
     }
 
-    fn known_workload(&self, id: WorkloadId) -> Answer {
+    fn require_workload(&self, id: WorkloadId) -> ApiResult {
         match self.workload(id) {
-            Some(workload) if !workload.gone => Ok(()),
-            _ => refuse(Rule::UnknownWorkload, About::workload(id)),
+            Some(workload) if !workload.removed => Ok(()),
+            _ => reject(Rule::WorkloadNotFound, ObjectRefs::workload(id)),
         }
     }
 
-    fn nothing(&self, log: &mut Log, about: About) -> Answer {
-        self.tell(log, Actor::Person, What::NothingToDo, about);
+    fn record_no_op(&self, log: &mut EventLog, refs: ObjectRefs) -> ApiResult {
+        self.record_event(log, Actor::User, EventKind::NothingToDo, refs);
         Ok(())
     }
 
-    fn check_claim(spec: &ClaimSpec) -> Answer {
-        let about = || About { name: Some(spec.name.clone()), ..About::default() };
-        spec.valid().or_else(|rule| refuse(rule, about()))
+    fn validate_claim(spec: &ClaimSpec) -> ApiResult {
+        let refs = || ObjectRefs { name: Some(spec.name.clone()), ..ObjectRefs::default() };
+        spec.validate().or_else(|rule| reject(rule, refs()))
     }
 
-    fn create_claim(&mut self, spec: &ClaimSpec, log: &mut Log) -> Answer {
+    fn create_claim(&mut self, spec: &ClaimSpec, log: &mut EventLog) -> ApiResult {
         if let Some(claim) = self.claim_named(&spec.namespace, &spec.name) {
-            return refuse(Rule::NameTaken, About { name: Some(spec.name.clone()), ..About::claim(claim) });
+            return reject(Rule::AlreadyExists, ObjectRefs { name: Some(spec.name.clone()), ..ObjectRefs::claim(claim) });
         }
-        World::check_claim(spec)?;
-        self.add_claim(spec.clone(), Actor::Person, log);
+        World::validate_claim(spec)?;
+        self.add_claim(spec.clone(), Actor::User, log);
         Ok(())
     }
 
-    fn delete_claim(&mut self, id: ClaimId, log: &mut Log) -> Answer {
-        let Some(claim) = self.claim(id).filter(|claim| !claim.gone) else {
-            return refuse(Rule::UnknownClaim, About::claim(id));
+    fn delete_claim(&mut self, id: ClaimId, log: &mut EventLog) -> ApiResult {
+        let Some(claim) = self.claim(id).filter(|claim| !claim.removed) else {
+            return reject(Rule::ClaimNotFound, ObjectRefs::claim(id));
         };
-        let used = self.holders_of(&claim.spec.namespace, &claim.spec.name).count();
+        let user_count = self.pods_protecting_claim(&claim.spec.namespace, &claim.spec.name).count();
         let now = self.now;
-        self.claims[id.index()].deleted.get_or_insert(now);
-        self.tell(log, Actor::Person, What::ClaimTerminating, About::claim(id).many(used));
-        self.changed();
+        self.claims[id.index()].deletion_timestamp.get_or_insert(now);
+        self.record_event(log, Actor::User, EventKind::ClaimTerminating, ObjectRefs::claim(id).with_count(user_count));
+        self.bump_generation();
         Ok(())
     }
 
-    fn create_pod(&mut self, spec: &PodSpec, log: &mut Log) -> Answer {
+    fn create_pod(&mut self, spec: &PodSpec, log: &mut EventLog) -> ApiResult {
         let node = spec.node_name.as_ref();
         if let Some(name) = node.filter(|name| self.node_named(name).is_none()) {
-            return refuse(Rule::UnknownNode, About { name: Some(name.clone()), ..About::default() });
+            return reject(Rule::NodeNotFound, ObjectRefs { name: Some(name.clone()), ..ObjectRefs::default() });
         }
         if let Some(pod) = self.pod_named(&spec.namespace, &spec.name) {
-            return refuse(Rule::NameTaken, About { name: Some(spec.name.clone()), ..About::pod(pod) });
+            return reject(Rule::AlreadyExists, ObjectRefs { name: Some(spec.name.clone()), ..ObjectRefs::pod(pod) });
         }
-        self.add_pod(spec.name.clone(), Arc::new(spec.clone()), None, Actor::Person, log);
+        self.add_pod(spec.name.clone(), Arc::new(spec.clone()), None, Actor::User, log);
         Ok(())
     }
 
-    fn delete_pod(&mut self, id: PodId, log: &mut Log) -> Answer {
-        self.living_pod(id)?;
-        if self.pods[id.index()].deleted.is_some() {
-            return self.nothing(log, About::pod(id));
+    fn delete_pod(&mut self, id: PodId, log: &mut EventLog) -> ApiResult {
+        self.require_pod(id)?;
+        if self.pods[id.index()].deletion_timestamp.is_some() {
+            return self.record_no_op(log, ObjectRefs::pod(id));
         }
-        self.terminate(id, Actor::Person, log);
+        self.terminate_pod(id, Actor::User, log);
         Ok(())
     }
 
-    fn force_delete_pod(&mut self, id: PodId, log: &mut Log) -> Answer {
-        self.living_pod(id)?;
+    fn force_delete_pod(&mut self, id: PodId, log: &mut EventLog) -> ApiResult {
+        self.require_pod(id)?;
         let now = self.now;
-        self.pods[id.index()].deleted.get_or_insert(now);
-        self.remove_pod(id, Actor::Person, log);
+        self.pods[id.index()].deletion_timestamp.get_or_insert(now);
+        self.remove_pod(id, Actor::User, log);
         Ok(())
     }
 
-    fn create_workload(&mut self, spec: &WorkloadSpec, log: &mut Log) -> Answer {
+    fn create_workload(&mut self, spec: &WorkloadSpec, log: &mut EventLog) -> ApiResult {
         let template = &spec.template;
         if let Some(old) = self.workload_named(&template.namespace, &template.name) {
             let name = Some(template.name.clone());
-            return refuse(Rule::NameTaken, About { name, ..About::workload(old) });
+            return reject(Rule::AlreadyExists, ObjectRefs { name, ..ObjectRefs::workload(old) });
         }
-        spec.claims.iter().try_for_each(World::check_claim)?;
+        spec.claim_templates.iter().try_for_each(World::validate_claim)?;
         let id = WorkloadId(self.workloads.len() as u32);
         let template = Arc::new(template.clone());
-        let fresh = Workload {
+        let created = Workload {
             spec: spec.clone(),
             template,
             revision: 0,
-            sets: Vec::new(),
+            replica_sets: Vec::new(),
             old_templates: Vec::new(),
-            made: 0,
+            pods_created: 0,
             missed_deletion: None,
             pods: Default::default(),
-            gone: false,
+            removed: false,
         };
-        self.workloads.push(fresh);
-        self.tell(log, Actor::Person, What::WorkloadCreated, About::workload(id));
+        self.workloads.push(created);
+        self.record_event(log, Actor::User, EventKind::WorkloadCreated, ObjectRefs::workload(id));
         Ok(())
     }
 
-    fn rollout(&mut self, id: WorkloadId, log: &mut Log) -> Answer {
-        self.known_workload(id)?;
-        self.workloads[id.index()].revision = self.newest(id) + 1;
-        self.tell(log, Actor::Person, What::TemplateChanged, About::workload(id));
+    fn rollout(&mut self, id: WorkloadId, log: &mut EventLog) -> ApiResult {
+        self.require_workload(id)?;
+        self.workloads[id.index()].revision = self.latest_revision(id) + 1;
+        self.record_event(log, Actor::User, EventKind::TemplateChanged, ObjectRefs::workload(id));
         Ok(())
     }
 
@@ -215,10 +215,10 @@ impl World {
         id: WorkloadId,
         spec: &WorkloadSpec,
         revision: u32,
-        log: &mut Log,
-    ) -> Answer {
-        self.known_workload(id)?;
-        spec.claims.iter().try_for_each(World::check_claim)?;
+        log: &mut EventLog,
+    ) -> ApiResult {
+        self.require_workload(id)?;
+        spec.claim_templates.iter().try_for_each(World::validate_claim)?;
         let workload = &mut self.workloads[id.index()];
         let template = Arc::new(spec.template.clone());
         if revision == workload.revision {
@@ -227,246 +227,246 @@ impl World {
             workload.switch_to(revision, template);
         }
         workload.spec = spec.clone();
-        self.tell(log, Actor::Person, What::TemplateChanged, About::workload(id));
+        self.record_event(log, Actor::User, EventKind::TemplateChanged, ObjectRefs::workload(id));
         Ok(())
     }
 
-    fn undo(&mut self, id: WorkloadId, log: &mut Log) -> Answer {
-        self.known_workload(id)?;
+    fn undo(&mut self, id: WorkloadId, log: &mut EventLog) -> ApiResult {
+        self.require_workload(id)?;
         let workload = &self.workloads[id.index()];
         let others = self.revisions(workload).filter(|&other| other != workload.revision);
-        let Some(other) = others.max() else { return self.nothing(log, About::workload(id)) };
+        let Some(other) = others.max() else { return self.record_no_op(log, ObjectRefs::workload(id)) };
         let template = workload.template_of(other).clone();
         self.workloads[id.index()].switch_to(other, template);
-        self.tell(log, Actor::Person, What::TemplateRestored, About::workload(id));
+        self.record_event(log, Actor::User, EventKind::TemplateRestored, ObjectRefs::workload(id));
         Ok(())
     }
 
     /// Changes the update strategy of a Deployment. A StatefulSet has only one strategy in this
     /// model.
-    fn set_strategy(&mut self, id: WorkloadId, kind: WorkloadKind, log: &mut Log) -> Answer {
-        self.known_workload(id)?;
+    fn set_strategy(&mut self, id: WorkloadId, kind: WorkloadKind, log: &mut EventLog) -> ApiResult {
+        self.require_workload(id)?;
         let spec = &mut self.workloads[id.index()].spec;
         if spec.kind == kind || [spec.kind, kind].contains(&WorkloadKind::StatefulSet) {
-            return self.nothing(log, About::workload(id));
+            return self.record_no_op(log, ObjectRefs::workload(id));
         }
         spec.kind = kind;
-        self.tell(log, Actor::Person, What::StrategyChanged, About::workload(id));
+        self.record_event(log, Actor::User, EventKind::StrategyChanged, ObjectRefs::workload(id));
         Ok(())
     }
 
-    fn delete_workload(&mut self, id: WorkloadId, orphan: bool, log: &mut Log) -> Answer {
-        self.known_workload(id)?;
-        self.tell(log, Actor::Person, What::WorkloadDeleted, About::workload(id));
-        self.end_workload(id, orphan, log);
+    fn delete_workload(&mut self, id: WorkloadId, orphan: bool, log: &mut EventLog) -> ApiResult {
+        self.require_workload(id)?;
+        self.record_event(log, Actor::User, EventKind::WorkloadDeleted, ObjectRefs::workload(id));
+        self.cascade_workload_deletion(id, orphan, log);
         Ok(())
     }
 
     /// Rejects any change to a StatefulSet's `volumeClaimTemplates`. Only the PVCs themselves can
     /// be expanded.
-    fn resize_template(&self, id: WorkloadId, size: &Quantity, log: &mut Log) -> Answer {
-        self.known_workload(id)?;
-        if self.workloads[id.index()].spec.claims.iter().any(|template| template.size != *size) {
-            return refuse(Rule::TemplateFrozen, About::workload(id));
+    fn resize_template(&self, id: WorkloadId, size: &Quantity, log: &mut EventLog) -> ApiResult {
+        self.require_workload(id)?;
+        if self.workloads[id.index()].spec.claim_templates.iter().any(|template| template.size != *size) {
+            return reject(Rule::ClaimTemplateImmutable, ObjectRefs::workload(id));
         }
-        self.nothing(log, About::workload(id))
+        self.record_no_op(log, ObjectRefs::workload(id))
     }
 
-    fn scale(&mut self, id: WorkloadId, replicas: u32, log: &mut Log) -> Answer {
-        self.known_workload(id)?;
+    fn scale(&mut self, id: WorkloadId, replicas: u32, log: &mut EventLog) -> ApiResult {
+        self.require_workload(id)?;
         let spec = &mut self.workloads[id.index()].spec;
         if spec.replicas == replicas {
-            return self.nothing(log, About::workload(id));
+            return self.record_no_op(log, ObjectRefs::workload(id));
         }
         spec.replicas = replicas;
         self.workloads[id.index()].missed_deletion = None;
-        self.tell(log, Actor::Person, What::Scaled, About::workload(id).many(replicas as usize));
+        self.record_event(log, Actor::User, EventKind::Scaled, ObjectRefs::workload(id).with_count(replicas as usize));
         Ok(())
     }
 
-    fn power_off(&mut self, id: NodeId, log: &mut Log) -> Answer {
-        self.machine(id)?;
+    fn power_off(&mut self, id: NodeId, log: &mut EventLog) -> ApiResult {
+        self.require_machine(id)?;
         if !self.nodes[id.index()].powered {
-            return self.nothing(log, About::node(id));
+            return self.record_no_op(log, ObjectRefs::node(id));
         }
-        self.tell(log, Actor::Nature, What::PoweredOff, About::node(id));
-        self.lose_memory(id, log);
-        self.die(id);
+        self.record_event(log, Actor::Environment, EventKind::PoweredOff, ObjectRefs::node(id));
+        self.discard_page_cache(id, log);
+        self.stop_processes(id);
         Ok(())
     }
 
     /// Stops all processes on a machine without notifying the control plane.
-    fn die(&mut self, id: NodeId) {
+    fn stop_processes(&mut self, id: NodeId) {
         let now = self.now;
         let node = &mut self.nodes[id.index()];
-        (node.powered, node.answers) = (false, None);
-        node.silent.get_or_insert(now);
+        (node.powered, node.heartbeat_resumes_at) = (false, None);
+        node.unreachable_since.get_or_insert(now);
         for pod in node.pods.clone() {
             self.end_writing(pod);
             let pod = &mut self.pods[pod.index()];
-            (pod.alive, pod.mounted, pod.running_since) = (false, None, None);
+            (pod.process_running, pod.mounted_at, pod.running_since) = (false, None, None);
         }
         let pods = &self.pods;
-        self.nodes[id.index()].pods.retain(|pod| !pods[pod.index()].gone);
-        self.live.retain(|pod| !pods[pod.index()].gone || pods[pod.index()].alive);
+        self.nodes[id.index()].pods.retain(|pod| !pods[pod.index()].removed);
+        self.live_pods.retain(|pod| !pods[pod.index()].removed || pods[pod.index()].process_running);
     }
 
-    fn power_on(&mut self, id: NodeId, log: &mut Log) -> Answer {
-        self.machine(id)?;
+    fn power_on(&mut self, id: NodeId, log: &mut EventLog) -> ApiResult {
+        self.require_machine(id)?;
         if self.nodes[id.index()].powered {
-            return self.nothing(log, About::node(id));
+            return self.record_no_op(log, ObjectRefs::node(id));
         }
-        let answers = self.now + self.takes(|timings| timings.boot);
+        let boot_finished_at = self.now + self.duration_of(|timings| timings.boot);
         let node = &mut self.nodes[id.index()];
-        (node.powered, node.answers) = (true, Some(answers));
-        self.tell(log, Actor::Nature, What::PoweredOn, About::node(id));
+        (node.powered, node.heartbeat_resumes_at) = (true, Some(boot_finished_at));
+        self.record_event(log, Actor::Environment, EventKind::PoweredOn, ObjectRefs::node(id));
         Ok(())
     }
 
-    fn disconnect(&mut self, id: NodeId, log: &mut Log) -> Answer {
-        self.machine(id)?;
+    fn disconnect(&mut self, id: NodeId, log: &mut EventLog) -> ApiResult {
+        self.require_machine(id)?;
         let now = self.now;
         let node = &mut self.nodes[id.index()];
         if !node.connected {
-            return self.nothing(log, About::node(id));
+            return self.record_no_op(log, ObjectRefs::node(id));
         }
         node.connected = false;
-        node.silent.get_or_insert(now);
-        self.tell(log, Actor::Nature, What::Disconnected, About::node(id));
+        node.unreachable_since.get_or_insert(now);
+        self.record_event(log, Actor::Environment, EventKind::Disconnected, ObjectRefs::node(id));
         Ok(())
     }
 
-    fn connect(&mut self, id: NodeId, log: &mut Log) -> Answer {
-        self.machine(id)?;
+    fn connect(&mut self, id: NodeId, log: &mut EventLog) -> ApiResult {
+        self.require_machine(id)?;
         let now = self.now;
         let node = &mut self.nodes[id.index()];
         if node.connected {
-            return self.nothing(log, About::node(id));
+            return self.record_no_op(log, ObjectRefs::node(id));
         }
         node.connected = true;
-        if node.powered && node.answers.is_none() {
-            node.answers = Some(now);
+        if node.powered && node.heartbeat_resumes_at.is_none() {
+            node.heartbeat_resumes_at = Some(now);
         }
-        self.tell(log, Actor::Nature, What::Connected, About::node(id));
+        self.record_event(log, Actor::Environment, EventKind::Connected, ObjectRefs::node(id));
         Ok(())
     }
 
-    fn out_of_service(&mut self, id: NodeId, effect: Option<Effect>, log: &mut Log) -> Answer {
-        self.there(id)?;
+    fn set_out_of_service_taint(&mut self, id: NodeId, effect: Option<TaintEffect>, log: &mut EventLog) -> ApiResult {
+        self.require_node(id)?;
         let now = self.now;
         let node = &mut self.nodes[id.index()];
         if node.out_of_service.map(|taint| taint.0) == effect {
-            return self.nothing(log, About::node(id));
+            return self.record_no_op(log, ObjectRefs::node(id));
         }
         node.out_of_service = effect.map(|effect| (effect, now));
-        self.controller.saw_taint(id, effect.is_some());
-        let what = if effect.is_some() { What::OutOfService } else { What::InService };
-        self.tell(log, Actor::Person, what, About::node(id));
-        self.poke();
-        self.changed();
+        self.controller.set_node_out_of_service(id, effect.is_some());
+        let kind = if effect.is_some() { EventKind::OutOfService } else { EventKind::InService };
+        self.record_event(log, Actor::User, kind, ObjectRefs::node(id));
+        self.request_reconcile();
+        self.bump_generation();
         Ok(())
     }
 
-    fn remove_taint(&mut self, id: NodeId, key: &str, log: &mut Log) -> Answer {
-        self.there(id)?;
+    fn remove_taint(&mut self, id: NodeId, key: &str, log: &mut EventLog) -> ApiResult {
+        self.require_node(id)?;
         self.nodes[id.index()].spec.taints.retain(|taint| *taint.key != *key);
-        self.tell(log, Actor::Person, What::InService, About::node(id));
-        self.changed();
+        self.record_event(log, Actor::User, EventKind::InService, ObjectRefs::node(id));
+        self.bump_generation();
         Ok(())
     }
 
-    fn cordon(&mut self, id: NodeId, cordoned: bool, log: &mut Log) -> Answer {
-        self.there(id)?;
+    fn cordon(&mut self, id: NodeId, cordoned: bool, log: &mut EventLog) -> ApiResult {
+        self.require_node(id)?;
         let node = &mut self.nodes[id.index()];
         if node.cordoned == cordoned {
-            return self.nothing(log, About::node(id));
+            return self.record_no_op(log, ObjectRefs::node(id));
         }
         node.cordoned = cordoned;
-        let what = if cordoned { What::Cordoned } else { What::Uncordoned };
-        self.tell(log, Actor::Person, what, About::node(id));
-        self.changed();
+        let kind = if cordoned { EventKind::Cordoned } else { EventKind::Uncordoned };
+        self.record_event(log, Actor::User, kind, ObjectRefs::node(id));
+        self.bump_generation();
         Ok(())
     }
 
-    fn delete_node(&mut self, id: NodeId, log: &mut Log) -> Answer {
-        self.there(id)?;
+    fn delete_node(&mut self, id: NodeId, log: &mut EventLog) -> ApiResult {
+        self.require_node(id)?;
         let node = &mut self.nodes[id.index()];
-        node.gone = Some(self.now);
-        (node.not_ready, node.queued, node.no_execute) = (None, None, None);
-        (node.out_of_service, node.unreported, node.doubted) = (None, None, None);
-        node.attached.clear();
+        node.removed_at = Some(self.now);
+        (node.not_ready_since, node.taint_queued_at, node.no_execute_since) = (None, None, None);
+        (node.out_of_service, node.status_dirty_since, node.in_use_mismatch_since) = (None, None, None);
+        node.volumes_attached.clear();
         for pod in node.pods.clone() {
             self.pods[pod.index()].ready = false;
         }
-        self.controller.saw_gone(id);
-        self.tell(log, Actor::Person, What::NodeDeleted, About::node(id));
-        self.look_at_zones(log);
-        self.poke();
-        self.changed();
+        self.controller.delete_node(id);
+        self.record_event(log, Actor::User, EventKind::NodeDeleted, ObjectRefs::node(id));
+        self.update_zone_states(log);
+        self.request_reconcile();
+        self.bump_generation();
         Ok(())
     }
 
     /// Registers a node. Pods that are still bound to its name start on the new machine.
-    fn join(&mut self, spec: &NodeSpec, log: &mut Log) -> Answer {
+    fn join(&mut self, spec: &NodeSpec, log: &mut EventLog) -> ApiResult {
         let old = self.node_named(&spec.name);
         let id = old.unwrap_or(NodeId(self.nodes.len() as u32));
         match old {
-            Some(_) if self.nodes[id.index()].gone.is_none() => {
-                return refuse(Rule::NameTaken, About { name: Some(spec.name.clone()), ..About::node(id) });
+            Some(_) if self.nodes[id.index()].removed_at.is_none() => {
+                return reject(Rule::AlreadyExists, ObjectRefs { name: Some(spec.name.clone()), ..ObjectRefs::node(id) });
             }
             Some(_) => {
-                self.lose_memory(id, log);
-                self.die(id);
+                self.discard_page_cache(id, log);
+                self.stop_processes(id);
                 let old = &self.nodes[id.index()];
-                let (machine, pods) = (old.machine + 1, old.pods.clone());
-                let fresh = Node { machine, pods, heard: self.now, ..Node::new(spec.clone()) };
-                self.nodes[id.index()] = fresh;
-                self.reread(id);
+                let (require_machine, pods) = (old.machine_generation + 1, old.pods.clone());
+                let created = Node { machine_generation: require_machine, pods, connected_since: self.now, ..Node::new(spec.clone()) };
+                self.nodes[id.index()] = created;
+                self.resync_pod_statuses(id);
             }
-            None => self.nodes.push(Node { heard: self.now, ..Node::new(spec.clone()) }),
+            None => self.nodes.push(Node { connected_since: self.now, ..Node::new(spec.clone()) }),
         }
-        self.controller.saw_new(id);
-        self.tell(log, Actor::Person, What::NodeJoined, About::node(id));
-        self.look_at_zones(log);
-        self.touch(id);
-        self.poke();
-        self.changed();
+        self.controller.add_node(id);
+        self.record_event(log, Actor::User, EventKind::NodeRegistered, ObjectRefs::node(id));
+        self.update_zone_states(log);
+        self.mark_node_status_dirty(id);
+        self.request_reconcile();
+        self.bump_generation();
         Ok(())
     }
 
-    fn remove_attachment(&mut self, volume: VolumeId, node: NodeId, log: &mut Log) -> Answer {
-        let about = About::volume(volume).on(Some(node));
-        let Ok(at) = self.attachment(volume, node) else { return refuse(Rule::UnknownAttachment, about) };
-        self.attachments.remove(at);
-        self.cut(volume, node, log);
+    fn remove_attachment(&mut self, volume: VolumeId, node: NodeId, log: &mut EventLog) -> ApiResult {
+        let refs = ObjectRefs::volume(volume).with_node(Some(node));
+        let Ok(index) = self.attachment_index(volume, node) else { return reject(Rule::AttachmentNotFound, refs) };
+        self.attachments.remove(index);
+        self.interrupt_writers(volume, node, log);
         // Any operation that the controller has in flight for the attachment becomes a no-op.
-        self.controller.lost_sight(volume, node);
-        self.tell(log, Actor::Person, What::AttachmentRemoved, about);
-        self.poke();
-        self.changed();
+        self.controller.mark_volume_detached(volume, node);
+        self.record_event(log, Actor::User, EventKind::AttachmentRemoved, refs);
+        self.request_reconcile();
+        self.bump_generation();
         Ok(())
     }
 
-    fn miss_event(&mut self, id: PodId, log: &mut Log) -> Answer {
-        self.living_pod(id)?;
+    fn miss_event(&mut self, id: PodId, log: &mut EventLog) -> ApiResult {
+        self.require_pod(id)?;
         let now = self.now;
         let pod = &mut self.pods[id.index()];
-        if pod.unschedulable.is_empty() || pod.missed.is_some() {
-            return self.nothing(log, About::pod(id));
+        if pod.unschedulable.is_empty() || pod.missed_event_at.is_some() {
+            return self.record_no_op(log, ObjectRefs::pod(id));
         }
-        pod.missed = Some(now);
-        self.tell(log, Actor::Nature, What::EventMissed, About::pod(id));
+        pod.missed_event_at = Some(now);
+        self.record_event(log, Actor::Environment, EventKind::SchedulerEventDropped, ObjectRefs::pod(id));
         Ok(())
     }
 
-    fn fault_call(&mut self, volume: VolumeId, node: NodeId, fault: Fault, log: &mut Log) -> Answer {
-        let about = About::volume(volume).on(Some(node));
-        let is = |call: &Call| call.volume == volume && call.node == node;
-        let Some(flight) = self.flights.iter_mut().find(|flight| is(&flight.call)) else {
-            return refuse(Rule::UnknownAttachment, about);
+    fn inject_call_fault(&mut self, volume: VolumeId, node: NodeId, fault: CallFault, log: &mut EventLog) -> ApiResult {
+        let refs = ObjectRefs::volume(volume).with_node(Some(node));
+        let is_target = |call: &AttachOperation| call.volume == volume && call.node == node;
+        let Some(in_flight) = self.in_flight_calls.iter_mut().find(|in_flight| is_target(&in_flight.call)) else {
+            return reject(Rule::AttachmentNotFound, refs);
         };
-        flight.fault = Some(fault);
-        self.tell(log, Actor::Nature, What::CallFaulted, about);
+        in_flight.fault = Some(fault);
+        self.record_event(log, Actor::Environment, EventKind::CallFaultInjected, refs);
         Ok(())
     }
 }

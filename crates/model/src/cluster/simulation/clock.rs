@@ -1,23 +1,23 @@
 //! The event loop, which finds the actions that are due, advances time and executes commands.
 
 use crate::Model;
-use crate::cluster::api::command::{Actor, Command, Move};
-use crate::cluster::api::event::{About, Event, What};
-use crate::cluster::api::rule::Refusal;
-use crate::cluster::controllers::work_queue::Plans;
-use crate::cluster::state::world::{Log, World};
+use crate::cluster::api::command::{Actor, Command, ControllerAction};
+use crate::cluster::api::event::{ObjectRefs, Event, EventKind};
+use crate::cluster::api::rule::Rejection;
+use crate::cluster::controllers::work_queue::Agenda;
+use crate::cluster::state::world::{EventLog, World};
 use crate::time::Millis;
 use alloc::vec::Vec;
 
 /// Adds the upcoming actions of one controller to an agenda.
-type Planner = fn(&World, &mut Plans);
+type Planner = fn(&World, &mut Agenda);
 
 /// The controllers, in the order in which [`World::due_actions`] lists their actions.
 const CONTROLLERS: [Planner; 10] = [
-    World::plan_lead,
+    World::plan_leader_election,
     World::plan_lifecycle,
     World::plan_eviction,
-    World::plan_collection,
+    World::plan_pod_gc,
     World::plan_workloads,
     World::plan_volumes,
     World::plan_snapshots,
@@ -28,60 +28,60 @@ const CONTROLLERS: [Planner; 10] = [
 
 /// The maximum number of rounds at one instant. More would mean that the controllers are in a
 /// livelock.
-const TURNS: usize = 1000;
+const MAX_ROUNDS: usize = 1000;
 
 impl World {
     /// Returns the state without the details that cannot affect the future, so that equivalent
     /// states compare equal.
     #[must_use]
-    pub fn essence(&self) -> World {
+    pub fn canonicalize(&self) -> World {
         let mut world = self.clone();
         for pod in &mut world.pods {
-            pod.tried = u64::from(pod.tried == world.epoch);
+            pod.last_attempt_generation = u64::from(pod.last_attempt_generation == world.generation);
         }
-        world.epoch = 1;
+        world.generation = 1;
         world
     }
 
-    fn plans(&self, planner: Planner) -> Plans<'_> {
-        let mut plans = Plans { world: self, idle: self.idle(), due: Vec::new(), wake: None };
-        planner(self, &mut plans);
-        plans
+    fn agenda_for(&self, planner: Planner) -> Agenda<'_> {
+        let mut agenda_for = Agenda { world: self, idle: self.is_control_plane_idle(), due: Vec::new(), next_wakeup: None };
+        planner(self, &mut agenda_for);
+        agenda_for
     }
 
     /// Returns all controller actions that are due now, in a fixed order.
     #[must_use]
-    pub fn due(&self) -> Vec<Move> {
-        CONTROLLERS.iter().flat_map(|&planner| self.plans(planner).due).collect()
+    pub fn due_actions(&self) -> Vec<ControllerAction> {
+        CONTROLLERS.iter().flat_map(|&planner| self.agenda_for(planner).due).collect()
     }
 
     /// Returns when the next action becomes due unless something changes earlier, or `None` if none
     /// will.
     #[must_use]
-    pub fn next_wake(&self) -> Option<Millis> {
-        CONTROLLERS.iter().filter_map(|&planner| self.plans(planner).wake).min()
+    pub fn next_wakeup(&self) -> Option<Millis> {
+        CONTROLLERS.iter().filter_map(|&planner| self.agenda_for(planner).next_wakeup).min()
     }
 
     /// Runs the controllers and advances time until `end`, or until the cluster is stable.
-    pub(crate) fn run(&mut self, end: Millis, log: &mut Log) {
+    pub(crate) fn run(&mut self, end: Millis, log: &mut EventLog) {
         loop {
-            let mut wake = None;
-            for _ in 0..TURNS {
-                wake = None;
+            let mut wakeup = None;
+            for _ in 0..MAX_ROUNDS {
+                wakeup = None;
                 let mut quiet = true;
                 for planner in CONTROLLERS {
-                    let plans = self.plans(planner);
-                    wake = wake.into_iter().chain(plans.wake).min();
-                    for made in plans.due {
+                    let agenda_for = self.agenda_for(planner);
+                    wakeup = wakeup.into_iter().chain(agenda_for.next_wakeup).min();
+                    for action in agenda_for.due {
                         // An earlier action in this round may have made this one obsolete.
-                        quiet &= !self.make(made, log);
+                        quiet &= !self.run_action(action, log);
                     }
                 }
                 if quiet {
                     break;
                 }
             }
-            match wake {
+            match wakeup {
                 Some(next) if next <= end => self.now = next,
                 _ => return,
             }
@@ -89,96 +89,96 @@ impl World {
     }
 
     /// Returns when an action is due, or `None` if it is not due in the current state.
-    fn when(&self, made: Move) -> Option<Millis> {
-        match made {
-            Move::Sync(id) => self.when_sync(id),
-            Move::SyncClaim(id) => self.when_claim(id),
-            Move::Provision(id) => self.when_provision(id),
-            Move::Grow(id) => self.when_grow(id),
-            Move::Expand(id) => self.when_expand(id),
-            Move::Snap(id) => self.when_snap(id),
-            Move::Reclaim(id) => self.when_reclaim(id),
-            Move::Schedule(id) => self.when_schedule(id),
-            Move::Pass => self.when_pass(),
-            Move::EndCall(call) => self.when_call_ends(&call),
-            Move::Answer(id) => self.when_answer(id),
-            Move::Report(id) => self.when_report(id),
-            Move::WriteBack(id) => self.when_write_back(id),
-            Move::Mount(id) => self.when_mount(id),
-            Move::Start(id) => self.when_start(id),
-            Move::Stop(id) => self.when_stop(id),
-            Move::Unmount(id) => self.when_unmount(id),
-            Move::Lose(id) => self.when_lose(id),
-            Move::Taint(id) => self.when_taint(id),
-            Move::Evict(id) => self.when_evict(id),
-            Move::Collect(id) => self.when_collect(id),
-            Move::Lead => self.when_lead(),
+    fn action_due_at(&self, action: ControllerAction) -> Option<Millis> {
+        match action {
+            ControllerAction::SyncWorkload(id) => self.workload_sync_at(id),
+            ControllerAction::SyncClaim(id) => self.claim_sync_at(id),
+            ControllerAction::Provision(id) => self.provision_at(id),
+            ControllerAction::ControllerExpand(id) => self.controller_expand_at(id),
+            ControllerAction::NodeExpand(id) => self.node_expand_at(id),
+            ControllerAction::SyncSnapshot(id) => self.snapshot_sync_at(id),
+            ControllerAction::Reclaim(id) => self.reclaim_at(id),
+            ControllerAction::Schedule(id) => self.schedule_at(id),
+            ControllerAction::ReconcileAttachments => self.next_reconcile_at(),
+            ControllerAction::CompleteCall(call) => self.call_end_at(&call),
+            ControllerAction::ResumeHeartbeat(id) => self.heartbeat_resumes_at(id),
+            ControllerAction::ReportVolumesInUse(id) => self.volume_report_at(id),
+            ControllerAction::WriteBack(id) => self.write_back_at(id),
+            ControllerAction::Mount(id) => self.mount_at(id),
+            ControllerAction::StartContainer(id) => self.start_at(id),
+            ControllerAction::StopContainer(id) => self.stop_at(id),
+            ControllerAction::Unmount(id) => self.unmount_at(id),
+            ControllerAction::MarkNodeUnreachable(id) => self.unreachable_at(id),
+            ControllerAction::TaintNode(id) => self.taint_at(id),
+            ControllerAction::Evict(id) => self.eviction_at(id),
+            ControllerAction::GarbageCollectPod(id) => self.pod_gc_at(id),
+            ControllerAction::AcquireLeadership => self.leader_elected_at(),
         }
     }
 
     /// Runs an action if it is still due. Returns whether it ran.
-    fn make(&mut self, made: Move, log: &mut Log) -> bool {
-        let when = || self.delayed(made, self.when(made)?);
-        if (self.idle() && made.controls()) || when().is_none_or(|at| at > self.now) {
+    fn run_action(&mut self, action: ControllerAction, log: &mut EventLog) -> bool {
+        let due_at = || self.delayed_by_stalls(action, self.action_due_at(action)?);
+        if (self.is_control_plane_idle() && action.is_control_plane()) || due_at().is_none_or(|time| time > self.now) {
             return false;
         }
-        match made {
-            Move::Sync(id) => self.sync(id, log),
-            Move::SyncClaim(id) => self.sync_claim(id, log),
-            Move::Provision(id) => self.provision(id, log),
-            Move::Grow(id) => self.grow(id, log),
-            Move::Expand(id) => self.expand(id, log),
-            Move::Snap(id) => self.snap(id, log),
-            Move::Reclaim(id) => self.reclaim(id, log),
-            Move::Schedule(id) => self.schedule(id, log),
-            Move::Pass => self.pass(log),
-            Move::EndCall(call) => self.end_call(&call, log),
-            Move::Answer(id) => self.answer(id, log),
-            Move::Report(id) => self.report(id, log),
-            Move::WriteBack(id) => self.write_back(id, log),
-            Move::Mount(id) => self.mount(id, log),
-            Move::Start(id) => self.start(id, log),
-            Move::Stop(id) => self.stop(id, log),
-            Move::Unmount(id) => self.unmount(id, log),
-            Move::Lose(id) => self.lose(id, log),
-            Move::Taint(id) => self.taint(id, log),
-            Move::Evict(id) => self.terminate(id, Actor::TaintEviction, log),
-            Move::Collect(id) => self.collect(id, log),
-            Move::Lead => self.take_lead(log),
+        match action {
+            ControllerAction::SyncWorkload(id) => self.sync_workload(id, log),
+            ControllerAction::SyncClaim(id) => self.sync_claim(id, log),
+            ControllerAction::Provision(id) => self.provision(id, log),
+            ControllerAction::ControllerExpand(id) => self.controller_expand(id, log),
+            ControllerAction::NodeExpand(id) => self.node_expand(id, log),
+            ControllerAction::SyncSnapshot(id) => self.sync_snapshot(id, log),
+            ControllerAction::Reclaim(id) => self.reclaim(id, log),
+            ControllerAction::Schedule(id) => self.schedule(id, log),
+            ControllerAction::ReconcileAttachments => self.reconcile_attachments(log),
+            ControllerAction::CompleteCall(call) => self.end_call(&call, log),
+            ControllerAction::ResumeHeartbeat(id) => self.resume_heartbeat(id, log),
+            ControllerAction::ReportVolumesInUse(id) => self.report_volumes_in_use(id, log),
+            ControllerAction::WriteBack(id) => self.write_back(id, log),
+            ControllerAction::Mount(id) => self.mount(id, log),
+            ControllerAction::StartContainer(id) => self.start_container(id, log),
+            ControllerAction::StopContainer(id) => self.stop_container(id, log),
+            ControllerAction::Unmount(id) => self.unmount(id, log),
+            ControllerAction::MarkNodeUnreachable(id) => self.mark_unreachable(id, log),
+            ControllerAction::TaintNode(id) => self.taint_unreachable(id, log),
+            ControllerAction::Evict(id) => self.terminate_pod(id, Actor::TaintEviction, log),
+            ControllerAction::GarbageCollectPod(id) => self.garbage_collect_pod(id, log),
+            ControllerAction::AcquireLeadership => self.acquire_leadership(log),
         }
         true
     }
 
-    fn ask(&mut self, command: &Command, log: &mut Log) -> Result<(), Refusal> {
+    fn execute(&mut self, command: &Command, log: &mut EventLog) -> Result<(), Rejection> {
         match *command {
-            Command::Advance(length) => {
-                let end = self.now + length;
+            Command::Advance(duration) => {
+                let end = self.now + duration;
                 self.run(end, log);
                 self.now = end;
                 if log.is_empty() {
-                    self.tell(log, Actor::Clock, What::TimePassed, About::default());
+                    self.record_event(log, Actor::Clock, EventKind::TimePassed, ObjectRefs::default());
                 }
                 Ok(())
             }
-            Command::Settle(length) => {
-                self.run(self.now + length, log);
+            Command::Settle(duration) => {
+                self.run(self.now + duration, log);
                 if log.is_empty() {
-                    self.tell(log, Actor::Clock, What::NothingToDo, About::default());
+                    self.record_event(log, Actor::Clock, EventKind::NothingToDo, ObjectRefs::default());
                 }
                 Ok(())
             }
             Command::Tick => {
-                self.now = self.next_wake().unwrap_or(self.now);
-                self.tell(log, Actor::Clock, What::TimePassed, About::default());
+                self.now = self.next_wakeup().unwrap_or(self.now);
+                self.record_event(log, Actor::Clock, EventKind::TimePassed, ObjectRefs::default());
                 Ok(())
             }
-            Command::Move(made) => {
-                if !self.make(made, log) || log.is_empty() {
-                    self.tell(log, made.actor(), What::NothingToDo, About::default());
+            Command::RunController(action) => {
+                if !self.run_action(action, log) || log.is_empty() {
+                    self.record_event(log, action.actor(), EventKind::NothingToDo, ObjectRefs::default());
                 }
                 Ok(())
             }
-            _ => self.ask_api(command, log),
+            _ => self.handle_command(command, log),
         }
     }
 }
@@ -186,24 +186,24 @@ impl World {
 impl Model for World {
     type Command = Command;
     type Event = Event;
-    type Refusal = Refusal;
+    type Rejection = Rejection;
 
     /// Runs the command on a copy, because advancing time can trigger many actions.
-    fn decide(&self, command: &Command) -> Result<Vec<Event>, Refusal> {
+    fn decide(&self, command: &Command) -> Result<Vec<Event>, Rejection> {
         self.clone().apply(command)
     }
 
-    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
-        let mut log = Log::new();
-        self.ask(command, &mut log)?;
+    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Rejection> {
+        let mut log = EventLog::new();
+        self.execute(command, &mut log)?;
         Ok(log)
     }
 
-    fn broken(&self) -> Option<&'static str> {
-        self.fault()
+    fn violated_invariant(&self) -> Option<&'static str> {
+        self.check_invariants()
     }
 
-    fn slug(refusal: &Refusal) -> &'static str {
-        refusal.rule.as_str()
+    fn slug(rejection: &Rejection) -> &'static str {
+        rejection.rule.as_str()
     }
 }

@@ -6,7 +6,7 @@ use crate::cluster::api::command::Actor;
 use crate::cluster::api::id::PodId;
 use crate::cluster::api::object::{Pod, PodPhase};
 use crate::cluster::api::scheduling::PodSelector;
-use crate::cluster::state::world::{Log, World};
+use crate::cluster::state::world::{EventLog, World};
 use crate::place::Name;
 use crate::time::Millis;
 use alloc::vec::Vec;
@@ -53,23 +53,23 @@ impl World {
         pods: &[PodId],
         budgets: &[DisruptionBudget],
         deadline: Millis,
-        log: &mut Log,
+        log: &mut EventLog,
     ) {
         let mut remaining = pods.to_vec();
-        remaining.sort_by_key(|id| self.draw(*id, u32::MAX));
+        remaining.sort_by_key(|id| self.placement_hash(*id, u32::MAX));
         loop {
             for &id in &remaining {
-                if self.pods[id.index()].active() && self.check_eviction(id, budgets).is_ok() {
-                    self.terminate(id, Actor::Person, log);
+                if self.pods[id.index()].is_active() && self.check_eviction(id, budgets).is_ok() {
+                    self.terminate_pod(id, Actor::User, log);
                 }
             }
-            remaining.retain(|id| self.pods[id.index()].active());
+            remaining.retain(|id| self.pods[id.index()].is_active());
             self.run(self.now, log);
-            let Some(wake) = self.next_wake().filter(|wake| !remaining.is_empty() && *wake <= deadline)
+            let Some(wakeup) = self.next_wakeup().filter(|wakeup| !remaining.is_empty() && *wakeup <= deadline)
             else {
                 return;
             };
-            let retry = wake.max(self.now + RETRY_INTERVAL);
+            let retry = wakeup.max(self.now + RETRY_INTERVAL);
             self.run(retry, log);
             self.now = retry;
         }
@@ -78,12 +78,12 @@ impl World {
     /// Returns what keeps a drain waiting for a pod, or `None` once the pod is gone.
     pub(crate) fn drain_blocker(&self, id: PodId, budgets: &[DisruptionBudget]) -> Option<DrainBlocker> {
         let rejection = || self.check_eviction(id, budgets).err().unwrap_or(DrainBlocker::StuckTerminating);
-        (!self.pods[id.index()].gone).then(rejection)
+        (!self.pods[id.index()].removed).then(rejection)
     }
 
     fn check_eviction(&self, id: PodId, budgets: &[DisruptionBudget]) -> Result<(), DrainBlocker> {
         let pod = &self.pods[id.index()];
-        if pod.phase != PodPhase::Running || !pod.active() {
+        if pod.phase != PodPhase::Running || !pod.is_active() {
             return Ok(());
         }
         let budget = match budgets.iter().filter(|budget| budget.covers(pod)).collect::<Vec<_>>()[..] {
@@ -91,7 +91,7 @@ impl World {
             [budget] => budget,
             _ => return Err(DrainBlocker::MultipleBudgets),
         };
-        let simulated = self.pods.iter().filter(|pod| pod.ready && pod.active() && budget.covers(pod));
+        let simulated = self.pods.iter().filter(|pod| pod.ready && pod.is_active() && budget.covers(pod));
         let healthy = budget.background_healthy.saturating_add(simulated.count() as u32);
         let allowed = if pod.ready {
             budget.desired_healthy.is_some_and(|desired| healthy > desired)

@@ -3,21 +3,21 @@
 use crate::cluster::api::id::ClaimId;
 use crate::cluster::api::object::{Claim, Node, Volume, VolumePhase};
 use crate::cluster::api::snapshot::SnapshotClass;
-use crate::cluster::api::spec::{ClaimSpec, Class, Driver, NodeSpec, VolumeSpec};
+use crate::cluster::api::spec::{ClaimSpec, StorageClass, CsiDriver, NodeSpec, VolumeSpec};
 use crate::cluster::api::timings::Timings;
-use crate::cluster::sorted_set::add;
-use crate::cluster::state::world::{Log, World};
+use crate::cluster::sorted_set::insert_sorted;
+use crate::cluster::state::world::{EventLog, World};
 use crate::place::Name;
 use crate::time::Pace;
 use alloc::vec::Vec;
 
 /// The initial state of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Given {
+pub struct InitialState {
     /// The CSI drivers.
-    pub drivers: Vec<Driver>,
+    pub drivers: Vec<CsiDriver>,
     /// The StorageClasses.
-    pub classes: Vec<Class>,
+    pub classes: Vec<StorageClass>,
     /// The nodes.
     pub nodes: Vec<NodeSpec>,
     /// The statically provisioned PVs.
@@ -35,23 +35,23 @@ pub struct Given {
     /// The durations of operations.
     pub timings: Timings,
     /// `--disable-force-detach-on-timeout`
-    pub never_force: bool,
+    pub disable_force_detach: bool,
 }
 
 /// An error in the initial state.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadGiven {
+pub enum InvalidInitialState {
     /// Two objects of the same kind have this name.
-    Twice(Name),
+    DuplicateName(Name),
     /// No driver, PV or node has this name.
-    Unknown(Name),
+    UnknownName(Name),
 }
 
-fn twice<'n>(names: impl Iterator<Item = &'n Name>) -> Result<(), BadGiven> {
+fn check_unique<'n>(names: impl Iterator<Item = &'n Name>) -> Result<(), InvalidInitialState> {
     let mut seen = Vec::new();
     for name in names {
-        if !add(&mut seen, name) {
-            return Err(BadGiven::Twice(name.clone()));
+        if !insert_sorted(&mut seen, name) {
+            return Err(InvalidInitialState::DuplicateName(name.clone()));
         }
     }
     Ok(())
@@ -63,50 +63,50 @@ impl World {
     /// # Errors
     /// Fails if a name is duplicated among the drivers, StorageClasses, nodes, PVs or PVCs, or
     /// refers to an object that does not exist. A PVC may name a missing PV, which counts as lost.
-    pub fn new(given: Given) -> Result<World, BadGiven> {
-        twice(given.drivers.iter().map(|driver| &driver.name))?;
-        twice(given.classes.iter().map(|class| &class.name))?;
-        twice(given.snapshot_classes.iter().map(|class| &class.name))?;
-        twice(given.nodes.iter().map(|node| &node.name))?;
-        twice(given.volumes.iter().map(|volume| &volume.name))?;
+    pub fn new(initial: InitialState) -> Result<World, InvalidInitialState> {
+        check_unique(initial.drivers.iter().map(|driver| &driver.name))?;
+        check_unique(initial.classes.iter().map(|class| &class.name))?;
+        check_unique(initial.snapshot_classes.iter().map(|class| &class.name))?;
+        check_unique(initial.nodes.iter().map(|node| &node.name))?;
+        check_unique(initial.volumes.iter().map(|volume| &volume.name))?;
         let mut world = World {
-            drivers: given.drivers,
-            classes: given.classes,
-            snapshot_classes: given.snapshot_classes,
-            ..World::empty(given.pace, given.timings, given.never_force)
+            drivers: initial.drivers,
+            classes: initial.classes,
+            snapshot_classes: initial.snapshot_classes,
+            ..World::empty(initial.pace, initial.timings, initial.disable_force_detach)
         };
         for class in &world.classes {
-            world.driver_named(&class.driver).ok_or_else(|| BadGiven::Unknown(class.driver.clone()))?;
+            world.driver_named(&class.driver).ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
         }
         for class in &world.snapshot_classes {
-            world.driver_named(&class.driver).ok_or_else(|| BadGiven::Unknown(class.driver.clone()))?;
+            world.driver_named(&class.driver).ok_or_else(|| InvalidInitialState::UnknownName(class.driver.clone()))?;
         }
-        given.nodes.into_iter().for_each(|spec| world.nodes.push(Node::new(spec)));
-        for spec in given.volumes {
-            world.driver_named(&spec.driver).ok_or_else(|| BadGiven::Unknown(spec.driver.clone()))?;
+        initial.nodes.into_iter().for_each(|spec| world.nodes.push(Node::new(spec)));
+        for spec in initial.volumes {
+            world.driver_named(&spec.driver).ok_or_else(|| InvalidInitialState::UnknownName(spec.driver.clone()))?;
             world.volumes.push(Volume::new(spec));
         }
-        for spec in given.claims {
+        for spec in initial.claims {
             if world.claim_named(&spec.namespace, &spec.name).is_some() {
-                return Err(BadGiven::Twice(spec.name));
+                return Err(InvalidInitialState::DuplicateName(spec.name));
             }
-            let volume = spec.volume.as_ref().and_then(|name| world.volume_named(name));
+            let volume = spec.volume_name.as_ref().and_then(|name| world.volume_named(name));
             let id = ClaimId(world.claims.len() as u32);
             let claim = world.new_claim(spec);
             let capacity = volume.map(|id| world.volumes[id.index()].spec.size.clone());
-            let found = volume.map(|id| &mut world.volumes[id.index()]);
-            let astray = found.as_ref().is_some_and(|volume| volume.claim.is_some());
-            world.claims.push(Claim { bound: volume.is_some(), astray, volume, capacity, ..claim });
-            if let Some(volume) = found.filter(|_| !astray) {
+            let pv = volume.map(|id| &mut world.volumes[id.index()]);
+            let already_claimed = pv.as_ref().is_some_and(|volume| volume.claim.is_some());
+            world.claims.push(Claim { bound: volume.is_some(), claim_ref_mismatch: already_claimed, volume, capacity, ..claim });
+            if let Some(volume) = pv.filter(|_| !already_claimed) {
                 (volume.claim, volume.phase) = (Some(id), VolumePhase::Bound);
             }
         }
-        for (volume, node) in given.attached {
-            let volume = world.volume_named(&volume).ok_or(BadGiven::Unknown(volume))?;
-            let node = world.node_named(&node).ok_or(BadGiven::Unknown(node))?;
-            world.given_attached(volume, node);
+        for (volume, node) in initial.attached {
+            let volume = world.volume_named(&volume).ok_or(InvalidInitialState::UnknownName(volume))?;
+            let node = world.node_named(&node).ok_or(InvalidInitialState::UnknownName(node))?;
+            world.add_initial_attachment(volume, node);
         }
-        world.look_at_zones(&mut Log::new());
+        world.update_zone_states(&mut EventLog::new());
         Ok(world)
     }
 }

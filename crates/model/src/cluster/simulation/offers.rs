@@ -2,7 +2,7 @@
 //! rejected.
 
 use crate::cluster::api::command::Command;
-use crate::cluster::api::object::{Effect, VolumePhase};
+use crate::cluster::api::object::{TaintEffect, VolumePhase};
 use crate::cluster::state::world::World;
 use crate::testing::Explorable;
 use crate::time::Millis;
@@ -12,30 +12,30 @@ impl Explorable for World {
     /// Returns the power, network, taint and deletion commands for each node, both kinds of
     /// deletion for each pod, clearing the `claimRef` of each released PV, and finally advancing
     /// time.
-    fn offers(&self) -> Vec<Command> {
-        let mut moves = Vec::new();
+    fn candidate_commands(&self) -> Vec<Command> {
+        let mut list_candidate_commands = Vec::new();
         for (id, node) in self.nodes() {
-            moves.push(if node.powered { Command::PowerOff(id) } else { Command::PowerOn(id) });
-            moves.push(if node.connected { Command::Disconnect(id) } else { Command::Connect(id) });
-            if node.gone.is_none() {
-                moves.push(match node.out_of_service {
-                    None => Command::TaintOutOfService(id, Effect::NoExecute),
-                    Some(_) => Command::Untaint(id),
+            list_candidate_commands.push(if node.powered { Command::PowerOff(id) } else { Command::PowerOn(id) });
+            list_candidate_commands.push(if node.connected { Command::Disconnect(id) } else { Command::Connect(id) });
+            if node.removed_at.is_none() {
+                list_candidate_commands.push(match node.out_of_service {
+                    None => Command::TaintOutOfService(id, TaintEffect::NoExecute),
+                    Some(_) => Command::RemoveOutOfServiceTaint(id),
                 });
-                moves.push(Command::DeleteNode(id));
+                list_candidate_commands.push(Command::DeleteNode(id));
             } else {
-                moves.push(Command::Join(node.spec.clone()));
+                list_candidate_commands.push(Command::RegisterNode(node.spec.clone()));
             }
         }
-        for &id in &self.live {
-            if !self.pods[id.index()].gone {
-                moves.extend([Command::DeletePod(id), Command::ForceDeletePod(id)]);
+        for &id in &self.live_pods {
+            if !self.pods[id.index()].removed {
+                list_candidate_commands.extend([Command::DeletePod(id), Command::ForceDeletePod(id)]);
             }
         }
-        let kept = |phase| matches!(phase, VolumePhase::Released | VolumePhase::Failed);
-        let kept = self.volumes().filter(|(_, volume)| kept(volume.phase));
-        moves.extend(kept.map(|(id, _)| Command::ClearClaimRef(id, false)));
-        moves.extend([Command::Settle(Millis::hours(1)), Command::Advance(Millis::minutes(1))]);
-        moves
+        let released = |phase| matches!(phase, VolumePhase::Released | VolumePhase::Failed);
+        let released = self.volumes().filter(|(_, volume)| released(volume.phase));
+        list_candidate_commands.extend(released.map(|(id, _)| Command::ClearClaimRef(id, false)));
+        list_candidate_commands.extend([Command::Settle(Millis::hours(1)), Command::Advance(Millis::minutes(1))]);
+        list_candidate_commands
     }
 }

@@ -17,17 +17,17 @@ pub(crate) mod operations;
 pub(crate) mod reconciler;
 
 use crate::cluster::api::id::{PodId, VolumeId};
-use crate::cluster::sorted_set::{add, take};
+use crate::cluster::sorted_set::{insert_sorted, remove_sorted};
 use crate::place::{Name, NodeId};
 use crate::time::Millis;
 use alloc::vec::Vec;
-use operations::Operations;
+use operations::PendingOperations;
 
-pub use crate::cluster::api::call::{Call, Forced, Kind};
-pub use reconciler::{Blocker, MultiAttach, Pass};
+pub use crate::cluster::api::call::{AttachOperation, ForceDetachReason, OperationKind};
+pub use reconciler::{MultiAttachCause, MultiAttachError, ReconcileResult};
 
 /// The period of the reconciler loop.
-pub const LOOP: Millis = Millis(100);
+pub const RECONCILER_LOOP_PERIOD: Millis = Millis(100);
 
 /// How long to wait for a NotReady node to unmount a volume (`maxWaitForUnmountDuration`). The
 /// timer starts at the first reconciliation that finds the attachment no longer desired.
@@ -35,20 +35,20 @@ pub const MAX_WAIT_FOR_UNMOUNT: Millis = Millis::minutes(6);
 
 /// The attach/detach controller. Its state is held only in memory, so a restart resets all timers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct AttachDetach {
+pub struct AttachDetachController {
     /// `--disable-force-detach-on-timeout`
-    never_force: bool,
+    disable_force_detach: bool,
     /// The desired state of the world, sorted by node and then volume.
-    wanted: Vec<Wanted>,
+    desired: Vec<VolumeToAttach>,
     /// The actual state of the world, sorted by volume and then node.
-    actual: Vec<Entry>,
-    nodes: Vec<Seen>,
-    operations: Operations,
+    actual: Vec<AttachedVolume>,
+    nodes: Vec<NodeState>,
+    operations: PendingOperations,
 }
 
 /// A scheduled pod that needs a volume on its node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Wish {
+pub struct ScheduledPod {
     /// The pod.
     pub pod: PodId,
     /// The pod's namespace, which determines who may see its name in events.
@@ -57,20 +57,20 @@ pub struct Wish {
 
 /// A volume that should be attached to a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Wanted {
+struct VolumeToAttach {
     node: NodeId,
     volume: VolumeId,
-    many_nodes: bool,
+    multi_attach_allowed: bool,
     /// The pods that need the volume, sorted by ID.
-    wishes: Vec<Wish>,
+    scheduled_pods: Vec<ScheduledPod>,
     /// Whether the Multi-Attach error has been reported. It is reset only when the last pod is
     /// removed.
-    told: bool,
+    multi_attach_reported: bool,
 }
 
 /// A volume that is, or may be, attached to a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Entry {
+pub struct AttachedVolume {
     /// The volume.
     pub volume: VolumeId,
     /// The node.
@@ -78,13 +78,13 @@ pub struct Entry {
     /// `false` if the attachment is uncertain, because a call failed with an unknown effect.
     pub confirmed: bool,
     /// When the reconciler first found that the attachment is no longer desired.
-    pub unwanted_since: Option<Millis>,
-    many_nodes: bool,
+    pub detach_requested_at: Option<Millis>,
+    multi_attach_allowed: bool,
 }
 
 /// The controller's view of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Seen {
+struct NodeState {
     /// Whether the Ready condition is True. Always `false` for a deleted node.
     ready: bool,
     /// Whether the node has the `node.kubernetes.io/out-of-service` taint, with any effect.
@@ -92,165 +92,165 @@ struct Seen {
     /// `status.volumesInUse`, plus the volumes attached since it was read. Sorted.
     in_use: Vec<VolumeId>,
     /// The intended value of `status.volumesAttached`. Sorted.
-    report: Vec<VolumeId>,
+    volumes_attached: Vec<VolumeId>,
     /// Whether `status.volumesAttached` still has to be written.
-    to_write: bool,
+    status_update_needed: bool,
 }
 
-impl Default for Seen {
-    fn default() -> Seen {
-        Seen { ready: true, out_of_service: false, in_use: Vec::new(), report: Vec::new(), to_write: false }
+impl Default for NodeState {
+    fn default() -> NodeState {
+        NodeState { ready: true, out_of_service: false, in_use: Vec::new(), volumes_attached: Vec::new(), status_update_needed: false }
     }
 }
 
-impl AttachDetach {
+impl AttachDetachController {
     /// Creates a controller with empty state. `disable_force_detach` is
     /// `--disable-force-detach-on-timeout`.
     #[must_use]
-    pub fn new(never_force: bool) -> AttachDetach {
-        AttachDetach { never_force, ..AttachDetach::default() }
+    pub fn new(disable_force_detach: bool) -> AttachDetachController {
+        AttachDetachController { disable_force_detach, ..AttachDetachController::default() }
     }
 
     /// Records that a pod needs a volume on its node. This is idempotent.
-    pub fn want(&mut self, node: NodeId, volume: VolumeId, many_nodes: bool, wish: Wish) {
-        let at = match self.wanted_at(node, volume) {
-            Ok(at) => at,
-            Err(at) => {
-                let wanted = Wanted { node, volume, many_nodes, wishes: Vec::new(), told: false };
-                self.wanted.insert(at, wanted);
-                at
+    pub fn add_pod(&mut self, node: NodeId, volume: VolumeId, multi_attach_allowed: bool, scheduled_pod: ScheduledPod) {
+        let index = match self.desired_index(node, volume) {
+            Ok(index) => index,
+            Err(index) => {
+                let desired = VolumeToAttach { node, volume, multi_attach_allowed, scheduled_pods: Vec::new(), multi_attach_reported: false };
+                self.desired.insert(index, desired);
+                index
             }
         };
-        let wishes = &mut self.wanted[at].wishes;
-        if let Err(at) = wishes.binary_search_by_key(&wish.pod, |wish| wish.pod) {
-            wishes.insert(at, wish);
+        let scheduled_pods = &mut self.desired[index].scheduled_pods;
+        if let Err(index) = scheduled_pods.binary_search_by_key(&scheduled_pod.pod, |scheduled_pod| scheduled_pod.pod) {
+            scheduled_pods.insert(index, scheduled_pod);
         }
     }
 
     /// Records that a pod no longer needs a volume on its node.
-    pub fn unwant(&mut self, node: NodeId, volume: VolumeId, pod: PodId) {
-        let Ok(at) = self.wanted_at(node, volume) else { return };
-        let wishes = &mut self.wanted[at].wishes;
-        wishes.retain(|wish| wish.pod != pod);
-        if wishes.is_empty() {
-            self.wanted.remove(at);
+    pub fn delete_pod(&mut self, node: NodeId, volume: VolumeId, pod: PodId) {
+        let Ok(index) = self.desired_index(node, volume) else { return };
+        let scheduled_pods = &mut self.desired[index].scheduled_pods;
+        scheduled_pods.retain(|scheduled_pod| scheduled_pod.pod != pod);
+        if scheduled_pods.is_empty() {
+            self.desired.remove(index);
         }
     }
 
     /// Records the node's Ready condition.
-    pub fn saw_ready(&mut self, node: NodeId, ready: bool) {
-        self.seen(node).ready = ready;
+    pub fn set_node_ready(&mut self, node: NodeId, ready: bool) {
+        self.node_state_mut(node).ready = ready;
     }
 
     /// Records whether the node has the `node.kubernetes.io/out-of-service` taint.
-    pub fn saw_taint(&mut self, node: NodeId, out_of_service: bool) {
-        self.seen(node).out_of_service = out_of_service;
+    pub fn set_node_out_of_service(&mut self, node: NodeId, out_of_service: bool) {
+        self.node_state_mut(node).out_of_service = out_of_service;
     }
 
     /// Records the node's `status.volumesInUse`, replacing what the controller had assumed.
-    pub fn saw_in_use(&mut self, node: NodeId, volumes: &[VolumeId]) {
-        let seen = self.seen(node);
-        seen.in_use.clear();
+    pub fn set_volumes_in_use(&mut self, node: NodeId, volumes: &[VolumeId]) {
+        let state = self.node_state_mut(node);
+        state.in_use.clear();
         for &volume in volumes {
-            add(&mut seen.in_use, volume);
+            insert_sorted(&mut state.in_use, volume);
         }
     }
 
     /// Records that the Node was deleted. Its last reported volumes in use are kept.
-    pub fn saw_gone(&mut self, node: NodeId) {
-        let seen = self.seen(node);
-        (seen.ready, seen.out_of_service) = (false, false);
+    pub fn delete_node(&mut self, node: NodeId) {
+        let state = self.node_state_mut(node);
+        (state.ready, state.out_of_service) = (false, false);
     }
 
     /// Records the result of a call that the reconciler started.
     ///
     /// A failed attach or detach leaves the attachment uncertain. After a failed detach, the volume
     /// is not added back to `status.volumesAttached`.
-    pub fn ended(&mut self, now: Millis, call: &Call, ok: bool) {
-        let &Call { kind, volume, node, many_nodes, .. } = call;
-        match self.actual_at(volume, node) {
-            Ok(at) if ok && kind == Kind::Detach => {
-                self.actual.remove(at);
+    pub fn complete_operation(&mut self, now: Millis, call: &AttachOperation, succeeded: bool) {
+        let &AttachOperation { kind, volume, node, multi_attach_allowed, .. } = call;
+        match self.actual_index(volume, node) {
+            Ok(index) if succeeded && kind == OperationKind::Detach => {
+                self.actual.remove(index);
             }
-            Ok(at) => self.actual[at].confirmed = ok,
-            Err(_) if kind == Kind::Detach => {}
-            Err(at) => {
-                let entry = Entry { volume, node, confirmed: ok, unwanted_since: None, many_nodes };
-                self.actual.insert(at, entry);
-                add(&mut self.seen(node).in_use, volume);
+            Ok(index) => self.actual[index].confirmed = succeeded,
+            Err(_) if kind == OperationKind::Detach => {}
+            Err(index) => {
+                let entry = AttachedVolume { volume, node, confirmed: succeeded, detach_requested_at: None, multi_attach_allowed };
+                self.actual.insert(index, entry);
+                insert_sorted(&mut self.node_state_mut(node).in_use, volume);
             }
         }
-        let seen = self.seen(node);
-        seen.to_write |= match (kind, ok) {
-            (Kind::Attach, true) => add(&mut seen.report, volume),
-            (Kind::Attach, false) => false,
-            (Kind::Detach, _) => take(&mut seen.report, &volume),
+        let state = self.node_state_mut(node);
+        state.status_update_needed |= match (kind, succeeded) {
+            (OperationKind::Attach, true) => insert_sorted(&mut state.volumes_attached, volume),
+            (OperationKind::Attach, false) => false,
+            (OperationKind::Detach, _) => remove_sorted(&mut state.volumes_attached, &volume),
         };
-        self.operations.ended(now, volume, key(many_nodes, node), ok);
+        self.operations.complete(now, volume, operation_key(multi_attach_allowed, node), succeeded);
     }
 
     /// Records an attachment found in the Node's status at controller startup.
-    pub fn found(&mut self, volume: VolumeId, node: NodeId, many_nodes: bool) {
-        if let Err(at) = self.actual_at(volume, node) {
-            let entry = Entry { volume, node, confirmed: true, unwanted_since: None, many_nodes };
-            self.actual.insert(at, entry);
-            let seen = self.seen(node);
-            seen.to_write |= add(&mut seen.report, volume);
+    pub fn mark_volume_attached(&mut self, volume: VolumeId, node: NodeId, multi_attach_allowed: bool) {
+        if let Err(index) = self.actual_index(volume, node) {
+            let entry = AttachedVolume { volume, node, confirmed: true, detach_requested_at: None, multi_attach_allowed };
+            self.actual.insert(index, entry);
+            let state = self.node_state_mut(node);
+            state.status_update_needed |= insert_sorted(&mut state.volumes_attached, volume);
         }
     }
 
     /// Treats a volume as detached because its VolumeAttachment was removed manually.
-    pub fn lost_sight(&mut self, volume: VolumeId, node: NodeId) {
-        if let Ok(at) = self.actual_at(volume, node) {
-            self.actual.remove(at);
-            let seen = self.seen(node);
-            seen.to_write |= take(&mut seen.report, &volume);
+    pub fn mark_volume_detached(&mut self, volume: VolumeId, node: NodeId) {
+        if let Ok(index) = self.actual_index(volume, node) {
+            self.actual.remove(index);
+            let state = self.node_state_mut(node);
+            state.status_update_needed |= remove_sorted(&mut state.volumes_attached, &volume);
         }
     }
 
     /// Records a new node with an empty status. It may reuse the name of a deleted node.
-    pub fn saw_new(&mut self, node: NodeId) {
-        let seen = self.seen(node);
-        (seen.ready, seen.out_of_service, seen.to_write) = (true, false, !seen.report.is_empty());
-        seen.in_use.clear();
+    pub fn add_node(&mut self, node: NodeId) {
+        let state = self.node_state_mut(node);
+        (state.ready, state.out_of_service, state.status_update_needed) = (true, false, !state.volumes_attached.is_empty());
+        state.in_use.clear();
     }
 
     /// Returns `true` if the controller waits indefinitely for a node to confirm an unmount.
     #[must_use]
-    pub fn never_forces(&self) -> bool {
-        self.never_force
+    pub fn is_force_detach_disabled(&self) -> bool {
+        self.disable_force_detach
     }
 
     /// Returns the actual state of the world, sorted by volume and then node.
     #[must_use]
-    pub fn actual(&self) -> &[Entry] {
+    pub fn actual(&self) -> &[AttachedVolume] {
         &self.actual
     }
 
     /// Returns the attachment of a volume to a node.
     #[must_use]
-    pub fn entry(&self, volume: VolumeId, node: NodeId) -> Option<&Entry> {
-        self.actual_at(volume, node).ok().map(|at| &self.actual[at])
+    pub fn entry(&self, volume: VolumeId, node: NodeId) -> Option<&AttachedVolume> {
+        self.actual_index(volume, node).ok().map(|index| &self.actual[index])
     }
 
     /// Returns all attachments of a volume.
-    pub fn entries(&self, volume: VolumeId) -> impl Iterator<Item = &Entry> {
-        let from = self.actual.partition_point(|entry| entry.volume < volume);
-        self.actual[from..].iter().take_while(move |entry| entry.volume == volume)
+    pub fn entries(&self, volume: VolumeId) -> impl Iterator<Item = &AttachedVolume> {
+        let start = self.actual.partition_point(|entry| entry.volume < volume);
+        self.actual[start..].iter().take_while(move |entry| entry.volume == volume)
     }
 
     /// Returns the pods that need a volume on a node.
     #[must_use]
-    pub fn wishes(&self, node: NodeId, volume: VolumeId) -> &[Wish] {
-        self.wanted_at(node, volume).map_or(&[], |at| &self.wanted[at].wishes)
+    pub fn scheduled_pods(&self, node: NodeId, volume: VolumeId) -> &[ScheduledPod] {
+        self.desired_index(node, volume).map_or(&[], |index| &self.desired[index].scheduled_pods)
     }
 
     /// Returns the desired state of the world, sorted by node, volume and pod.
-    pub fn all_wishes(&self) -> impl Iterator<Item = (NodeId, VolumeId, PodId)> {
-        let each = |wanted: &Wanted| {
-            (wanted.node, wanted.volume, wanted.wishes.iter().map(|wish| wish.pod).collect())
+    pub fn desired_state(&self) -> impl Iterator<Item = (NodeId, VolumeId, PodId)> {
+        let flatten_entry = |desired: &VolumeToAttach| {
+            (desired.node, desired.volume, desired.scheduled_pods.iter().map(|scheduled_pod| scheduled_pod.pod).collect())
         };
-        let all = self.wanted.iter().map(each);
+        let all = self.desired.iter().map(flatten_entry);
         all.flat_map(|(node, volume, pods): (_, _, Vec<PodId>)| {
             pods.into_iter().map(move |pod| (node, volume, pod))
         })
@@ -259,88 +259,88 @@ impl AttachDetach {
     /// Returns `true` if the controller considers the volume in use on the node.
     #[must_use]
     pub fn in_use(&self, volume: VolumeId, node: NodeId) -> bool {
-        self.nodes.get(node.index()).is_some_and(|seen| seen.in_use.binary_search(&volume).is_ok())
+        self.nodes.get(node.index()).is_some_and(|state| state.in_use.binary_search(&volume).is_ok())
     }
 
     /// Simulates a restart or a change of leader. Timers, backoff and reported errors are reset.
     /// Nodes and attachments are read back unchanged.
     pub fn restart(&mut self) {
-        self.operations = Operations::default();
-        self.actual.iter_mut().for_each(|entry| entry.unwanted_since = None);
-        self.wanted.iter_mut().for_each(|wanted| wanted.told = false);
+        self.operations = PendingOperations::default();
+        self.actual.iter_mut().for_each(|entry| entry.detach_requested_at = None);
+        self.desired.iter_mut().for_each(|desired| desired.multi_attach_reported = false);
     }
 
     /// Restores an attachment known to a controller that has been running for a while. `detaching`
     /// means that the volume has already been removed from the Node's status.
-    pub(crate) fn knows(&mut self, entry: (VolumeId, NodeId, bool), confirmed: bool, leaving: bool) {
-        let (volume, node, many_nodes) = entry;
-        if let Err(at) = self.actual_at(volume, node) {
-            let entry = Entry { volume, node, confirmed, unwanted_since: None, many_nodes };
-            self.actual.insert(at, entry);
+    pub(crate) fn restore_attachment(&mut self, entry: (VolumeId, NodeId, bool), confirmed: bool, detaching: bool) {
+        let (volume, node, multi_attach_allowed) = entry;
+        if let Err(index) = self.actual_index(volume, node) {
+            let entry = AttachedVolume { volume, node, confirmed, detach_requested_at: None, multi_attach_allowed };
+            self.actual.insert(index, entry);
         }
-        if confirmed && !leaving {
-            add(&mut self.seen(node).report, volume);
+        if confirmed && !detaching {
+            insert_sorted(&mut self.node_state_mut(node).volumes_attached, volume);
         }
     }
 
     /// Sets when the controller first found the attachment no longer desired.
-    pub(crate) fn waits_since(&mut self, volume: VolumeId, node: NodeId, since: Option<Millis>) {
-        if let Ok(at) = self.actual_at(volume, node) {
-            self.actual[at].unwanted_since = since;
+    pub(crate) fn set_detach_requested_at(&mut self, volume: VolumeId, node: NodeId, since: Option<Millis>) {
+        if let Ok(index) = self.actual_index(volume, node) {
+            self.actual[index].detach_requested_at = since;
         }
     }
 
     /// Restores the operation for an attachment: whether a call is pending, and the time and
     /// consecutive count of the failures before it.
-    pub(crate) fn began(
+    pub(crate) fn restore_operation(
         &mut self,
-        (volume, node, many_nodes): (VolumeId, NodeId, bool),
-        kind: Kind,
+        (volume, node, multi_attach_allowed): (VolumeId, NodeId, bool),
+        kind: OperationKind,
         pending: bool,
-        failed: Option<(Millis, u32)>,
-    ) -> Call {
-        self.operations.resume(volume, key(many_nodes, node), kind, pending, failed);
-        Call { kind, volume, node, verify: false, forced: None, many_nodes }
+        last_failure: Option<(Millis, u32)>,
+    ) -> AttachOperation {
+        self.operations.restore(volume, operation_key(multi_attach_allowed, node), kind, pending, last_failure);
+        AttachOperation { kind, volume, node, verify_safe_to_detach: false, forced: None, multi_attach_allowed }
     }
 
     /// Returns the time of the last failed call for an attachment, and the number of consecutive
     /// failures.
-    pub(crate) fn failures(&self, volume: VolumeId, node: NodeId, many_nodes: bool) -> Option<(Millis, u32)> {
-        self.operations.failures(volume, key(many_nodes, node))
+    pub(crate) fn failures(&self, volume: VolumeId, node: NodeId, multi_attach_allowed: bool) -> Option<(Millis, u32)> {
+        self.operations.failures(volume, operation_key(multi_attach_allowed, node))
     }
 
     /// Records that the Multi-Attach error has been reported to the pods that need the volume on
     /// the node.
-    pub(crate) fn has_told(&mut self, volume: VolumeId, node: NodeId) {
-        if let Ok(at) = self.wanted_at(node, volume) {
-            self.wanted[at].told = true;
+    pub(crate) fn mark_multi_attach_reported(&mut self, volume: VolumeId, node: NodeId) {
+        if let Ok(index) = self.desired_index(node, volume) {
+            self.desired[index].multi_attach_reported = true;
         }
     }
 
     /// Returns the node's `status.volumesAttached`.
-    pub(crate) fn reported(&self, node: NodeId) -> &[VolumeId] {
-        self.nodes.get(node.index()).map_or(&[], |seen| &seen.report)
+    pub(crate) fn volumes_attached(&self, node: NodeId) -> &[VolumeId] {
+        self.nodes.get(node.index()).map_or(&[], |state| &state.volumes_attached)
     }
 
-    fn wanted_at(&self, node: NodeId, volume: VolumeId) -> Result<usize, usize> {
-        self.wanted.binary_search_by_key(&(node, volume), |wanted| (wanted.node, wanted.volume))
+    fn desired_index(&self, node: NodeId, volume: VolumeId) -> Result<usize, usize> {
+        self.desired.binary_search_by_key(&(node, volume), |desired| (desired.node, desired.volume))
     }
 
-    fn actual_at(&self, volume: VolumeId, node: NodeId) -> Result<usize, usize> {
+    fn actual_index(&self, volume: VolumeId, node: NodeId) -> Result<usize, usize> {
         self.actual.binary_search_by_key(&(volume, node), |entry| (entry.volume, entry.node))
     }
 
-    fn seen(&mut self, node: NodeId) -> &mut Seen {
-        let at = node.index();
-        if at >= self.nodes.len() {
-            self.nodes.resize_with(at + 1, Seen::default);
+    fn node_state_mut(&mut self, node: NodeId) -> &mut NodeState {
+        let index = node.index();
+        if index >= self.nodes.len() {
+            self.nodes.resize_with(index + 1, NodeState::default);
         }
-        &mut self.nodes[at]
+        &mut self.nodes[index]
     }
 }
 
 /// Returns the key that serializes operations: per volume, or per volume and node if multi-attach
 /// is allowed.
-const fn key(many_nodes: bool, node: NodeId) -> Option<NodeId> {
-    if many_nodes { Some(node) } else { None }
+const fn operation_key(multi_attach_allowed: bool, node: NodeId) -> Option<NodeId> {
+    if multi_attach_allowed { Some(node) } else { None }
 }

@@ -9,18 +9,18 @@ use alloc::vec::Vec;
 /// The data on a backing volume. It is identified by driver and volume handle, so it outlives
 /// PersistentVolumes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Platter {
+pub(crate) struct DiskContents {
     pub(crate) driver: Name,
     pub(crate) handle: Arc<str>,
-    pub(crate) words: Vec<Name>,
-    pub(crate) cached: Vec<Cached>,
+    pub(crate) records: Vec<Name>,
+    pub(crate) cached: Vec<CachedWrite>,
 }
 
 /// A write that is still in a node's page cache.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Cached {
+pub(crate) struct CachedWrite {
     pub(crate) node: NodeId,
     pub(crate) volume: VolumeId,
-    pub(crate) word: Name,
-    pub(crate) since: Millis,
+    pub(crate) record: Name,
+    pub(crate) written_at: Millis,
 }

@@ -6,80 +6,80 @@
 //!
 //! Not modeled: individual retries. A stalled call stays in flight.
 
-use super::world::{Log, World, refuse};
-use crate::cluster::api::call::Kind;
-use crate::cluster::api::command::{Actor, Move};
-use crate::cluster::api::event::{About, What};
+use super::world::{EventLog, World, reject};
+use crate::cluster::api::call::OperationKind;
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{ObjectRefs, EventKind};
 use crate::cluster::api::id::ClaimId;
 use crate::cluster::api::operation::Operation;
-use crate::cluster::api::rule::{Refusal, Rule};
+use crate::cluster::api::rule::{Rejection, Rule};
 use crate::time::Millis;
 
 /// An operation that keeps failing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Stall {
     pub(crate) operation: Operation,
-    pub(crate) repaired: Option<Millis>,
+    pub(crate) repaired_at: Option<Millis>,
 }
 
 impl World {
-    pub(crate) fn stall(&mut self, operation: Operation, log: &mut Log) -> Result<(), Refusal> {
-        let about = operation.about();
+    pub(crate) fn stall(&mut self, operation: Operation, log: &mut EventLog) -> Result<(), Rejection> {
+        let refs = operation.object_refs();
         let unknown = [
-            (about.node.is_some_and(|id| self.node(id).is_none()), Rule::UnknownNode),
-            (about.pod.is_some_and(|id| self.pod(id).is_none()), Rule::UnknownPod),
-            (about.claim.is_some_and(|id| self.claim(id).is_none()), Rule::UnknownClaim),
-            (about.volume.is_some_and(|id| self.volume(id).is_none()), Rule::UnknownVolume),
+            (refs.node.is_some_and(|id| self.node(id).is_none()), Rule::NodeNotFound),
+            (refs.pod.is_some_and(|id| self.pod(id).is_none()), Rule::PodNotFound),
+            (refs.claim.is_some_and(|id| self.claim(id).is_none()), Rule::ClaimNotFound),
+            (refs.volume.is_some_and(|id| self.volume(id).is_none()), Rule::VolumeNotFound),
         ];
         if let Some(&(_, rule)) = unknown.iter().find(|(unknown, _)| *unknown) {
-            return refuse(rule, about);
+            return reject(rule, refs);
         }
         self.stalls.retain(|stall| stall.operation != operation);
-        self.stalls.push(Stall { operation, repaired: None });
-        self.tell(log, Actor::Nature, What::Stalled, about);
+        self.stalls.push(Stall { operation, repaired_at: None });
+        self.record_event(log, Actor::Environment, EventKind::Stalled, refs);
         Ok(())
     }
 
-    pub(crate) fn repair(&mut self, operation: Operation, log: &mut Log) {
-        match self.stalls.iter_mut().find(|stall| **stall == Stall { operation, repaired: None }) {
+    pub(crate) fn repair(&mut self, operation: Operation, log: &mut EventLog) {
+        match self.stalls.iter_mut().find(|stall| **stall == Stall { operation, repaired_at: None }) {
             Some(stall) => {
-                stall.repaired = Some(self.now);
-                self.tell(log, Actor::Nature, What::Repaired, operation.about());
+                stall.repaired_at = Some(self.now);
+                self.record_event(log, Actor::Environment, EventKind::Repaired, operation.object_refs());
             }
-            None => self.tell(log, Actor::Nature, What::NothingToDo, About::default()),
+            None => self.record_event(log, Actor::Environment, EventKind::NothingToDo, ObjectRefs::default()),
         }
     }
 
     /// Returns when an action that is due at `due` really runs, or `None` if it needs a repair
     /// first.
-    pub(crate) fn delayed(&self, made: Move, due: Millis) -> Option<Millis> {
-        let mut stalls = self.stalls.iter().filter(|stall| self.belongs_to(made, stall.operation));
+    pub(crate) fn delayed_by_stalls(&self, action: ControllerAction, due: Millis) -> Option<Millis> {
+        let mut stalls = self.stalls.iter().filter(|stall| self.is_part_of(action, stall.operation));
         stalls.try_fold(due, |due, stall| {
-            Some(due.max(stall.repaired? + stall.operation.back_off().at(self.pace)))
+            Some(due.max(stall.repaired_at? + stall.operation.backoff().at(self.pace)))
         })
     }
 
-    fn belongs_to(&self, made: Move, operation: Operation) -> bool {
-        let deleted = |claim: ClaimId| self.claims[claim.index()].deleted.is_some();
-        match (operation, made) {
-            (Operation::Schedule(one), Move::Schedule(other))
-            | (Operation::Mount(one), Move::Mount(other))
-            | (Operation::Start(one), Move::Start(other))
-            | (Operation::Unmount(one), Move::Unmount(other))
-            | (Operation::FinalizePod(one), Move::Unmount(other) | Move::Collect(other)) => one == other,
-            (Operation::Provision(one), Move::Provision(other) | Move::SyncClaim(other)) => {
-                one == other && !deleted(one)
+    fn is_part_of(&self, action: ControllerAction, operation: Operation) -> bool {
+        let deleted = |claim: ClaimId| self.claims[claim.index()].deletion_timestamp.is_some();
+        match (operation, action) {
+            (Operation::Schedule(stalled), ControllerAction::Schedule(target))
+            | (Operation::Mount(stalled), ControllerAction::Mount(target))
+            | (Operation::Start(stalled), ControllerAction::StartContainer(target))
+            | (Operation::Unmount(stalled), ControllerAction::Unmount(target))
+            | (Operation::FinalizePod(stalled), ControllerAction::Unmount(target) | ControllerAction::GarbageCollectPod(target)) => stalled == target,
+            (Operation::Provision(stalled), ControllerAction::Provision(target) | ControllerAction::SyncClaim(target)) => {
+                stalled == target && !deleted(stalled)
             }
-            (Operation::FinalizeClaim(one), Move::SyncClaim(other)) => one == other && deleted(one),
-            (Operation::Expand(one), Move::Grow(other) | Move::Expand(other)) => one == other,
-            (Operation::FinalizeVolume(one), Move::Reclaim(other)) => one == other,
-            (Operation::Detach(volume), Move::EndCall(call)) => {
-                (call.kind, call.volume) == (Kind::Detach, volume)
+            (Operation::FinalizeClaim(stalled), ControllerAction::SyncClaim(target)) => stalled == target && deleted(stalled),
+            (Operation::Expand(stalled), ControllerAction::ControllerExpand(target) | ControllerAction::NodeExpand(target)) => stalled == target,
+            (Operation::FinalizeVolume(stalled), ControllerAction::Reclaim(target)) => stalled == target,
+            (Operation::Detach(volume), ControllerAction::CompleteCall(call)) => {
+                (call.kind, call.volume) == (OperationKind::Detach, volume)
             }
             // The controller gives up on the attach once no pod on the node needs the volume.
-            (Operation::Attach(volume, node), Move::EndCall(call)) => {
-                (call.kind, call.volume, call.node) == (Kind::Attach, volume, node)
-                    && !self.controller.wishes(node, volume).is_empty()
+            (Operation::Attach(volume, node), ControllerAction::CompleteCall(call)) => {
+                (call.kind, call.volume, call.node) == (OperationKind::Attach, volume, node)
+                    && !self.controller.scheduled_pods(node, volume).is_empty()
             }
             _ => false,
         }

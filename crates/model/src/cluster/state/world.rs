@@ -1,19 +1,19 @@
 //! The state of the simulated cluster, and lookups of its objects.
 
-use super::attach::AttachDetach;
-use super::disk::Platter;
+use super::attach::AttachDetachController;
+use super::disk::DiskContents;
 use super::stall::Stall;
 use super::zones::Zones;
-use crate::cluster::api::access_modes::Modes;
-use crate::cluster::api::call::Call;
+use crate::cluster::api::access_modes::AccessModes;
+use crate::cluster::api::call::AttachOperation;
 use crate::cluster::api::command::Actor;
-use crate::cluster::api::event::{About, Event, What};
+use crate::cluster::api::event::{ObjectRefs, Event, EventKind};
 use crate::cluster::api::id::{ClaimId, ClassId, PodId, SnapshotId, VolumeId, WorkloadId};
-use crate::cluster::api::object::{Attachment, Claim, Node, Pod, Volume, VolumePhase, Workload};
+use crate::cluster::api::object::{VolumeAttachment, Claim, Node, Pod, Volume, VolumePhase, Workload};
 use crate::cluster::api::quota::ResourceQuota;
-use crate::cluster::api::rule::{Refusal, Rule};
+use crate::cluster::api::rule::{Rejection, Rule};
 use crate::cluster::api::snapshot::{Snapshot, SnapshotClass};
-use crate::cluster::api::spec::{ClaimSpec, Class, Driver};
+use crate::cluster::api::spec::{ClaimSpec, StorageClass, CsiDriver};
 use crate::cluster::api::timings::Timings;
 use crate::place::{Name, NodeId};
 use crate::time::{Millis, Pace, Timing};
@@ -25,72 +25,72 @@ pub struct World {
     pub(crate) now: Millis,
     pub(crate) pace: Pace,
     pub(crate) timings: Timings,
-    pub(crate) drivers: Vec<Driver>,
-    pub(crate) classes: Vec<Class>,
+    pub(crate) drivers: Vec<CsiDriver>,
+    pub(crate) classes: Vec<StorageClass>,
     pub(crate) nodes: Vec<Node>,
     pub(crate) pods: Vec<Pod>,
     /// The pods whose object or process still exists.
-    pub(crate) live: Vec<PodId>,
+    pub(crate) live_pods: Vec<PodId>,
     pub(crate) claims: Vec<Claim>,
     pub(crate) volumes: Vec<Volume>,
     /// Sorted by volume and then node.
-    pub(crate) attachments: Vec<Attachment>,
+    pub(crate) attachments: Vec<VolumeAttachment>,
     pub(crate) snapshot_classes: Vec<SnapshotClass>,
     pub(crate) snapshots: Vec<Snapshot>,
     pub(crate) workloads: Vec<Workload>,
     /// The contents of the backing volumes that have been written to.
-    pub(crate) disks: Vec<Platter>,
-    pub(crate) controller: AttachDetach,
+    pub(crate) disks: Vec<DiskContents>,
+    pub(crate) controller: AttachDetachController,
     /// The attach and detach calls in flight.
-    pub(crate) flights: Vec<Flight>,
+    pub(crate) in_flight_calls: Vec<InFlightCall>,
     pub(crate) stalls: Vec<Stall>,
     /// When the attach/detach controller next needs to reconcile.
-    pub(crate) pass: Option<Millis>,
-    pub(crate) passed: Option<Millis>,
+    pub(crate) reconcile_requested_at: Option<Millis>,
+    pub(crate) last_reconcile_at: Option<Millis>,
     pub(crate) zones: Zones,
     /// When the API server stopped accepting writes.
-    pub(crate) unwritable: Option<Millis>,
+    pub(crate) api_outage_since: Option<Millis>,
     /// When the controllers will have a leader again.
-    pub(crate) lead: Option<Millis>,
+    pub(crate) next_leader_at: Option<Millis>,
     /// When the current leader started, and with it the in-memory timers.
-    pub(crate) counted: Millis,
+    pub(crate) leader_since: Millis,
     /// Whether the last node wins among equally ranked nodes, or among nodes that need the same
     /// volume. Real clusters leave this order unspecified.
-    pub(crate) last_first: bool,
+    pub(crate) reverse_tie_break: bool,
     /// If set, the scheduler ignores scores and derives its choices from this seed.
     pub(crate) placement_seed: Option<u32>,
     pub(crate) quotas: Vec<ResourceQuota>,
     /// Incremented whenever something changes that can affect scheduling.
-    pub(crate) epoch: u64,
+    pub(crate) generation: u64,
 }
 
 /// An attach or detach call in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Flight {
+pub struct InFlightCall {
     /// The call.
-    pub call: Call,
+    pub call: AttachOperation,
     /// When the call started.
-    pub began: Millis,
+    pub started_at: Millis,
     /// When the call returns.
-    pub ends: Millis,
+    pub ends_at: Millis,
     /// The fault injected into the call, if any.
-    pub fault: Option<Fault>,
+    pub fault: Option<CallFault>,
 }
 
 /// A fault injected into a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Fault {
+pub enum CallFault {
     /// The call takes effect, but its response is lost.
-    Lost,
+    ResponseLost,
     /// The call fails without any effect.
     Failed,
 }
 
-pub(crate) type Log = Vec<Event>;
+pub(crate) type EventLog = Vec<Event>;
 
 impl World {
     /// Creates an empty cluster.
-    pub(crate) fn empty(pace: Pace, timings: Timings, never_force: bool) -> World {
+    pub(crate) fn empty(pace: Pace, timings: Timings, disable_force_detach: bool) -> World {
         World {
             now: Millis::ZERO,
             pace,
@@ -99,7 +99,7 @@ impl World {
             classes: Vec::new(),
             nodes: Vec::new(),
             pods: Vec::new(),
-            live: Vec::new(),
+            live_pods: Vec::new(),
             claims: Vec::new(),
             volumes: Vec::new(),
             attachments: Vec::new(),
@@ -107,19 +107,19 @@ impl World {
             snapshots: Vec::new(),
             workloads: Vec::new(),
             disks: Vec::new(),
-            controller: AttachDetach::new(never_force),
-            flights: Vec::new(),
+            controller: AttachDetachController::new(disable_force_detach),
+            in_flight_calls: Vec::new(),
             stalls: Vec::new(),
-            pass: None,
-            passed: None,
+            reconcile_requested_at: None,
+            last_reconcile_at: None,
             zones: Zones::default(),
-            unwritable: None,
-            lead: None,
-            counted: Millis::ZERO,
-            last_first: false,
+            api_outage_since: None,
+            next_leader_at: None,
+            leader_since: Millis::ZERO,
+            reverse_tie_break: false,
             placement_seed: None,
             quotas: Vec::new(),
-            epoch: 1,
+            generation: 1,
         }
     }
 
@@ -131,7 +131,7 @@ impl World {
 
     /// Returns the attach/detach controller.
     #[must_use]
-    pub fn attach_detach(&self) -> &AttachDetach {
+    pub fn attach_detach(&self) -> &AttachDetachController {
         &self.controller
     }
 
@@ -142,7 +142,7 @@ impl World {
     }
 
     /// Returns the duration of an operation with this cluster's timing.
-    pub(crate) fn takes(&self, timing: impl Fn(&Timings) -> Timing) -> Millis {
+    pub(crate) fn duration_of(&self, timing: impl Fn(&Timings) -> Timing) -> Millis {
         timing(&self.timings).at(self.pace)
     }
 
@@ -178,25 +178,25 @@ impl World {
 
     /// Returns all VolumeAttachments, sorted by volume and then node.
     #[must_use]
-    pub fn attachments(&self) -> &[Attachment] {
+    pub fn attachments(&self) -> &[VolumeAttachment] {
         &self.attachments
     }
 
     /// Returns the attach and detach calls in flight.
     #[must_use]
-    pub fn flights(&self) -> &[Flight] {
-        &self.flights
+    pub fn in_flight_calls(&self) -> &[InFlightCall] {
+        &self.in_flight_calls
     }
 
     /// Returns the StorageClasses.
     #[must_use]
-    pub fn classes(&self) -> &[Class] {
+    pub fn classes(&self) -> &[StorageClass] {
         &self.classes
     }
 
     /// Returns the CSI drivers.
     #[must_use]
-    pub fn drivers(&self) -> &[Driver] {
+    pub fn drivers(&self) -> &[CsiDriver] {
         &self.drivers
     }
 
@@ -245,60 +245,60 @@ impl World {
     /// Returns the existing pod with this name.
     #[must_use]
     pub fn pod_named(&self, namespace: &Name, name: &Name) -> Option<PodId> {
-        let is = |pod: &Pod| !pod.gone && pod.name == *name && pod.spec.namespace == *namespace;
-        self.live.iter().copied().find(|id| is(&self.pods[id.index()]))
+        let is_match = |pod: &Pod| !pod.removed && pod.name == *name && pod.spec.namespace == *namespace;
+        self.live_pods.iter().copied().find(|id| is_match(&self.pods[id.index()]))
     }
 
     /// Returns the existing PVC with this name.
     #[must_use]
     pub fn claim_named(&self, namespace: &Name, name: &Name) -> Option<ClaimId> {
-        let is =
-            |claim: &Claim| !claim.gone && claim.spec.name == *name && claim.spec.namespace == *namespace;
-        self.claims().find(|(_, claim)| is(claim)).map(|(id, _)| id)
+        let is_match =
+            |claim: &Claim| !claim.removed && claim.spec.name == *name && claim.spec.namespace == *namespace;
+        self.claims().find(|(_, claim)| is_match(claim)).map(|(id, _)| id)
     }
 
     /// Returns the existing VolumeSnapshot with this name.
     #[must_use]
     pub fn snapshot_named(&self, namespace: &Name, name: &Name) -> Option<SnapshotId> {
-        let is = |one: &Snapshot| !one.gone && one.spec.name == *name && one.spec.namespace == *namespace;
-        self.snapshots().find(|(_, one)| is(one)).map(|(id, _)| id)
+        let is_match = |item: &Snapshot| !item.removed && item.spec.name == *name && item.spec.namespace == *namespace;
+        self.snapshots().find(|(_, item)| is_match(item)).map(|(id, _)| id)
     }
 
     /// Returns the existing PV with this name.
     #[must_use]
     pub fn volume_named(&self, name: &Name) -> Option<VolumeId> {
-        let is = |volume: &Volume| volume.spec.name == *name && volume.phase != VolumePhase::Deleted;
-        self.volumes().find(|(_, volume)| is(volume)).map(|(id, _)| id)
+        let is_match = |volume: &Volume| volume.spec.name == *name && volume.phase != VolumePhase::Deleted;
+        self.volumes().find(|(_, volume)| is_match(volume)).map(|(id, _)| id)
     }
 
     /// Returns the existing workload with this name.
     #[must_use]
     pub fn workload_named(&self, namespace: &Name, name: &Name) -> Option<WorkloadId> {
-        let is =
-            |one: &Workload| !one.gone && one.name() == name && one.spec.template.namespace == *namespace;
-        self.workloads().find(|(_, one)| is(one)).map(|(id, _)| id)
+        let is_match =
+            |item: &Workload| !item.removed && item.name() == name && item.spec.template.namespace == *namespace;
+        self.workloads().find(|(_, item)| is_match(item)).map(|(id, _)| id)
     }
 
-    pub(crate) fn driver_named(&self, name: &Name) -> Option<&Driver> {
+    pub(crate) fn driver_named(&self, name: &Name) -> Option<&CsiDriver> {
         self.drivers.iter().find(|driver| driver.name == *name)
     }
 
     /// Returns the driver of a PV. Every PV that was added to the cluster has one.
     #[must_use]
-    pub fn driver_of(&self, volume: VolumeId) -> Option<&Driver> {
+    pub fn driver_of(&self, volume: VolumeId) -> Option<&CsiDriver> {
         self.driver_named(&self.volume(volume)?.spec.driver)
     }
 
     /// Returns `true` if the volume's driver requires attaching.
-    pub(crate) fn attachable(&self, volume: VolumeId) -> bool {
-        self.driver_of(volume).is_some_and(|driver| driver.attach)
+    pub(crate) fn is_attachable(&self, volume: VolumeId) -> bool {
+        self.driver_of(volume).is_some_and(|driver| driver.attach_required)
     }
 
-    pub(crate) fn modes_of(&self, volume: VolumeId) -> Modes {
-        self.volumes[volume.index()].spec.modes
+    pub(crate) fn access_modes_of(&self, volume: VolumeId) -> AccessModes {
+        self.volumes[volume.index()].spec.access_modes
     }
 
-    pub(crate) fn class_of(&self, claim: &Claim) -> Option<&Class> {
+    pub(crate) fn class_of(&self, claim: &Claim) -> Option<&StorageClass> {
         self.classes.get(claim.class?.index())
     }
 
@@ -309,24 +309,24 @@ impl World {
             class,
             volume: None,
             bound: false,
-            astray: false,
+            claim_ref_mismatch: false,
             capacity: None,
-            node_resize: None,
-            selected: None,
-            work: None,
-            refused: None,
-            looks: None,
-            told: false,
-            deleted: None,
-            goes_with: None,
+            fs_resize_pending_since: None,
+            selected_node: None,
+            driver_call: None,
+            last_error: None,
+            next_sync_at: None,
+            pending_reported: false,
+            deletion_timestamp: None,
+            owning_pod: None,
             owning_workload: None,
-            gone: false,
+            removed: false,
         }
     }
 
     pub(crate) fn class_named(&self, name: Option<&Name>) -> Option<ClassId> {
-        let found = self.classes.iter().position(|class| Some(&class.name) == name)?;
-        Some(ClassId(found as u32))
+        let index = self.classes.iter().position(|class| Some(&class.name) == name)?;
+        Some(ClassId(index as u32))
     }
 
     /// Returns the PVCs of a pod in order, with `None` for those that do not exist.
@@ -334,26 +334,26 @@ impl World {
         pod.spec.claims.iter().map(|name| self.claim_named(&pod.spec.namespace, name))
     }
 
-    pub(crate) fn attachment(&self, volume: VolumeId, node: NodeId) -> Result<usize, usize> {
-        self.attachments.binary_search_by_key(&(volume, node), |one| (one.volume, one.node))
+    pub(crate) fn attachment_index(&self, volume: VolumeId, node: NodeId) -> Result<usize, usize> {
+        self.attachments.binary_search_by_key(&(volume, node), |item| (item.volume, item.node))
     }
 
     /// Returns the VolumeAttachments of a PV.
-    pub fn attachments_of(&self, volume: VolumeId) -> impl Iterator<Item = &Attachment> {
-        let from = self.attachments.partition_point(|one| one.volume < volume);
-        self.attachments[from..].iter().take_while(move |one| one.volume == volume)
+    pub fn attachments_of(&self, volume: VolumeId) -> impl Iterator<Item = &VolumeAttachment> {
+        let start = self.attachments.partition_point(|item| item.volume < volume);
+        self.attachments[start..].iter().take_while(move |item| item.volume == volume)
     }
 
-    pub(crate) fn tell(&self, log: &mut Log, actor: Actor, what: What, about: About) {
-        log.push(Event { at: self.now, actor, what, about });
+    pub(crate) fn record_event(&self, log: &mut EventLog, actor: Actor, kind: EventKind, refs: ObjectRefs) {
+        log.push(Event { at: self.now, actor, kind, refs });
     }
 
     /// Records a change that may make a pending pod schedulable.
-    pub(crate) fn changed(&mut self) {
-        self.epoch += 1;
+    pub(crate) fn bump_generation(&mut self) {
+        self.generation += 1;
     }
 }
 
-pub(crate) fn refuse<T>(rule: Rule, about: About) -> Result<T, Refusal> {
-    Err(Refusal { rule, about })
+pub(crate) fn reject<T>(rule: Rule, refs: ObjectRefs) -> Result<T, Rejection> {
+    Err(Rejection { rule, refs })
 }

@@ -10,10 +10,10 @@ use strum::IntoStaticStr;
 
 /// The fraction of NotReady nodes at which a zone is partially disrupted. The upstream code also
 /// uses 32-bit floats, which matters for 11 of 20 nodes.
-const UNHEALTHY: f32 = 0.55;
+const UNHEALTHY_ZONE_THRESHOLD: f32 = 0.55;
 
 /// A zone with more nodes than this counts as large.
-const LARGE: u32 = 50;
+const LARGE_CLUSTER_THRESHOLD: u32 = 50;
 
 /// The disruption state of a zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
@@ -32,10 +32,10 @@ pub enum ZoneState {
 impl ZoneState {
     /// Returns the state of a zone with these numbers of Ready and NotReady nodes.
     #[must_use]
-    pub fn of(ready: u32, not_ready: u32) -> ZoneState {
+    pub fn from_counts(ready: u32, not_ready: u32) -> ZoneState {
         if ready == 0 && not_ready > 0 {
             ZoneState::FullDisruption
-        } else if not_ready > 2 && not_ready as f32 / (not_ready + ready) as f32 >= UNHEALTHY {
+        } else if not_ready > 2 && not_ready as f32 / (not_ready + ready) as f32 >= UNHEALTHY_ZONE_THRESHOLD {
             ZoneState::PartialDisruption
         } else {
             ZoneState::Normal
@@ -50,93 +50,93 @@ impl ZoneState {
 }
 
 /// The time between tainting two nodes of a zone, or `None` if no nodes are tainted.
-pub type Rate = Option<Millis>;
+pub type EvictionInterval = Option<Millis>;
 
 /// `--node-eviction-rate`: 0.1 nodes per second.
-const NORMAL: Rate = Some(Millis::secs(10));
+const NORMAL_INTERVAL: EvictionInterval = Some(Millis::secs(10));
 
 /// `--secondary-node-eviction-rate`: 0.01 nodes per second.
-const SECONDARY: Rate = Some(Millis::secs(100));
+const SECONDARY_INTERVAL: EvictionInterval = Some(Millis::secs(100));
 
 /// The status of a zone that has nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct ZoneOutlook {
+pub struct ZoneStatus {
     /// The zone, or `None` for the nodes without one.
     pub zone: Option<Zone>,
     /// The last observed state, or `None` before the first observation.
     pub state: Option<ZoneState>,
     /// How often nodes are tainted. It is updated only when the state changes, so a zone that grows
     /// beyond 50 nodes during a disruption keeps its rate.
-    pub rate: Rate,
+    pub eviction_interval: EvictionInterval,
     /// When the next node in the zone may be tainted.
-    pub next: Millis,
+    pub next_taint_at: Millis,
 }
 
 /// A change in whether all zones are fully disrupted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Shift {
+pub enum DisruptionChange {
     /// There was no change.
     None,
     /// All zones are now down, so tainting stops and existing taints are removed.
-    AllDown,
+    Entered,
     /// Some zone has recovered, so the nodes are evaluated again.
-    NotAllDown,
+    Exited,
 }
 
 /// The zones of a cluster, sorted by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Zones(Vec<ZoneOutlook>);
+pub struct Zones(Vec<ZoneStatus>);
 
 impl Zones {
     /// Returns every zone that has a node.
     #[must_use]
-    pub fn all(&self) -> &[ZoneOutlook] {
+    pub fn all(&self) -> &[ZoneStatus] {
         &self.0
     }
 
     /// Returns the status of a zone.
-    pub(crate) fn of(&mut self, zone: &Option<Zone>) -> Option<&mut ZoneOutlook> {
-        self.0.iter_mut().find(|outlook| outlook.zone == *zone)
+    pub(crate) fn get_mut(&mut self, zone: &Option<Zone>) -> Option<&mut ZoneStatus> {
+        self.0.iter_mut().find(|status| status.zone == *zone)
     }
 
     /// Delays tainting in all zones until the given time.
-    pub(crate) fn hold_until(&mut self, moment: Millis) {
-        self.0.iter_mut().for_each(|outlook| outlook.next = moment);
+    pub(crate) fn hold_until(&mut self, time: Millis) {
+        self.0.iter_mut().for_each(|status| status.next_taint_at = time);
     }
 
     /// Updates the zones from their numbers of Ready and NotReady nodes.
-    pub fn observe(&mut self, seen: &[(Option<Zone>, u32, u32)]) -> Shift {
-        self.0.retain(|outlook| seen.iter().any(|zone| zone.0 == outlook.zone));
-        for (zone, ..) in seen {
-            if let Err(at) = self.0.binary_search_by(|outlook| outlook.zone.cmp(zone)) {
+    pub fn observe(&mut self, counts: &[(Option<Zone>, u32, u32)]) -> DisruptionChange {
+        self.0.retain(|status| counts.iter().any(|zone| zone.0 == status.zone));
+        for (zone, ..) in counts {
+            if let Err(index) = self.0.binary_search_by(|status| status.zone.cmp(zone)) {
                 let zone = zone.clone();
-                let fresh = ZoneOutlook { zone, state: None, rate: NORMAL, next: Millis::ZERO };
-                self.0.insert(at, fresh);
+                let new_status = ZoneStatus { zone, state: None, eviction_interval: NORMAL_INTERVAL, next_taint_at: Millis::ZERO };
+                self.0.insert(index, new_status);
             }
         }
         let full = Some(ZoneState::FullDisruption);
-        let all_were_down = self.0.iter().all(|outlook| outlook.state == full);
-        let all_are_down = seen.iter().all(|&(_, up, down)| Some(ZoneState::of(up, down)) == full);
+        let all_were_down = self.0.iter().all(|status| status.state == full);
+        let all_are_down = counts.iter().all(|&(_, ready, not_ready)| Some(ZoneState::from_counts(ready, not_ready)) == full);
         if all_are_down && all_were_down {
-            return Shift::None;
+            return DisruptionChange::None;
         }
-        for outlook in &mut self.0 {
-            let Some(&(_, up, down)) = seen.iter().find(|zone| zone.0 == outlook.zone) else { continue };
-            let state = ZoneState::of(up, down);
-            if all_are_down || all_were_down || outlook.state != Some(state) {
-                outlook.state = Some(state);
-                outlook.rate = match state {
+        for status in &mut self.0 {
+            let Some(&(_, ready, not_ready)) = counts.iter().find(|zone| zone.0 == status.zone) else { continue };
+            let state = ZoneState::from_counts(ready, not_ready);
+            if all_are_down || all_were_down || status.state != Some(state) {
+                status.state = Some(state);
+                status.eviction_interval = match state {
                     ZoneState::FullDisruption if all_are_down => None,
-                    ZoneState::PartialDisruption if up + down > LARGE => SECONDARY,
+                    ZoneState::PartialDisruption if ready + not_ready > LARGE_CLUSTER_THRESHOLD => SECONDARY_INTERVAL,
                     ZoneState::PartialDisruption => None,
-                    ZoneState::Normal | ZoneState::FullDisruption => NORMAL,
+                    ZoneState::Normal | ZoneState::FullDisruption => NORMAL_INTERVAL,
                 };
             }
         }
         match (all_are_down, all_were_down) {
-            (true, _) => Shift::AllDown,
-            (_, true) => Shift::NotAllDown,
-            _ => Shift::None,
+            (true, _) => DisruptionChange::Entered,
+            (_, true) => DisruptionChange::Exited,
+            _ => DisruptionChange::None,
         }
     }
 }

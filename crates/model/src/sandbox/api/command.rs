@@ -2,7 +2,7 @@
 
 use super::rule::Rule;
 use super::spec::{
-    Cascade, ClaimId, ClaimSpec, Mark, Mode, PodId, SandboxId, Strategy, Tamper, Target, Template, VolumeId,
+    Cascade, ClaimId, ClaimSpec, ReadyLocation, MountMode, PodId, SandboxId, UpdateStrategy, TamperAction, MountTarget, Template, VolumeId,
     VolumeSpec,
 };
 use crate::place::NodeId;
@@ -14,7 +14,7 @@ use strum::IntoStaticStr;
 pub enum Command {
     /// Bypasses a guard from now on, or enforces it again.
     #[strum(serialize = "pass")]
-    Pass { guard: Rule, past: bool },
+    BypassGuard { guard: Rule, bypass: bool },
     /// Runs the actions that are due until there are none left.
     #[strum(serialize = "settle")]
     Settle,
@@ -24,31 +24,31 @@ pub enum Command {
     EditTemplate { template: Template },
     /// Changes the size and update strategy of the pool.
     #[strum(serialize = "edit-pool")]
-    EditPool { replicas: u32, strategy: Strategy },
+    EditPool { replicas: u32, strategy: UpdateStrategy },
     /// Deletes the pool.
     #[strum(serialize = "delete-pool")]
     DeletePool,
     /// Creates a SandboxClaim.
     #[strum(serialize = "claim")]
-    Claim { spec: ClaimSpec },
+    CreateClaim { spec: ClaimSpec },
     /// Creates a PersistentVolumeClaim for a session.
     #[strum(serialize = "provision")]
-    Provision { spec: VolumeSpec },
+    CreateVolume { spec: VolumeSpec },
     /// Selects the volume for a claim: a new one, or that of an earlier session.
     #[strum(serialize = "select")]
-    Select { claim: ClaimId, volume: VolumeId },
+    SelectVolume { claim: ClaimId, volume: VolumeId },
     /// Adds the finalizer to the pod.
     #[strum(serialize = "protect")]
-    Protect { pod: PodId },
+    AddFinalizer { pod: PodId },
     /// Asks the daemon to create the directory, mount the volume and change its owner to the agent.
     #[strum(serialize = "bind")]
-    Bind { pod: PodId, volume: VolumeId, mode: Mode, target: Target },
+    BindMount { pod: PodId, volume: VolumeId, mode: MountMode, target: MountTarget },
     /// Asks the daemon to write `.ready`.
     #[strum(serialize = "signal")]
-    Signal { pod: PodId, mark: Mark },
+    SignalReady { pod: PodId, mark: ReadyLocation },
     /// Checks from inside the sandbox that the volume itself is visible, not just `.ready`.
     #[strum(serialize = "verify")]
-    Verify { pod: PodId },
+    VerifyMount { pod: PodId },
     /// Deletes the claim, which pauses or ends the session.
     #[strum(serialize = "delete-claim")]
     DeleteClaim { claim: ClaimId, cascade: Cascade },
@@ -57,13 +57,13 @@ pub enum Command {
     StopAgent { pod: PodId },
     /// Asks the daemon to unmount the topmost mount, immediately or lazily (`umount -l`).
     #[strum(serialize = "unbind")]
-    Unbind { pod: PodId, lazy: bool },
+    Unmount { pod: PodId, lazy: bool },
     /// Removes the finalizers of the claim and its pod.
     #[strum(serialize = "release")]
-    Release { claim: ClaimId },
+    RemoveFinalizers { claim: ClaimId },
     /// Removes the finalizer of a pod.
     #[strum(serialize = "release-pod")]
-    ReleasePod { pod: PodId },
+    RemovePodFinalizer { pod: PodId },
     /// Deletes a volume's PersistentVolumeClaim.
     #[strum(serialize = "delete-volume")]
     DeleteVolume { volume: VolumeId },
@@ -76,7 +76,7 @@ pub enum Command {
     RemoveFiles { pod: PodId },
     /// The agent replaces or removes the mount point.
     #[strum(serialize = "tamper")]
-    Tamper { pod: PodId, how: Tamper },
+    Tamper { pod: PodId, action: TamperAction },
     /// The agent unmounts the volume that it sees.
     #[strum(serialize = "unmount-inside")]
     UnmountInside { pod: PodId },
@@ -107,16 +107,16 @@ pub enum Command {
     Evict { pod: PodId },
     /// The container crashes and restarts in the same pod.
     #[strum(serialize = "restart")]
-    Restart { pod: PodId },
+    RestartContainer { pod: PodId },
     /// The node loses power.
     #[strum(serialize = "kill")]
-    Kill { node: NodeId },
+    PowerOff { node: NodeId },
     /// The node loses its network connection.
     #[strum(serialize = "cut-off")]
-    CutOff { node: NodeId },
+    Disconnect { node: NodeId },
     /// The node recovers.
     #[strum(serialize = "revive")]
-    Revive { node: NodeId },
+    RestoreNode { node: NodeId },
     /// Powers off an unreachable node and adds the `node.kubernetes.io/out-of-service` taint.
     #[strum(serialize = "fence")]
     Fence { node: NodeId },
@@ -135,69 +135,69 @@ pub enum Command {
 
     /// Provisions and binds a Pending volume.
     #[strum(serialize = "bind-claim")]
-    BindClaim { volume: VolumeId },
+    BindVolume { volume: VolumeId },
     /// Picks a sandbox for the claim and records the choice. `waited` means that the two-second
     /// wait for a pool member without an IP address has expired.
     #[strum(serialize = "pick")]
-    Pick { claim: ClaimId, waited: bool },
+    PickSandbox { claim: ClaimId, waited: bool },
     /// Adopts the sandbox that was picked.
     #[strum(serialize = "adopt")]
-    Adopt { claim: ClaimId },
+    AdoptSandbox { claim: ClaimId },
     /// Creates a pool member.
     #[strum(serialize = "refill")]
-    Refill,
+    RefillPool,
     /// Deletes a pool member that is surplus or stale, or whose pool is gone.
     #[strum(serialize = "drop")]
-    Drop { sandbox: SandboxId },
+    DeletePoolMember { sandbox: SandboxId },
     /// Replaces a pool member that has not become ready within five minutes.
     #[strum(serialize = "give-up")]
-    GiveUp { sandbox: SandboxId },
+    ReplacePoolMember { sandbox: SandboxId },
     /// Creates a pod for the sandbox.
     #[strum(serialize = "make-pod")]
-    MakePod { sandbox: SandboxId },
+    CreatePod { sandbox: SandboxId },
     /// Binds the pod to a node.
     #[strum(serialize = "place")]
-    Place { pod: PodId, node: NodeId },
+    SchedulePod { pod: PodId, node: NodeId },
     /// Starts the pod's containers.
     #[strum(serialize = "run")]
-    Run { pod: PodId },
+    StartContainers { pod: PodId },
     /// The agent finds `.ready` and starts working.
     #[strum(serialize = "wake")]
-    Wake { pod: PodId },
+    WakeAgent { pod: PodId },
     /// Garbage-collects a sandbox whose owner is gone or in foreground deletion.
     #[strum(serialize = "collect")]
-    Collect { sandbox: SandboxId },
+    CollectSandbox { sandbox: SandboxId },
     /// Removes a claim at the end of its foreground deletion.
     #[strum(serialize = "finish")]
-    Finish { claim: ClaimId },
+    FinishClaimDeletion { claim: ClaimId },
     /// Stops the containers of a Terminating pod.
     #[strum(serialize = "stop")]
-    Stop { pod: PodId },
+    StopContainers { pod: PodId },
     /// Starts removing the pod's emptyDir.
     #[strum(serialize = "remove-dir")]
-    RemoveDir { pod: PodId },
+    BeginEmptyDirRemoval { pod: PodId },
     /// Finishes removing the pod's emptyDir.
     #[strum(serialize = "end-removal")]
-    EndRemoval { pod: PodId },
+    FinishEmptyDirRemoval { pod: PodId },
     /// Removes the Pod object.
     #[strum(serialize = "forget")]
-    Forget { pod: PodId },
+    RemovePod { pod: PodId },
 }
 
 /// The user or component that performs a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Actor {
     /// Whichever component has work to do.
-    Everybody,
+    Any,
     /// A user with `kubectl`.
-    Person,
+    User,
     /// The component that the article leaves out. It mounts, signals, unmounts and manages the
     /// finalizers.
     Orchestrator,
     /// The process in the sandbox.
     Agent,
     /// Hardware and the network.
-    Fault,
+    Environment,
     /// The provisioner.
     Provisioner,
     /// The SandboxClaim controller.
@@ -211,7 +211,7 @@ pub enum Actor {
     /// The node's kubelet.
     Kubelet,
     /// The garbage collector.
-    Collector,
+    GarbageCollector,
 }
 
 impl Command {
@@ -225,8 +225,8 @@ impl Command {
     #[must_use]
     pub const fn actor(&self) -> Actor {
         match self {
-            Command::Settle => Actor::Everybody,
-            Command::Pass { .. }
+            Command::Settle => Actor::Any,
+            Command::BypassGuard { .. }
             | Command::EditTemplate { .. }
             | Command::EditPool { .. }
             | Command::DeletePool
@@ -235,47 +235,47 @@ impl Command {
             | Command::DeleteSandbox { .. }
             | Command::DeletePod { .. }
             | Command::Drain { .. }
-            | Command::Fence { .. } => Actor::Person,
-            Command::Claim { .. }
-            | Command::Provision { .. }
-            | Command::Select { .. }
-            | Command::Protect { .. }
-            | Command::Bind { .. }
-            | Command::Signal { .. }
-            | Command::Verify { .. }
+            | Command::Fence { .. } => Actor::User,
+            Command::CreateClaim { .. }
+            | Command::CreateVolume { .. }
+            | Command::SelectVolume { .. }
+            | Command::AddFinalizer { .. }
+            | Command::BindMount { .. }
+            | Command::SignalReady { .. }
+            | Command::VerifyMount { .. }
             | Command::DeleteClaim { .. }
             | Command::StopAgent { .. }
-            | Command::Unbind { .. }
-            | Command::Release { .. }
-            | Command::ReleasePod { .. }
+            | Command::Unmount { .. }
+            | Command::RemoveFinalizers { .. }
+            | Command::RemovePodFinalizer { .. }
             | Command::DeleteVolume { .. } => Actor::Orchestrator,
             Command::Write { .. }
             | Command::RemoveFiles { .. }
             | Command::Tamper { .. }
             | Command::UnmountInside { .. }
-            | Command::Wake { .. } => Actor::Agent,
-            Command::Restart { .. }
-            | Command::Kill { .. }
-            | Command::CutOff { .. }
-            | Command::Revive { .. }
+            | Command::WakeAgent { .. } => Actor::Agent,
+            Command::RestartContainer { .. }
+            | Command::PowerOff { .. }
+            | Command::Disconnect { .. }
+            | Command::RestoreNode { .. }
             | Command::StopDaemon { .. }
             | Command::StartDaemon { .. }
             | Command::StorageDown
-            | Command::StorageUp => Actor::Fault,
-            Command::BindClaim { .. } => Actor::Provisioner,
-            Command::ExpireClaim { .. } | Command::Pick { .. } | Command::Adopt { .. } => {
+            | Command::StorageUp => Actor::Environment,
+            Command::BindVolume { .. } => Actor::Provisioner,
+            Command::ExpireClaim { .. } | Command::PickSandbox { .. } | Command::AdoptSandbox { .. } => {
                 Actor::ClaimController
             }
-            Command::Refill | Command::Drop { .. } | Command::GiveUp { .. } => Actor::PoolController,
-            Command::ExpireSandbox { .. } | Command::MakePod { .. } => Actor::SandboxController,
-            Command::Place { .. } => Actor::Scheduler,
-            Command::Run { .. }
+            Command::RefillPool | Command::DeletePoolMember { .. } | Command::ReplacePoolMember { .. } => Actor::PoolController,
+            Command::ExpireSandbox { .. } | Command::CreatePod { .. } => Actor::SandboxController,
+            Command::SchedulePod { .. } => Actor::Scheduler,
+            Command::StartContainers { .. }
             | Command::Evict { .. }
-            | Command::Stop { .. }
-            | Command::RemoveDir { .. }
-            | Command::EndRemoval { .. }
-            | Command::Forget { .. } => Actor::Kubelet,
-            Command::Collect { .. } | Command::Finish { .. } => Actor::Collector,
+            | Command::StopContainers { .. }
+            | Command::BeginEmptyDirRemoval { .. }
+            | Command::FinishEmptyDirRemoval { .. }
+            | Command::RemovePod { .. } => Actor::Kubelet,
+            Command::CollectSandbox { .. } | Command::FinishClaimDeletion { .. } => Actor::GarbageCollector,
         }
     }
 }

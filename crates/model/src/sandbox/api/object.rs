@@ -1,7 +1,7 @@
 //! The objects of the sandbox model: nodes, sandboxes, pods and their mounts, claims and volumes.
 
 use super::spec::{
-    Access, Cascade, ClaimId, ClaimSpec, Mode, Owner, PodId, SandboxId, Strategy, Target, Template, VolumeId,
+    MountMethod, Cascade, ClaimId, ClaimSpec, MountMode, FileOwner, PodId, SandboxId, UpdateStrategy, MountTarget, Template, VolumeId,
     VolumeSpec,
 };
 use crate::place::{Name, NodeId};
@@ -9,13 +9,13 @@ use alloc::vec::Vec;
 
 /// The real state of a node. Other components cannot tell the two unreachable states apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Health {
+pub enum NodeHealth {
     /// The node is reachable.
     Up,
     /// The node is shut down, so its containers and mounts are gone.
-    Dead,
+    PoweredOff,
     /// The node is unreachable but still running.
-    CutOff,
+    Partitioned,
 }
 
 /// A node.
@@ -24,12 +24,12 @@ pub struct Node {
     /// The node's name.
     pub name: Name,
     /// Whether the node is reachable, and if not, why.
-    pub health: Health,
+    pub health: NodeHealth,
     /// Whether the storage daemon is running on the node.
-    pub daemon: bool,
+    pub daemon_running: bool,
     /// Whether the node's mounts are shared, as systemd configures them. With a private mount tree,
     /// no mounts propagate to containers.
-    pub shared: bool,
+    pub shared_mounts: bool,
     /// Whether the node is cordoned.
     pub cordoned: bool,
 }
@@ -38,19 +38,19 @@ impl Node {
     /// Creates a healthy node.
     #[must_use]
     pub const fn new(name: Name) -> Node {
-        Node { name, health: Health::Up, daemon: true, shared: true, cordoned: false }
+        Node { name, health: NodeHealth::Up, daemon_running: true, shared_mounts: true, cordoned: false }
     }
 }
 
 /// The file server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Storage {
+pub struct FileServer {
     /// Whether the server is responding.
     pub up: bool,
     /// `root_squash`: root on a node is mapped to `nobody`.
-    pub squash: bool,
+    pub root_squash: bool,
     /// How the daemon mounts a volume.
-    pub access: Access,
+    pub mount_method: MountMethod,
 }
 
 /// A SandboxWarmPool.
@@ -61,14 +61,14 @@ pub struct Pool {
     /// The desired number of members.
     pub replicas: u32,
     /// What happens to stale members.
-    pub strategy: Strategy,
+    pub strategy: UpdateStrategy,
     /// Whether the pool exists.
     pub exists: bool,
 }
 
 /// The owner of a sandbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Belongs {
+pub enum SandboxOwner {
     /// The pool, so the sandbox is warm and unclaimed.
     Pool,
     /// A claim.
@@ -77,7 +77,7 @@ pub enum Belongs {
 
 /// The lifecycle phase of a sandbox.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Life {
+pub enum SandboxPhase {
     /// The sandbox should have a pod.
     Running,
     /// The sandbox has no pod, but it and its disk are kept (`operatingMode: Suspended`).
@@ -85,7 +85,7 @@ pub enum Life {
     /// The sandbox will not get another pod (`SandboxExpired`).
     Expired,
     /// The sandbox has been deleted.
-    Gone,
+    Deleted,
 }
 
 /// A Sandbox. It stays in the list after it is deleted.
@@ -94,11 +94,11 @@ pub struct Sandbox {
     /// The sandbox's name, which its pods share.
     pub name: Name,
     /// The sandbox's owner.
-    pub owner: Belongs,
+    pub owner: SandboxOwner,
     /// Whether a claim adopted the sandbox from the warm pool, or `None` while it is in the pool.
     pub warm: Option<bool>,
     /// The lifecycle phase.
-    pub life: Life,
+    pub phase: SandboxPhase,
     /// The template that the sandbox was created from.
     pub template: Template,
     /// Whether the pool's template has changed since then, ignoring annotations.
@@ -109,7 +109,7 @@ pub struct Sandbox {
 
 /// The state of a pod's containers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Containers {
+pub enum ContainerState {
     /// The pod has not been scheduled.
     Unscheduled,
     /// The containers are starting.
@@ -130,7 +130,7 @@ pub enum MountPoint {
     /// A directory created by the agent.
     Agent,
     /// A symbolic link created by the agent, pointing outside the emptyDir.
-    Link,
+    Symlink,
 }
 
 /// A mount that the node has made for a pod.
@@ -139,10 +139,10 @@ pub struct Mount {
     /// The mounted volume.
     pub volume: VolumeId,
     /// The mount mode.
-    pub mode: Mode,
+    pub mode: MountMode,
     /// Where the mount really is. This is `HostPath` if a path or symbolic link led outside the
     /// emptyDir.
-    pub place: Target,
+    pub location: MountTarget,
 }
 
 /// The location of the agent's working directory.
@@ -162,16 +162,16 @@ pub enum Agent {
     /// The agent is working in this directory.
     Working(Cwd),
     /// The agent has exited.
-    Ended,
+    Exited,
 }
 
 /// The kubelet's progress in removing a pod's emptyDir.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Removal {
+pub enum EmptyDirRemoval {
     /// The removal has not started.
-    None,
+    NotStarted,
     /// The removal is running, inside this mount if there is one.
-    Inside(Option<Mount>),
+    InProgress(Option<Mount>),
     /// The removal failed on a mount and is being retried.
     Stuck,
     /// The emptyDir has been removed.
@@ -186,41 +186,41 @@ pub struct Pod {
     /// The node to which the pod is bound.
     pub node: Option<NodeId>,
     /// The state of the pod's containers.
-    pub containers: Containers,
+    pub containers: ContainerState,
     /// Whether the pod was evicted under node pressure or exited on its own. It is not restarted.
     pub failed: bool,
     /// Whether the pod has a deletion timestamp.
-    pub deleting: bool,
+    pub terminating: bool,
     /// Whether the pod has the orchestrator's finalizer.
     pub finalizer: bool,
     /// Whether the Pod object has been removed from the API.
-    pub gone: bool,
+    pub removed: bool,
     /// What is at `user_data` underneath any mounts.
     pub mount_point: MountPoint,
     /// The node's mounts for the pod, with the topmost last.
     pub mounts: Vec<Mount>,
     /// The container's private copy of a mount, made when it started. It outlives an unmount on the
     /// node.
-    pub copy: Option<Mount>,
+    pub private_mount: Option<Mount>,
     /// Whether the agent has unmounted the volume in its own mount namespace.
-    pub blind: bool,
+    pub unmounted_inside: bool,
     /// Whether `.ready` is in the emptyDir.
-    pub ready: bool,
+    pub has_ready_file: bool,
     /// Whether the orchestrator has signaled that the volume is ready, and has not withdrawn that
     /// yet.
-    pub told: bool,
+    pub signaled: bool,
     /// Whether `.ready` was written from another client, so that the agent sees it late.
-    pub late: bool,
+    pub signaled_remotely: bool,
     /// The state of the pod's agent.
     pub agent: Agent,
     /// Whether the agent is blocked in a write.
-    pub hung: bool,
+    pub write_blocked: bool,
     /// Whether the emptyDir itself holds work that the agent did after being signaled.
-    pub local: bool,
+    pub has_local_work: bool,
     /// The progress of removing the pod's emptyDir.
-    pub removal: Removal,
+    pub removal: EmptyDirRemoval,
     /// Whether work was deleted along with the emptyDir.
-    pub lost: bool,
+    pub work_lost: bool,
 }
 
 /// A SandboxClaim. It stays in the list after it is deleted.
@@ -231,9 +231,9 @@ pub struct Claim {
     /// Whether the claim still has its finalizer.
     pub finalizer: bool,
     /// The cascading policy, if the claim is being deleted.
-    pub deleting: Option<Cascade>,
+    pub deletion: Option<Cascade>,
     /// Whether the claim has been removed from the API.
-    pub gone: bool,
+    pub removed: bool,
     /// Whether the claim has expired.
     pub expired: bool,
     /// The pool member that the controller has picked but not yet adopted.
@@ -279,23 +279,23 @@ pub struct Volume {
     /// The volume's phase.
     pub phase: VolumePhase,
     /// The owner of the files.
-    pub files_of: Owner,
+    pub files_owner: FileOwner,
     /// The number of files that remain from before the first session.
-    pub old: u32,
+    pub initial_files: u32,
     /// The pods whose work is on the volume, sorted by ID.
-    pub written: Vec<PodId>,
+    pub written_by: Vec<PodId>,
     /// Whether `.ready` has been written to the volume.
-    pub ready: bool,
+    pub has_ready_file: bool,
     /// How many of the files the kubelet has deleted.
     pub wiped: Wiped,
     /// Whether the volume was deleted while a node had it mounted.
-    pub destroyed: bool,
+    pub deleted_while_mounted: bool,
 }
 
 impl Volume {
     /// Returns the current number of files.
     #[must_use]
     pub fn files(&self) -> u32 {
-        self.old + self.written.len() as u32
+        self.initial_files + self.written_by.len() as u32
     }
 }

@@ -29,21 +29,21 @@ rules! {
     /// A volume with this name already exists.
     VolumeExists "volume-exists" "kubernetes" "API: 409 AlreadyExists";
     /// gVisor does not support Bidirectional mount propagation.
-    NoBidirectional "no-bidirectional" "gvisor" "issue 9324; openkruise/agents issue 698";
+    BidirectionalUnsupported "no-bidirectional" "gvisor" "issue 9324; openkruise/agents issue 698";
     /// The claim's pool does not exist.
-    PoolMissing "pool-missing" "agent-sandbox" "sandboxclaim_controller.go, WarmPoolNotFound";
+    PoolNotFound "pool-missing" "agent-sandbox" "sandboxclaim_controller.go, WarmPoolNotFound";
     /// The action is not due, because its component has no reason to take it.
     NotDue "not-due" "agent-sandbox" "controllers act only on observed state";
     /// The pool does not replace a member whose pod is unschedulable.
     PoolNotProgressing "pool-not-progressing" "agent-sandbox" "sandboxwarmpool_controller.go, WarmPoolNotProgressing";
     /// No finalizer can be added to an object that is being deleted.
-    PodDeleting "pod-deleting" "kubernetes" "API validation: no new finalizers on an object that is being deleted";
+    PodTerminating "pod-deleting" "kubernetes" "API validation: no new finalizers on an object that is being deleted";
     /// The PersistentVolumeClaim is Pending, so there is no address to mount.
     PvcNotBound "pvc-not-bound" "kubernetes" "Storage Classes, volumeBindingMode";
     /// The node is unreachable.
-    NodeSilent "node-silent" "kubernetes" "Nodes, node status: Ready is Unknown";
+    NodeUnreachable "node-silent" "kubernetes" "Nodes, node status: Ready is Unknown";
     /// Only an unreachable node can be fenced.
-    NodeAnswers "node-answers" "kubernetes" "Node Shutdowns, non-graceful node shutdown";
+    NodeStillReachable "node-answers" "kubernetes" "Node Shutdowns, non-graceful node shutdown";
     /// No daemon is running on the pod's node.
     NoDaemonOnNode "no-daemon-on-node" "agent-sandbox" "examples/latebind-storage-gke-sandbox: a daemon on every node";
     /// The file server is not responding.
@@ -71,7 +71,7 @@ rules! {
     /// The mount point must be a directory that the daemon created inside the emptyDir.
     MountPointOutside "mount-point-outside" "agent-sandbox" "the daemon's path check; measured, SYMLINK-target";
     /// Do not mount into a pod whose template keeps it from seeing the mount safely.
-    UnfitTemplate "unfit-template" "GKE, agent-sandbox-latebind" "template; gvisor containerd/configuration.md; kubernetes, mount propagation";
+    IncompatibleTemplate "unfit-template" "GKE, agent-sandbox-latebind" "template; gvisor containerd/configuration.md; kubernetes, mount propagation";
     /// Mount only one volume at a time.
     AlreadyMounted "already-mounted" "Linux" "umount(2): removes only the topmost mount; measured, STACK-bind2";
     /// Do not add a second writer.
@@ -94,7 +94,7 @@ rules! {
 
 /// The objects that a rejection or event refers to. Fields that do not apply are empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct About {
+pub struct ObjectRefs {
     /// The claim.
     pub claim: Option<ClaimId>,
     /// The sandbox.
@@ -102,7 +102,7 @@ pub struct About {
     /// The pod.
     pub pod: Option<PodId>,
     /// Another pod that is in the way.
-    pub other: Option<PodId>,
+    pub other_pod: Option<PodId>,
     /// The volume.
     pub volume: Option<VolumeId>,
     /// The node.
@@ -113,39 +113,39 @@ pub struct About {
     pub count: u32,
 }
 
-impl About {
-    pub(crate) fn of_claim(claim: ClaimId) -> About {
-        About { claim: Some(claim), ..About::default() }
+impl ObjectRefs {
+    pub(crate) fn for_claim(claim: ClaimId) -> ObjectRefs {
+        ObjectRefs { claim: Some(claim), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn of_sandbox(sandbox: SandboxId) -> About {
-        About { sandbox: Some(sandbox), ..About::default() }
+    pub(crate) fn for_sandbox(sandbox: SandboxId) -> ObjectRefs {
+        ObjectRefs { sandbox: Some(sandbox), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn of_pod(pod: PodId) -> About {
-        About { pod: Some(pod), ..About::default() }
+    pub(crate) fn for_pod(pod: PodId) -> ObjectRefs {
+        ObjectRefs { pod: Some(pod), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn of_volume(volume: VolumeId) -> About {
-        About { volume: Some(volume), ..About::default() }
+    pub(crate) fn for_volume(volume: VolumeId) -> ObjectRefs {
+        ObjectRefs { volume: Some(volume), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn of_node(node: NodeId) -> About {
-        About { node: Some(node), ..About::default() }
+    pub(crate) fn for_node(node: NodeId) -> ObjectRefs {
+        ObjectRefs { node: Some(node), ..ObjectRefs::default() }
     }
 
-    pub(crate) fn and_volume(self, volume: VolumeId) -> About {
-        About { volume: Some(volume), ..self }
+    pub(crate) fn with_volume(self, volume: VolumeId) -> ObjectRefs {
+        ObjectRefs { volume: Some(volume), ..self }
     }
 }
 
 /// The reason why a command was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Refusal {
+pub struct Rejection {
     /// The rule that rejected the command.
     pub rule: Rule,
     /// The objects involved.
-    pub about: About,
+    pub refs: ObjectRefs,
 }
 
 impl Rule {
@@ -154,7 +154,7 @@ impl Rule {
 
     /// Returns `true` if the rule can be bypassed.
     #[must_use]
-    pub const fn guards(self) -> bool {
+    pub const fn is_guard(self) -> bool {
         self as usize >= Rule::ClaimFinalizer as usize
     }
 }

@@ -3,7 +3,7 @@
 use crate::id::ids;
 use crate::place::Name;
 use crate::variants::variants;
-use crate::volume::{Binding, Reclaim};
+use crate::volume::{VolumeBindingMode, ReclaimPolicy};
 use strum::{VariantArray, VariantNames};
 
 ids! {
@@ -19,7 +19,7 @@ ids! {
 
 /// The workspace's `mountPropagation`: which mounts propagate between the node and the container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum Propagation {
+pub enum MountPropagation {
     /// No mounts propagate (`rprivate`).
     #[strum(serialize = "None")]
     None,
@@ -32,9 +32,9 @@ pub enum Propagation {
     Bidirectional,
 }
 
-impl Propagation {
+impl MountPropagation {
     /// All propagation modes.
-    pub const ALL: [Propagation; 3] = variants();
+    pub const ALL: [MountPropagation; 3] = variants();
 
     /// Returns the name used in the Kubernetes API.
     #[must_use]
@@ -72,28 +72,28 @@ pub struct Template {
     /// The container runtime.
     pub runtime: Runtime,
     /// `mountPropagation`.
-    pub propagation: Propagation,
+    pub propagation: MountPropagation,
     /// The `dev.gvisor.empty-dir.<volume>.force-shared` annotation. Changing an annotation does not
     /// make pool members stale.
     pub force_shared: bool,
     /// Whether gVisor gets a hint about the volume's type, as GKE's webhook provides. Without
     /// `force_shared`, gVisor then keeps the emptyDir internal.
-    pub hint: bool,
+    pub gvisor_mount_hint: bool,
     /// Whether the agent may mount and unmount.
     pub privileged: bool,
     /// Whether the emptyDir has the sticky bit, so that only the owner of an entry may remove it.
     pub sticky: bool,
     /// `volumeClaimTemplates`: if set, each sandbox owns a dedicated disk with this reclaim policy.
-    pub disk: Option<Reclaim>,
+    pub disk: Option<ReclaimPolicy>,
 }
 
 impl Template {
     /// The template from the article.
-    pub const LATE: Template = Template {
+    pub const LATE_BINDING: Template = Template {
         runtime: Runtime::Gvisor,
-        propagation: Propagation::HostToContainer,
+        propagation: MountPropagation::HostToContainer,
         force_shared: true,
-        hint: true,
+        gvisor_mount_hint: true,
         privileged: false,
         sticky: false,
         disk: None,
@@ -101,21 +101,21 @@ impl Template {
 
     /// Returns `true` if the container's workspace is backed by the emptyDir on the node.
     #[must_use]
-    pub const fn shares(&self) -> bool {
-        matches!(self.runtime, Runtime::Runc) || self.force_shared || !self.hint
+    pub const fn shares_empty_dir(&self) -> bool {
+        matches!(self.runtime, Runtime::Runc) || self.force_shared || !self.gvisor_mount_hint
     }
 
     /// Returns `true` if switching between the two templates makes pool members stale. Annotations
     /// are ignored.
     #[must_use]
-    pub fn rolls(&self, other: &Template) -> bool {
+    pub fn makes_stale(&self, other: &Template) -> bool {
         Template { force_shared: other.force_shared, ..*self } != *other
     }
 }
 
 /// The `updateStrategy` of a SandboxWarmPool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum Strategy {
+pub enum UpdateStrategy {
     /// Stale members remain and can be adopted. Only new members use the new template.
     #[strum(serialize = "OnReplenish")]
     OnReplenish,
@@ -124,9 +124,9 @@ pub enum Strategy {
     Recreate,
 }
 
-impl Strategy {
+impl UpdateStrategy {
     /// All strategies.
-    pub const ALL: [Strategy; 2] = variants();
+    pub const ALL: [UpdateStrategy; 2] = variants();
 
     /// Returns the name used in stories.
     #[must_use]
@@ -137,7 +137,7 @@ impl Strategy {
 
 /// What happens to a claim when it expires (`shutdownPolicy`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum Shutdown {
+pub enum ShutdownPolicy {
     /// The claim is retained, and the controller deletes its sandbox.
     #[strum(serialize = "Retain")]
     Retain,
@@ -149,9 +149,9 @@ pub enum Shutdown {
     DeleteForeground,
 }
 
-impl Shutdown {
+impl ShutdownPolicy {
     /// All policies.
-    pub const ALL: [Shutdown; 3] = variants();
+    pub const ALL: [ShutdownPolicy; 3] = variants();
 
     /// Returns the name used in stories.
     #[must_use]
@@ -169,22 +169,22 @@ pub struct ClaimSpec {
     /// finalizer.
     pub finalizer: bool,
     /// Whether the claim sets `env` or `volumeClaimTemplates`, which rules out warm sandboxes.
-    pub own_spec: bool,
+    pub has_overrides: bool,
     /// What happens to the claim when it expires.
-    pub shutdown: Shutdown,
+    pub shutdown: ShutdownPolicy,
 }
 
 impl ClaimSpec {
     /// Creates a claim with the article's settings.
     #[must_use]
     pub const fn new(name: Name) -> ClaimSpec {
-        ClaimSpec { name, finalizer: true, own_spec: false, shutdown: Shutdown::Retain }
+        ClaimSpec { name, finalizer: true, has_overrides: false, shutdown: ShutdownPolicy::Retain }
     }
 }
 
 /// The owner of the files on a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum Owner {
+pub enum FileOwner {
     /// Root, so the agent (UID 1000) cannot write.
     #[strum(serialize = "root")]
     Root,
@@ -193,9 +193,9 @@ pub enum Owner {
     Agent,
 }
 
-impl Owner {
+impl FileOwner {
     /// All owners.
-    pub const ALL: [Owner; 2] = variants();
+    pub const ALL: [FileOwner; 2] = variants();
 
     /// Returns the name used in stories.
     #[must_use]
@@ -210,11 +210,11 @@ pub struct VolumeSpec {
     /// The PVC's name.
     pub name: Name,
     /// The binding mode of the StorageClass.
-    pub binding: Binding,
+    pub binding: VolumeBindingMode,
     /// The reclaim policy of the StorageClass.
-    pub reclaim: Reclaim,
+    pub reclaim: ReclaimPolicy,
     /// The owner of the files before the first session.
-    pub owner: Owner,
+    pub owner: FileOwner,
     /// The number of files before the first session.
     pub files: u32,
     /// Whether the files are in one subdirectory rather than directly in the volume's root.
@@ -225,14 +225,14 @@ impl VolumeSpec {
     /// Creates an empty volume with the article's settings.
     #[must_use]
     pub const fn new(name: Name) -> VolumeSpec {
-        let (binding, reclaim, owner) = (Binding::Immediate, Reclaim::Delete, Owner::Root);
+        let (binding, reclaim, owner) = (VolumeBindingMode::Immediate, ReclaimPolicy::Delete, FileOwner::Root);
         VolumeSpec { name, binding, reclaim, owner, files: 0, nested: true }
     }
 }
 
 /// How the daemon mounts a volume for a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum Mode {
+pub enum MountMode {
     /// Read-write and exclusive to this session.
     #[strum(serialize = "rw")]
     ReadWrite,
@@ -248,9 +248,9 @@ pub enum Mode {
     ReadOnlyInOneCall,
 }
 
-impl Mode {
+impl MountMode {
     /// All modes.
-    pub const ALL: [Mode; 4] = variants();
+    pub const ALL: [MountMode; 4] = variants();
 
     /// Returns the name used in stories.
     #[must_use]
@@ -260,20 +260,20 @@ impl Mode {
 
     /// Returns `true` if the mount can be written to.
     #[must_use]
-    pub const fn writes(self) -> bool {
-        !matches!(self, Mode::ReadOnly)
+    pub const fn is_writable(self) -> bool {
+        !matches!(self, MountMode::ReadOnly)
     }
 
     /// Returns `true` if two sessions with these modes may mount a volume at the same time.
     #[must_use]
-    pub const fn agrees(self, other: Mode) -> bool {
-        matches!((self, other), (Mode::ReadOnly, _) | (_, Mode::ReadOnly) | (Mode::Shared, Mode::Shared))
+    pub const fn is_compatible_with(self, other: MountMode) -> bool {
+        matches!((self, other), (MountMode::ReadOnly, _) | (_, MountMode::ReadOnly) | (MountMode::Shared, MountMode::Shared))
     }
 }
 
 /// The path at which the daemon is asked to mount.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum Target {
+pub enum MountTarget {
     /// `user_data` in the emptyDir.
     #[strum(serialize = "subdirectory")]
     Subdirectory,
@@ -285,9 +285,9 @@ pub enum Target {
     HostPath,
 }
 
-impl Target {
+impl MountTarget {
     /// All targets.
-    pub const ALL: [Target; 3] = variants();
+    pub const ALL: [MountTarget; 3] = variants();
 
     /// Returns the name used in stories.
     #[must_use]
@@ -298,7 +298,7 @@ impl Target {
 
 /// Where the orchestrator writes `.ready`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum Mark {
+pub enum ReadyLocation {
     /// In the emptyDir, as a local file.
     #[strum(serialize = "directory")]
     Directory,
@@ -312,9 +312,9 @@ pub enum Mark {
     Server,
 }
 
-impl Mark {
+impl ReadyLocation {
     /// All locations.
-    pub const ALL: [Mark; 3] = variants();
+    pub const ALL: [ReadyLocation; 3] = variants();
 
     /// Returns the name used in stories.
     #[must_use]
@@ -347,21 +347,21 @@ impl Cascade {
 
 /// What the agent can do to the mount point while it has permission to change it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum Tamper {
+pub enum TamperAction {
     /// Replaces it with a symbolic link.
     #[strum(serialize = "link")]
-    Link,
+    Symlink,
     /// Replaces it with a directory that the agent owns.
     #[strum(serialize = "own")]
-    Own,
+    OwnDirectory,
     /// Removes it.
     #[strum(serialize = "remove")]
     Remove,
 }
 
-impl Tamper {
+impl TamperAction {
     /// All actions.
-    pub const ALL: [Tamper; 3] = variants();
+    pub const ALL: [TamperAction; 3] = variants();
 
     /// Returns the name used in stories.
     #[must_use]
@@ -372,7 +372,7 @@ impl Tamper {
 
 /// How the daemon mounts a volume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, VariantNames, VariantArray)]
-pub enum Access {
+pub enum MountMethod {
     /// `mount -t nfs` for each volume, as in the article. Mounting the same share on the same
     /// directory again has no effect.
     #[strum(serialize = "nfs")]
@@ -383,9 +383,9 @@ pub enum Access {
     Bind,
 }
 
-impl Access {
+impl MountMethod {
     /// All methods.
-    pub const ALL: [Access; 2] = variants();
+    pub const ALL: [MountMethod; 2] = variants();
 
     /// Returns the name used in stories.
     #[must_use]

@@ -4,14 +4,14 @@ use crate::Model;
 use crate::place::NodeId;
 use crate::sandbox::api::command::Command;
 use crate::sandbox::api::event::Event;
-use crate::sandbox::api::object::{Health, Pod};
-use crate::sandbox::api::rule::{About, Refusal, Rule};
+use crate::sandbox::api::object::{NodeHealth, Pod};
+use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
 use crate::sandbox::api::spec::PodId;
-use crate::sandbox::state::invariants::broken;
+use crate::sandbox::state::invariants::check_invariants;
 use crate::sandbox::state::world::World;
 use alloc::vec::Vec;
 
-pub(super) type Answer = Result<(), Refusal>;
+pub(super) type CheckResult = Result<(), Rejection>;
 
 /// The events emitted so far.
 pub(super) struct Events(pub(super) Vec<Event>);
@@ -19,29 +19,29 @@ pub(super) struct Events(pub(super) Vec<Event>);
 impl Events {
     /// Not inlined, because each inlined `push` adds its own growth code.
     #[inline(never)]
-    pub(super) fn tell(&mut self, event: Event) {
+    pub(super) fn emit(&mut self, event: Event) {
         self.0.push(event);
     }
 }
 
 #[inline(never)]
-pub(super) fn no(rule: Rule, about: About) -> Answer {
-    Err(Refusal { rule, about })
+pub(super) fn reject(rule: Rule, refs: ObjectRefs) -> CheckResult {
+    Err(Rejection { rule, refs })
 }
 
 /// The maximum number of consecutive automatic actions.
-const SETTLES: usize = 10_000;
+const MAX_SETTLE_STEPS: usize = 10_000;
 
 impl Model for World {
     type Command = Command;
     type Event = Event;
-    type Refusal = Refusal;
+    type Rejection = Rejection;
 
-    fn decide(&self, command: &Command) -> Result<Vec<Event>, Refusal> {
+    fn decide(&self, command: &Command) -> Result<Vec<Event>, Rejection> {
         decide(self, command)
     }
 
-    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Refusal> {
+    fn apply(&mut self, command: &Command) -> Result<Vec<Event>, Rejection> {
         let events = decide(self, command)?;
         for event in &events {
             self.evolve(event);
@@ -49,54 +49,54 @@ impl Model for World {
         Ok(events)
     }
 
-    fn broken(&self) -> Option<&'static str> {
-        broken(self)
+    fn violated_invariant(&self) -> Option<&'static str> {
+        check_invariants(self)
     }
 
-    fn slug(refusal: &Refusal) -> &'static str {
+    fn slug(refusal: &Rejection) -> &'static str {
         refusal.rule.as_str()
     }
 }
 
-fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Refusal> {
+fn decide(world: &World, command: &Command) -> Result<Vec<Event>, Rejection> {
     let mut events = Events(Vec::new());
-    world.ask(command, &mut events)?;
+    world.dispatch(command, &mut events)?;
     Ok(events.0)
 }
 
 impl World {
-    fn ask(&self, command: &Command, events: &mut Events) -> Answer {
+    fn dispatch(&self, command: &Command, events: &mut Events) -> CheckResult {
         match command {
-            Command::Pass { guard, past } => self.set_guard(*guard, *past, events),
+            Command::BypassGuard { guard: check_guard, bypass } => self.set_guard(*check_guard, *bypass, events),
             Command::Settle => self.settle(events),
             Command::EditTemplate { template } => self.edit_template(template, events),
             Command::EditPool { replicas, strategy } => {
-                events.tell(Event::PoolEdited { replicas: *replicas, strategy: *strategy });
+                events.emit(Event::PoolEdited { replicas: *replicas, strategy: *strategy });
                 Ok(())
             }
             Command::DeletePool => {
-                events.tell(if self.pool.exists { Event::PoolDeleted } else { Event::NothingToDo });
+                events.emit(if self.pool.exists { Event::PoolDeleted } else { Event::NothingToDo });
                 Ok(())
             }
-            Command::Claim { spec } => self.create_claim(spec, events),
-            Command::Provision { spec } => self.provision(spec, events),
-            Command::Select { claim, volume } => self.select(*claim, *volume, events),
-            Command::Protect { pod } => self.protect(*pod, events),
-            Command::Bind { pod, volume, mode, target } => self.bind(*pod, *volume, *mode, *target, events),
-            Command::Signal { pod, mark } => self.signal(*pod, *mark, events),
-            Command::Verify { pod } => self.verify(*pod, events),
+            Command::CreateClaim { spec } => self.create_claim(spec, events),
+            Command::CreateVolume { spec } => self.provision(spec, events),
+            Command::SelectVolume { claim, volume } => self.select(*claim, *volume, events),
+            Command::AddFinalizer { pod } => self.add_finalizer(*pod, events),
+            Command::BindMount { pod, volume, mode, target } => self.bind_mount(*pod, *volume, *mode, *target, events),
+            Command::SignalReady { pod, mark } => self.signal(*pod, *mark, events),
+            Command::VerifyMount { pod } => self.verify(*pod, events),
             Command::DeleteClaim { claim, cascade } => self.delete_claim(*claim, *cascade, events),
             Command::StopAgent { pod } => self.stop_agent(*pod, events),
-            Command::Unbind { pod, lazy } => self.unbind(*pod, *lazy, events),
-            Command::Release { claim } => self.release(*claim, events),
-            Command::ReleasePod { pod } => {
-                self.known_pod(*pod)?;
-                self.release_pod(*pod, events)
+            Command::Unmount { pod, lazy } => self.decide_unmount(*pod, *lazy, events),
+            Command::RemoveFinalizers { claim } => self.remove_finalizers(*claim, events),
+            Command::RemovePodFinalizer { pod } => {
+                self.require_pod(*pod)?;
+                self.remove_pod_finalizer(*pod, events)
             }
             Command::DeleteVolume { volume } => self.delete_volume(*volume, events),
             Command::Write { pod } => self.write(*pod, events),
             Command::RemoveFiles { pod } => self.remove_files(*pod, events),
-            Command::Tamper { pod, how } => self.tamper(*pod, *how, events),
+            Command::Tamper { pod, action } => self.tamper(*pod, *action, events),
             Command::UnmountInside { pod } => self.unmount_inside(*pod, events),
             Command::Suspend { sandbox } => self.suspend(*sandbox, events),
             Command::Resume { sandbox } => self.resume(*sandbox, events),
@@ -106,69 +106,69 @@ impl World {
             Command::DeletePod { pod, force } => self.delete_pod(*pod, *force, events),
             Command::Drain { node } => self.drain(*node, events),
             Command::Evict { pod } => self.evict(*pod, events),
-            Command::Restart { pod } => self.restart(*pod, events),
-            Command::Kill { node } => self.lose(*node, Health::Dead, events),
-            Command::CutOff { node } => self.lose(*node, Health::CutOff, events),
-            Command::Revive { node } => self.revival(*node, events),
-            Command::Fence { node } => self.fencing(*node, events),
-            Command::StopDaemon { node } => self.daemon(*node, false, events),
-            Command::StartDaemon { node } => self.daemon(*node, true, events),
-            Command::StorageDown => self.storage_turns(false, events),
-            Command::StorageUp => self.storage_turns(true, events),
-            due => self.controllers(due, events),
+            Command::RestartContainer { pod } => self.restart(*pod, events),
+            Command::PowerOff { node } => self.fail_node(*node, NodeHealth::PoweredOff, events),
+            Command::Disconnect { node } => self.fail_node(*node, NodeHealth::Partitioned, events),
+            Command::RestoreNode { node } => self.decide_restore_node(*node, events),
+            Command::Fence { node } => self.decide_fence(*node, events),
+            Command::StopDaemon { node } => self.set_daemon_running(*node, false, events),
+            Command::StartDaemon { node } => self.set_daemon_running(*node, true, events),
+            Command::StorageDown => self.set_storage_up(false, events),
+            Command::StorageUp => self.set_storage_up(true, events),
+            due => self.run_controller_action(due, events),
         }
     }
 
     /// Rejects a harmful command. If the guard is bypassed, emits an event and allows the command
     /// instead.
-    pub(super) fn guard(&self, guard: Rule, harm: bool, about: About, events: &mut Events) -> Answer {
-        match harm {
+    pub(super) fn check_guard(&self, check_guard: Rule, harmful: bool, refs: ObjectRefs, events: &mut Events) -> CheckResult {
+        match harmful {
             false => Ok(()),
-            true if self.passes(guard) => {
-                events.tell(Event::WentPast { guard });
+            true if self.is_bypassed(check_guard) => {
+                events.emit(Event::GuardBypassed { guard: check_guard });
                 Ok(())
             }
-            true => no(guard, about),
+            true => reject(check_guard, refs),
         }
     }
 
-    fn set_guard(&self, guard: Rule, past: bool, events: &mut Events) -> Answer {
-        let changes = guard.guards() && self.passes(guard) != past;
-        events.tell(if changes { Event::Passing { guard, past } } else { Event::NothingToDo });
+    fn set_guard(&self, check_guard: Rule, bypass: bool, events: &mut Events) -> CheckResult {
+        let changes = check_guard.is_guard() && self.is_bypassed(check_guard) != bypass;
+        events.emit(if changes { Event::GuardBypassChanged { guard: check_guard, bypass } } else { Event::NothingToDo });
         Ok(())
     }
 
     /// Runs the first due action repeatedly, until none is due.
-    fn settle(&self, events: &mut Events) -> Answer {
+    fn settle(&self, events: &mut Events) -> CheckResult {
         let mut world = self.clone();
-        for _ in 0..SETTLES {
-            let Some(next) = world.due().into_iter().next() else { break };
-            let from = events.0.len();
+        for _ in 0..MAX_SETTLE_STEPS {
+            let Some(next) = world.due_actions().into_iter().next() else { break };
+            let start = events.0.len();
             // A due action is always accepted. If it were not, retrying would not help.
-            if world.ask(&next, events).is_err() {
+            if world.dispatch(&next, events).is_err() {
                 break;
             }
-            for at in from..events.0.len() {
-                world.evolve(&events.0[at]);
+            for index in start..events.0.len() {
+                world.evolve(&events.0[index]);
             }
         }
         if events.0.is_empty() {
-            events.tell(Event::NothingToDo);
+            events.emit(Event::NothingToDo);
         }
         Ok(())
     }
 
     /// Returns the pod and its node if the daemon on that node is reachable and running.
-    pub(super) fn reach(&self, id: PodId) -> Result<(&Pod, NodeId), Refusal> {
-        let pod = self.known_pod(id)?;
-        let about = About { node: pod.node, ..About::of_pod(id) };
-        let Some(node) = pod.node else { return Err(Refusal { rule: Rule::NoDaemonOnNode, about }) };
-        let found = self.known_node(node)?;
-        if found.health != Health::Up {
-            return Err(Refusal { rule: Rule::NodeSilent, about });
+    pub(super) fn require_daemon(&self, id: PodId) -> Result<(&Pod, NodeId), Rejection> {
+        let pod = self.require_pod(id)?;
+        let refs = ObjectRefs { node: pod.node, ..ObjectRefs::for_pod(id) };
+        let Some(node) = pod.node else { return Err(Rejection { rule: Rule::NoDaemonOnNode, refs }) };
+        let node_object = self.require_node(node)?;
+        if node_object.health != NodeHealth::Up {
+            return Err(Rejection { rule: Rule::NodeUnreachable, refs });
         }
-        if !found.daemon {
-            return Err(Refusal { rule: Rule::NoDaemonOnNode, about });
+        if !node_object.daemon_running {
+            return Err(Rejection { rule: Rule::NoDaemonOnNode, refs });
         }
         Ok((pod, node))
     }

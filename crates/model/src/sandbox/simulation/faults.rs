@@ -1,70 +1,70 @@
 //! Failures of pods, nodes, daemons and the file server.
 
-use super::decide::{Answer, Events, no};
+use super::decide::{CheckResult, Events, reject};
 use crate::place::NodeId;
 use crate::sandbox::api::event::Event;
-use crate::sandbox::api::object::{Agent, Containers, Cwd, Health, Mount, VolumePhase};
-use crate::sandbox::api::rule::{About, Rule};
-use crate::sandbox::api::spec::{PodId, Target};
+use crate::sandbox::api::object::{Agent, ContainerState, Cwd, NodeHealth, Mount, VolumePhase};
+use crate::sandbox::api::rule::{ObjectRefs, Rule};
+use crate::sandbox::api::spec::{PodId, MountTarget};
 use crate::sandbox::state::world::World;
 
 impl World {
-    pub(super) fn evict(&self, id: PodId, events: &mut Events) -> Answer {
-        let pod = self.known_pod(id)?;
-        if self.health(pod) != Health::Up {
-            return no(Rule::NodeSilent, About { node: pod.node, ..About::of_pod(id) });
+    pub(super) fn evict(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.require_pod(id)?;
+        if self.node_health(pod) != NodeHealth::Up {
+            return reject(Rule::NodeUnreachable, ObjectRefs { node: pod.node, ..ObjectRefs::for_pod(id) });
         }
-        let over = pod.failed || pod.containers == Containers::Stopped;
-        events.tell(if over { Event::NothingToDo } else { Event::Failed { pod: id } });
+        let stopped = pod.failed || pod.containers == ContainerState::Stopped;
+        events.emit(if stopped { Event::NothingToDo } else { Event::PodFailed { pod: id } });
         Ok(())
     }
 
     /// Restarts a container. The emptyDir, `.ready` and the node's mounts remain. Without mount
     /// propagation, the container gets a private copy of the current mount.
-    pub(super) fn restart(&self, id: PodId, events: &mut Events) -> Answer {
-        let pod = self.known_pod(id)?;
-        if !self.lives(pod) {
-            return no(Rule::AgentNotRunning, About::of_pod(id));
+    pub(super) fn restart(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.require_pod(id)?;
+        if !self.is_running(pod) {
+            return reject(Rule::AgentNotRunning, ObjectRefs::for_pod(id));
         }
         let template = &self.sandbox(pod.sandbox).template;
-        let inside = |mount: &&Mount| mount.place == Target::Subdirectory;
-        let takes = template.shares() && !self.propagates(pod);
-        let copy = pod.mounts.iter().rev().find(inside).copied().filter(|_| takes);
-        events.tell(Event::Restarted { pod: id, copy });
+        let is_in_empty_dir = |mount: &&Mount| mount.location == MountTarget::Subdirectory;
+        let copies_mount = template.shares_empty_dir() && !self.propagates_mounts(pod);
+        let private_mount = pod.mounts.iter().rev().find(is_in_empty_dir).copied().filter(|_| copies_mount);
+        events.emit(Event::ContainerRestarted { pod: id, private_mount });
         Ok(())
     }
 
-    pub(super) fn lose(&self, id: NodeId, health: Health, events: &mut Events) -> Answer {
-        let node = self.known_node(id)?;
-        events.tell(match health {
+    pub(super) fn fail_node(&self, id: NodeId, health: NodeHealth, events: &mut Events) -> CheckResult {
+        let node = self.require_node(id)?;
+        events.emit(match health {
             _ if node.health == health => Event::NothingToDo,
-            Health::Dead => Event::NodeDied { node: id },
+            NodeHealth::PoweredOff => Event::NodePoweredOff { node: id },
             // Disconnecting a node that is powered off has no effect.
-            _ if node.health == Health::Dead => Event::NothingToDo,
-            Health::CutOff | Health::Up => Event::NodeCutOff { node: id },
+            _ if node.health == NodeHealth::PoweredOff => Event::NothingToDo,
+            NodeHealth::Partitioned | NodeHealth::Up => Event::NodeDisconnected { node: id },
         });
         Ok(())
     }
 
-    pub(super) fn revival(&self, id: NodeId, events: &mut Events) -> Answer {
-        let node = self.known_node(id)?;
-        let as_it_was = node.health == Health::Up && !node.cordoned;
-        events.tell(if as_it_was { Event::NothingToDo } else { Event::NodeRevived { node: id } });
+    pub(super) fn decide_restore_node(&self, id: NodeId, events: &mut Events) -> CheckResult {
+        let node = self.require_node(id)?;
+        let unchanged = node.health == NodeHealth::Up && !node.cordoned;
+        events.emit(if unchanged { Event::NothingToDo } else { Event::NodeRestored { node: id } });
         Ok(())
     }
 
-    pub(super) fn fencing(&self, id: NodeId, events: &mut Events) -> Answer {
-        if self.known_node(id)?.health == Health::Up {
-            return no(Rule::NodeAnswers, About::of_node(id));
+    pub(super) fn decide_fence(&self, id: NodeId, events: &mut Events) -> CheckResult {
+        if self.require_node(id)?.health == NodeHealth::Up {
+            return reject(Rule::NodeStillReachable, ObjectRefs::for_node(id));
         }
-        events.tell(Event::Fenced { node: id });
+        events.emit(Event::NodeFenced { node: id });
         Ok(())
     }
 
-    pub(super) fn daemon(&self, id: NodeId, runs: bool, events: &mut Events) -> Answer {
-        let node = self.known_node(id)?;
-        events.tell(match runs {
-            _ if node.daemon == runs => Event::NothingToDo,
+    pub(super) fn set_daemon_running(&self, id: NodeId, running: bool, events: &mut Events) -> CheckResult {
+        let node = self.require_node(id)?;
+        events.emit(match running {
+            _ if node.daemon_running == running => Event::NothingToDo,
             true => Event::DaemonStarted { node: id },
             false => Event::DaemonStopped { node: id },
         });
@@ -73,19 +73,19 @@ impl World {
 
     /// Takes the file server down or brings it back. Blocked writes complete as soon as it
     /// responds, even if the volume has been unmounted since.
-    pub(super) fn storage_turns(&self, up: bool, events: &mut Events) -> Answer {
-        events.tell(match up {
+    pub(super) fn set_storage_up(&self, up: bool, events: &mut Events) -> CheckResult {
+        events.emit(match up {
             _ if self.storage.up == up => Event::NothingToDo,
             true => Event::StorageRecovered,
             false => Event::StorageFailed,
         });
-        for pod in self.pod_ids().filter(|&pod| up && self.pod(pod).hung) {
-            let hung = self.pod(pod);
-            if let Agent::Working(Cwd::Volume(volume, true)) = hung.agent
-                && self.lives(hung)
-                && self.vol(volume).phase != VolumePhase::Deleted
+        for pod in self.pod_ids().filter(|&pod| up && self.pod(pod).write_blocked) {
+            let blocked = self.pod(pod);
+            if let Agent::Working(Cwd::Volume(volume, true)) = blocked.agent
+                && self.is_running(blocked)
+                && self.volume(volume).phase != VolumePhase::Deleted
             {
-                events.tell(Event::Wrote { pod, volume });
+                events.emit(Event::Wrote { pod, volume });
             }
         }
         Ok(())

@@ -2,70 +2,70 @@
 
 use super::decide::Events;
 use crate::sandbox::api::event::Event;
-use crate::sandbox::api::object::{Containers, Health, Mount, Pod, Removal, VolumePhase};
-use crate::sandbox::api::spec::{Owner, PodId};
+use crate::sandbox::api::object::{ContainerState, NodeHealth, Mount, Pod, EmptyDirRemoval, VolumePhase};
+use crate::sandbox::api::spec::{FileOwner, PodId};
 use crate::sandbox::state::world::World;
 
 impl World {
-    pub(super) fn starts(&self, pod: &Pod) -> bool {
-        let going = pod.deleting || pod.gone || pod.failed;
-        pod.containers == Containers::Starting && self.health(pod) == Health::Up && !going
+    pub(super) fn should_start(&self, pod: &Pod) -> bool {
+        let terminating = pod.terminating || pod.removed || pod.failed;
+        pod.containers == ContainerState::Starting && self.node_health(pod) == NodeHealth::Up && !terminating
     }
 
     /// Finalizers do not keep the kubelet from stopping containers.
-    pub(super) fn stops(&self, pod: &Pod) -> bool {
-        let here = self.health(pod) == Health::Up;
-        here && (pod.deleting || pod.gone) && pod.containers != Containers::Stopped
+    pub(super) fn should_stop(&self, pod: &Pod) -> bool {
+        let node_up = self.node_health(pod) == NodeHealth::Up;
+        node_up && (pod.terminating || pod.removed) && pod.containers != ContainerState::Stopped
     }
 
-    pub(super) fn removes(&self, pod: &Pod) -> bool {
-        let over = pod.containers == Containers::Stopped && (pod.deleting || pod.gone || pod.failed);
-        let begins = match pod.removal {
-            Removal::None => true,
+    pub(super) fn should_begin_removal(&self, pod: &Pod) -> bool {
+        let stopped = pod.containers == ContainerState::Stopped && (pod.terminating || pod.removed || pod.failed);
+        let can_begin = match pod.removal {
+            EmptyDirRemoval::NotStarted => true,
             // The removal is retried indefinitely, but a retry only has an effect if the mount has
             // changed.
-            Removal::Stuck => pod.top_inside().is_none_or(|mount| self.would_wipe(mount)),
-            Removal::Inside(_) | Removal::Done => false,
+            EmptyDirRemoval::Stuck => pod.top_mount_in_empty_dir().is_none_or(|mount| self.would_wipe(mount)),
+            EmptyDirRemoval::InProgress(_) | EmptyDirRemoval::Done => false,
         };
-        over && begins && self.health(pod) == Health::Up
+        stopped && can_begin && self.node_health(pod) == NodeHealth::Up
     }
 
-    pub(super) fn comes_to_an_end(&self, pod: &Pod) -> bool {
-        let Removal::Inside(mount) = pod.removal else { return false };
-        self.health(pod) == Health::Up && (mount.is_none() || self.storage.up)
+    pub(super) fn should_finish_removal(&self, pod: &Pod) -> bool {
+        let EmptyDirRemoval::InProgress(mount) = pod.removal else { return false };
+        self.node_health(pod) == NodeHealth::Up && (mount.is_none() || self.storage.up)
     }
 
-    pub(super) fn forgets(&self, pod: &Pod) -> bool {
+    pub(super) fn should_remove_pod(&self, pod: &Pod) -> bool {
         let never_ran = pod.node.is_none();
-        let over = pod.containers == Containers::Stopped && (pod.removal == Removal::Done || never_ran);
-        pod.deleting && !pod.gone && !pod.finalizer && over
+        let stopped = pod.containers == ContainerState::Stopped && (pod.removal == EmptyDirRemoval::Done || never_ran);
+        pod.terminating && !pod.removed && !pod.finalizer && stopped
     }
 
     /// Returns `true` if a removal that descends into this mount deletes files. It does not if the
     /// mount is read-only, if root is squashed to `nobody`, or if there are no files.
     pub(super) fn would_wipe(&self, mount: Mount) -> bool {
-        let volume = self.vol(mount.volume);
-        let nobody = self.storage.squash && volume.files_of == Owner::Agent;
-        let files = volume.old > 0 || !volume.written.is_empty();
-        mount.mode.writes() && !nobody && files && volume.phase != VolumePhase::Deleted
+        let volume = self.volume(mount.volume);
+        let squashed = self.storage.root_squash && volume.files_owner == FileOwner::Agent;
+        let has_files = volume.initial_files > 0 || !volume.written_by.is_empty();
+        mount.mode.is_writable() && !squashed && has_files && volume.phase != VolumePhase::Deleted
     }
 
     /// Finishes the removal. The kubelet deletes what it finds, continues after errors, and finally
     /// fails on the mount point. If the volume was unmounted meanwhile, the removal succeeds, but
     /// the directory that it had already entered is still wiped.
-    pub(super) fn end_removal(&self, id: PodId, pod: &Pod, events: &mut Events) {
-        if let Removal::Inside(Some(mount)) = pod.removal {
+    pub(super) fn finish_empty_dir_removal(&self, id: PodId, pod: &Pod, events: &mut Events) {
+        if let EmptyDirRemoval::InProgress(Some(mount)) = pod.removal {
             let volume = mount.volume;
-            let there = pod.mounts.contains(&mount);
-            events.tell(match self.would_wipe(mount) {
-                false => Event::Spared { pod: id, volume },
-                true if there || self.vol(volume).spec.nested => Event::Wiped { pod: id, volume },
-                true => Event::PartlyWiped { pod: id, volume },
+            let still_mounted = pod.mounts.contains(&mount);
+            events.emit(match self.would_wipe(mount) {
+                false => Event::VolumeSpared { pod: id, volume },
+                true if still_mounted || self.volume(volume).spec.nested => Event::VolumeWiped { pod: id, volume },
+                true => Event::VolumePartlyWiped { pod: id, volume },
             });
         }
-        events.tell(match pod.top_inside() {
-            Some(_) => Event::RemovalStuck { pod: id },
-            None => Event::Removed { pod: id, lost: pod.local || pod.lost },
+        events.emit(match pod.top_mount_in_empty_dir() {
+            Some(_) => Event::EmptyDirRemovalStuck { pod: id },
+            None => Event::EmptyDirRemoved { pod: id, work_lost: pod.has_local_work || pod.work_lost },
         });
     }
 }

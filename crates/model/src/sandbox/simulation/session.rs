@@ -1,115 +1,115 @@
 //! The orchestrator's commands, from creating a claim to mounting its volume, and the reverse.
 
-use super::decide::{Answer, Events, no};
+use super::decide::{CheckResult, Events, reject};
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{
-    Agent, Belongs, Claim, Containers, Health, Life, Mount, MountPoint, Pod, Removal, VolumePhase,
+    Agent, SandboxOwner, Claim, ContainerState, NodeHealth, SandboxPhase, Mount, MountPoint, Pod, EmptyDirRemoval, VolumePhase,
 };
-use crate::sandbox::api::rule::{About, Rule};
+use crate::sandbox::api::rule::{ObjectRefs, Rule};
 use crate::sandbox::api::spec::{
-    Access, Cascade, ClaimId, ClaimSpec, Mark, Mode, Owner, PodId, Target, VolumeId, VolumeSpec,
+    MountMethod, Cascade, ClaimId, ClaimSpec, ReadyLocation, MountMode, FileOwner, PodId, MountTarget, VolumeId, VolumeSpec,
 };
-use crate::sandbox::state::visibility::Sight;
+use crate::sandbox::state::visibility::MountView;
 use crate::sandbox::state::world::World;
-use crate::volume::{Binding, Reclaim};
+use crate::volume::{VolumeBindingMode, ReclaimPolicy};
 
 impl World {
-    pub(super) fn create_claim(&self, spec: &ClaimSpec, events: &mut Events) -> Answer {
+    pub(super) fn create_claim(&self, spec: &ClaimSpec, events: &mut Events) -> CheckResult {
         if let Some(claim) = self.claim_named(&spec.name) {
-            return no(Rule::ClaimExists, About::of_claim(claim));
+            return reject(Rule::ClaimExists, ObjectRefs::for_claim(claim));
         }
-        let about = About { name: Some(spec.name.clone()), ..About::default() };
-        self.guard(Rule::ClaimFinalizer, !spec.finalizer, about, events)?;
+        let refs = ObjectRefs { name: Some(spec.name.clone()), ..ObjectRefs::default() };
+        self.check_guard(Rule::ClaimFinalizer, !spec.finalizer, refs, events)?;
         let claim = ClaimId(self.claims.len() as u32);
-        events.tell(Event::ClaimCreated { claim, spec: spec.clone() });
+        events.emit(Event::ClaimCreated { claim, spec: spec.clone() });
         Ok(())
     }
 
-    pub(super) fn provision(&self, spec: &VolumeSpec, events: &mut Events) -> Answer {
+    pub(super) fn provision(&self, spec: &VolumeSpec, events: &mut Events) -> CheckResult {
         if let Some(volume) = self.volume_named(&spec.name) {
-            return no(Rule::VolumeExists, About::of_volume(volume));
+            return reject(Rule::VolumeExists, ObjectRefs::for_volume(volume));
         }
         let volume = VolumeId(self.volumes.len() as u32);
-        events.tell(Event::VolumeRequested { volume, spec: spec.clone() });
-        if spec.binding == Binding::WaitForFirstConsumer {
-            events.tell(Event::VolumeWaits { volume });
+        events.emit(Event::VolumeRequested { volume, spec: spec.clone() });
+        if spec.binding == VolumeBindingMode::WaitForFirstConsumer {
+            events.emit(Event::WaitForFirstConsumer { volume });
         }
         Ok(())
     }
 
-    pub(super) fn select(&self, claim: ClaimId, volume: VolumeId, events: &mut Events) -> Answer {
-        let known = self.known_claim(claim)?;
-        self.known_volume(volume)?;
-        let same = known.volume == Some(volume);
-        events.tell(if same { Event::NothingToDo } else { Event::Selected { claim, volume } });
+    pub(super) fn select(&self, claim: ClaimId, volume: VolumeId, events: &mut Events) -> CheckResult {
+        let object = self.require_claim(claim)?;
+        self.require_volume(volume)?;
+        let unchanged = object.volume == Some(volume);
+        events.emit(if unchanged { Event::NothingToDo } else { Event::VolumeSelected { claim, volume } });
         Ok(())
     }
 
-    pub(super) fn protect(&self, pod: PodId, events: &mut Events) -> Answer {
-        let known = self.known_pod(pod)?;
-        if known.finalizer {
-            events.tell(Event::NothingToDo);
+    pub(super) fn add_finalizer(&self, pod: PodId, events: &mut Events) -> CheckResult {
+        let object = self.require_pod(pod)?;
+        if object.finalizer {
+            events.emit(Event::NothingToDo);
             return Ok(());
         }
-        if known.deleting {
-            return no(Rule::PodDeleting, About::of_pod(pod));
+        if object.terminating {
+            return reject(Rule::PodTerminating, ObjectRefs::for_pod(pod));
         }
-        events.tell(Event::Protected { pod });
+        events.emit(Event::PodFinalizerAdded { pod });
         Ok(())
     }
 
-    pub(super) fn bind(
+    pub(super) fn bind_mount(
         &self,
         id: PodId,
         volume: VolumeId,
-        mode: Mode,
-        target: Target,
+        mode: MountMode,
+        target: MountTarget,
         events: &mut Events,
-    ) -> Answer {
-        if self.known_pod(id)?.removal == Removal::Done {
+    ) -> CheckResult {
+        if self.require_pod(id)?.removal == EmptyDirRemoval::Done {
             // The daemon requires the pod's directory to exist. The article's `mkdir -p` would
             // recreate it.
-            return no(Rule::UnknownPod, About::of_pod(id));
+            return reject(Rule::UnknownPod, ObjectRefs::for_pod(id));
         }
-        let share = self.known_volume(volume)?;
-        let about = || About::of_pod(id).and_volume(volume);
+        let share = self.require_volume(volume)?;
+        let refs = || ObjectRefs::for_pod(id).with_volume(volume);
         if share.phase == VolumePhase::Pending {
-            return no(Rule::PvcNotBound, about());
+            return reject(Rule::PvcNotBound, refs());
         }
-        let (pod, _) = self.reach(id)?;
+        let (pod, _) = self.require_daemon(id)?;
         if !self.storage.up {
-            return no(Rule::StorageUnreachable, about());
+            return reject(Rule::StorageUnreachable, refs());
         }
         let claim = self.claim_of(id).filter(|claim| !self.claims[claim.index()].finalizer);
-        self.guard(Rule::ClaimFinalizer, claim.is_some(), About { claim, ..about() }, events)?;
-        self.guard(Rule::MountBeforeOwnership, !self.owns(pod, volume), about(), events)?;
-        self.guard(Rule::PodUnprotected, !pod.finalizer || self.leaves(pod), about(), events)?;
-        self.guard(Rule::MountOnRoot, target == Target::Root, about(), events)?;
-        let follows = target == Target::Subdirectory;
-        let foreign = matches!(pod.mount_point, MountPoint::Link | MountPoint::Agent);
-        let astray = target == Target::HostPath || follows && foreign && pod.mounts.is_empty();
-        self.guard(Rule::MountPointOutside, astray, about(), events)?;
-        self.guard(Rule::UnfitTemplate, !self.fit(pod), about(), events)?;
+        self.check_guard(Rule::ClaimFinalizer, claim.is_some(), ObjectRefs { claim, ..refs() }, events)?;
+        self.check_guard(Rule::MountBeforeOwnership, !self.owns_volume(pod, volume), refs(), events)?;
+        self.check_guard(Rule::PodUnprotected, !pod.finalizer || self.is_terminating(pod), refs(), events)?;
+        self.check_guard(Rule::MountOnRoot, target == MountTarget::Root, refs(), events)?;
+        let follows_mount_point = target == MountTarget::Subdirectory;
+        let tampered = matches!(pod.mount_point, MountPoint::Symlink | MountPoint::Agent);
+        let outside_empty_dir = target == MountTarget::HostPath || follows_mount_point && tampered && pod.mounts.is_empty();
+        self.check_guard(Rule::MountPointOutside, outside_empty_dir, refs(), events)?;
+        self.check_guard(Rule::IncompatibleTemplate, !self.has_compatible_template(pod), refs(), events)?;
         // The first session's `.ready` is never removed, so it would wake the agent too early.
-        self.guard(Rule::AlreadyMounted, !pod.mounts.is_empty() || pod.ready, about(), events)?;
-        let rival = self.rival(id, volume, mode);
-        self.guard(Rule::VolumeHasLiveWriter, rival.is_some(), About { other: rival, ..about() }, events)?;
+        self.check_guard(Rule::AlreadyMounted, !pod.mounts.is_empty() || pod.has_ready_file, refs(), events)?;
+        let conflict = self.conflicting_pod(id, volume, mode);
+        self.check_guard(Rule::VolumeHasLiveWriter, conflict.is_some(), ObjectRefs { other_pod: conflict, ..refs() }, events)?;
 
-        let linked = follows && pod.mount_point == MountPoint::Link;
-        let place = if linked { Target::HostPath } else { target };
-        let mount = Mount { volume, mode, place };
-        let again = pod.mounts.iter().any(|other| other.volume == volume && other.place == place);
-        if again && self.storage.access == Access::Nfs {
-            events.tell(Event::AlreadyMounted { pod: id, volume });
+        let is_symlink = follows_mount_point && pod.mount_point == MountPoint::Symlink;
+        let location = if is_symlink { MountTarget::HostPath } else { target };
+        let mount = Mount { volume, mode, location };
+        let already_mounted = pod.mounts.iter().any(|other| other.volume == volume && other.location == location);
+        if already_mounted && self.storage.mount_method == MountMethod::Nfs {
+            events.emit(Event::AlreadyMounted { pod: id, volume });
         } else {
-            events.tell(Event::Mounted { pod: id, mount });
+            events.emit(Event::Mounted { pod: id, mount });
         }
         // A read-only session does not need to own the files. Once changed, the ownership is
         // permanent.
-        if mode.writes() && share.files_of == Owner::Root {
-            let files = share.old + share.written.len() as u32;
-            events.tell(if self.storage.squash {
-                Event::ChownRefused { pod: id, volume }
+        if mode.is_writable() && share.files_owner == FileOwner::Root {
+            let files = share.initial_files + share.written_by.len() as u32;
+            events.emit(if self.storage.root_squash {
+                Event::ChownDenied { pod: id, volume }
             } else {
                 Event::Chowned { volume, files }
             });
@@ -118,75 +118,75 @@ impl World {
     }
 
     /// Returns `true` if the pod's sandbox belongs to a claim, and the volume is that claim's.
-    fn owns(&self, pod: &Pod, volume: VolumeId) -> bool {
+    fn owns_volume(&self, pod: &Pod, volume: VolumeId) -> bool {
         match self.sandbox(pod.sandbox).owner {
-            Belongs::Claim(claim) => self.claims[claim.index()].volume == Some(volume),
-            Belongs::Pool => false,
+            SandboxOwner::Claim(claim) => self.claims[claim.index()].volume == Some(volume),
+            SandboxOwner::Pool => false,
         }
     }
 
     /// Returns `true` if the pod, its sandbox or its claim is terminating.
-    fn leaves(&self, pod: &Pod) -> bool {
+    fn is_terminating(&self, pod: &Pod) -> bool {
         let sandbox = self.sandbox(pod.sandbox);
-        let ends = match sandbox.owner {
-            Belongs::Claim(claim) => {
+        let owner_terminating = match sandbox.owner {
+            SandboxOwner::Claim(claim) => {
                 let claim = &self.claims[claim.index()];
-                claim.gone || claim.expired || claim.deleting.is_some()
+                claim.removed || claim.expired || claim.deletion.is_some()
             }
-            Belongs::Pool => false,
+            SandboxOwner::Pool => false,
         };
-        let stopped = pod.failed || pod.containers == Containers::Stopped;
-        ends || stopped || pod.deleting || sandbox.life != Life::Running
+        let stopped = pod.failed || pod.containers == ContainerState::Stopped;
+        owner_terminating || stopped || pod.terminating || sandbox.phase != SandboxPhase::Running
     }
 
     /// Returns `true` if a new mount on the node would reach the pod's containers, and they could
     /// not unmount it.
-    pub(super) fn fit(&self, pod: &Pod) -> bool {
+    pub(super) fn has_compatible_template(&self, pod: &Pod) -> bool {
         let template = &self.sandbox(pod.sandbox).template;
-        self.propagates(pod) && template.shares() && !template.privileged
+        self.propagates_mounts(pod) && template.shares_empty_dir() && !template.privileged
     }
 
     /// Returns another pod that is known to have a conflicting mount of the volume. This relies on
     /// mount tables, using the last known ones for an unreachable node. A mount that lingers
     /// outside every table is not found, which is why writers must be stopped first.
-    fn rival(&self, id: PodId, volume: VolumeId, mode: Mode) -> Option<PodId> {
+    fn conflicting_pod(&self, id: PodId, volume: VolumeId, mode: MountMode) -> Option<PodId> {
         self.pod_ids().find(|&other| {
             let pod = self.pod(other);
-            let clash = |mount: &Mount| mount.volume == volume && !mount.mode.agrees(mode);
-            other != id && !pod.gone && pod.mounts.iter().any(clash)
+            let conflicts = |mount: &Mount| mount.volume == volume && !mount.mode.is_compatible_with(mode);
+            other != id && !pod.removed && pod.mounts.iter().any(conflicts)
         })
     }
 
-    pub(super) fn signal(&self, id: PodId, mark: Mark, events: &mut Events) -> Answer {
-        let (pod, _) = self.reach(id)?;
+    pub(super) fn signal(&self, id: PodId, mark: ReadyLocation, events: &mut Events) -> CheckResult {
+        let (pod, _) = self.require_daemon(id)?;
         let top = pod.mounts.last();
-        let usable = |mount: &Mount| !mount.mode.writes() || self.vol(mount.volume).files_of == Owner::Agent;
-        let about = About { volume: top.map(|mount| mount.volume), ..About::of_pod(id) };
-        self.guard(Rule::SignalBeforeMount, !top.is_some_and(usable), about.clone(), events)?;
-        self.guard(Rule::ReadyOnVolume, mark != Mark::Directory, about, events)?;
+        let usable = |mount: &Mount| !mount.mode.is_writable() || self.volume(mount.volume).files_owner == FileOwner::Agent;
+        let refs = ObjectRefs { volume: top.map(|mount| mount.volume), ..ObjectRefs::for_pod(id) };
+        self.check_guard(Rule::SignalBeforeMount, !top.is_some_and(usable), refs.clone(), events)?;
+        self.check_guard(Rule::ReadyOnVolume, mark != ReadyLocation::Directory, refs, events)?;
         // With a mount over the emptyDir, even a local file ends up on the volume.
-        let over = pod.mounts.iter().rev().find(|mount| mount.place == Target::Root);
-        let below = pod.mounts.iter().rev().find(|mount| mount.place == Target::Subdirectory);
-        let onto = match mark {
-            Mark::Volume | Mark::Server => below.or(over),
-            Mark::Directory => over,
+        let root_mount = pod.mounts.iter().rev().find(|mount| mount.location == MountTarget::Root);
+        let subdirectory_mount = pod.mounts.iter().rev().find(|mount| mount.location == MountTarget::Subdirectory);
+        let on_volume = match mark {
+            ReadyLocation::Volume | ReadyLocation::Server => subdirectory_mount.or(root_mount),
+            ReadyLocation::Directory => root_mount,
         };
-        events.tell(Event::Signalled { pod: id, mark, onto: onto.map(|mount| mount.volume) });
+        events.emit(Event::ReadySignaled { pod: id, mark, on_volume: on_volume.map(|mount| mount.volume) });
         Ok(())
     }
 
-    pub(super) fn verify(&self, id: PodId, events: &mut Events) -> Answer {
-        let pod = self.known_pod(id)?;
-        let about = About { volume: self.volume_for(id), ..About::of_pod(id) };
-        if self.health(pod) != Health::Up {
-            return no(Rule::NodeSilent, About { node: pod.node, ..about });
+    pub(super) fn verify(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.require_pod(id)?;
+        let refs = ObjectRefs { volume: self.volume_for(id), ..ObjectRefs::for_pod(id) };
+        if self.node_health(pod) != NodeHealth::Up {
+            return reject(Rule::NodeUnreachable, ObjectRefs { node: pod.node, ..refs });
         }
-        match self.sees(pod) {
-            Sight::Volume(mount) if self.volume_for(id).is_none_or(|volume| volume == mount.volume) => {
-                events.tell(Event::Verified { pod: id, volume: mount.volume });
+        match self.mount_view(pod) {
+            MountView::Volume(mount) if self.volume_for(id).is_none_or(|volume| volume == mount.volume) => {
+                events.emit(Event::MountVerified { pod: id, volume: mount.volume });
                 Ok(())
             }
-            Sight::Volume(_) | Sight::Directory | Sight::Internal => no(Rule::NotVisible, about),
+            MountView::Volume(_) | MountView::Directory | MountView::Internal => reject(Rule::NotVisible, refs),
         }
     }
 
@@ -195,115 +195,115 @@ impl World {
         self.claims[self.claim_of(pod)?.index()].volume
     }
 
-    pub(super) fn stop_agent(&self, id: PodId, events: &mut Events) -> Answer {
-        let pod = self.known_pod(id)?;
-        if self.health(pod) != Health::Up {
-            return no(Rule::NodeSilent, About { node: pod.node, ..About::of_pod(id) });
+    pub(super) fn stop_agent(&self, id: PodId, events: &mut Events) -> CheckResult {
+        let pod = self.require_pod(id)?;
+        if self.node_health(pod) != NodeHealth::Up {
+            return reject(Rule::NodeUnreachable, ObjectRefs { node: pod.node, ..ObjectRefs::for_pod(id) });
         }
-        let ended = pod.agent == Agent::Ended && !pod.told;
-        events.tell(if ended { Event::NothingToDo } else { Event::AgentEnded { pod: id } });
+        let exited = pod.agent == Agent::Exited && !pod.signaled;
+        events.emit(if exited { Event::NothingToDo } else { Event::AgentExited { pod: id } });
         Ok(())
     }
 
-    pub(super) fn unbind(&self, id: PodId, lazy: bool, events: &mut Events) -> Answer {
-        let (pod, _) = self.reach(id)?;
+    pub(super) fn decide_unmount(&self, id: PodId, lazy: bool, events: &mut Events) -> CheckResult {
+        let (pod, _) = self.require_daemon(id)?;
         let Some(top) = pod.mounts.last() else {
-            events.tell(Event::NothingMounted { pod: id });
+            events.emit(Event::NothingMounted { pod: id });
             return Ok(());
         };
         let volume = top.volume;
-        let about = || About::of_pod(id).and_volume(volume);
-        let busy = self.busy(pod);
+        let refs = || ObjectRefs::for_pod(id).with_volume(volume);
+        let busy = self.is_mount_busy(pod);
         if busy && !self.storage.up && !lazy {
-            return no(Rule::StorageUnreachable, about());
+            return reject(Rule::StorageUnreachable, refs());
         }
         // An agent that is still waiting could start after the volume is gone.
-        let works = self.lives(pod) && pod.agent != Agent::Ended;
-        self.guard(Rule::StopWritersFirst, works || pod.copy.is_some(), about(), events)?;
+        let agent_active = self.is_running(pod) && pod.agent != Agent::Exited;
+        self.check_guard(Rule::StopWritersFirst, agent_active || pod.private_mount.is_some(), refs(), events)?;
         if busy && !lazy {
-            return no(Rule::Busy, about());
+            return reject(Rule::Busy, refs());
         }
-        let left = pod.mounts.len() as u32 - 1;
-        let lingers = pod.works_in(volume) || pod.copy.is_some_and(|copy| copy.volume == volume);
-        events.tell(Event::Unmounted { pod: id, volume, left, lingers });
+        let remaining = pod.mounts.len() as u32 - 1;
+        let lingers = pod.works_in(volume) || pod.private_mount.is_some_and(|copy| copy.volume == volume);
+        events.emit(Event::Unmounted { pod: id, volume, remaining, lingers });
         Ok(())
     }
 
-    pub(super) fn delete_claim(&self, id: ClaimId, cascade: Cascade, events: &mut Events) -> Answer {
-        let claim = self.known_claim(id)?;
-        let bound = self.pod_of(id).filter(|&pod| cascade == Cascade::Foreground && self.bound(pod));
-        let about = About { pod: bound, ..About::of_claim(id) };
-        self.guard(Rule::UnmountFirst, bound.is_some(), about, events)?;
-        self.end_claim(id, claim, cascade, events);
+    pub(super) fn delete_claim(&self, id: ClaimId, cascade: Cascade, events: &mut Events) -> CheckResult {
+        let claim = self.require_claim(id)?;
+        let mounted_pod = self.pod_of(id).filter(|&pod| cascade == Cascade::Foreground && self.has_mounts(pod));
+        let refs = ObjectRefs { pod: mounted_pod, ..ObjectRefs::for_claim(id) };
+        self.check_guard(Rule::UnmountFirst, mounted_pod.is_some(), refs, events)?;
+        self.emit_claim_deletion(id, claim, cascade, events);
         Ok(())
     }
 
     /// Marks the claim for deletion, and removes it immediately if nothing blocks that.
-    pub(super) fn end_claim(&self, id: ClaimId, claim: &Claim, cascade: Cascade, events: &mut Events) {
+    pub(super) fn emit_claim_deletion(&self, id: ClaimId, claim: &Claim, cascade: Cascade, events: &mut Events) {
         // A foreground deletion cannot be changed to a background one.
-        let cascade = if claim.deleting == Some(Cascade::Foreground) { Cascade::Foreground } else { cascade };
-        events.tell(Event::ClaimDeleting { claim: id, cascade });
+        let cascade = if claim.deletion == Some(Cascade::Foreground) { Cascade::Foreground } else { cascade };
+        events.emit(Event::ClaimTerminating { claim: id, cascade });
         if cascade == Cascade::Background && !claim.finalizer {
-            events.tell(Event::ClaimGone { claim: id });
+            events.emit(Event::ClaimDeleted { claim: id });
         }
     }
 
     /// Returns `true` if a volume is known to be mounted for the pod.
-    pub(crate) fn bound(&self, pod: PodId) -> bool {
+    pub(crate) fn has_mounts(&self, pod: PodId) -> bool {
         !self.pod(pod).mounts.is_empty()
     }
 
-    pub(super) fn release(&self, id: ClaimId, events: &mut Events) -> Answer {
-        let claim = self.known_claim(id)?;
-        let pod = self.pod_of(id).filter(|&pod| !self.pod(pod).gone);
+    pub(super) fn remove_finalizers(&self, id: ClaimId, events: &mut Events) -> CheckResult {
+        let claim = self.require_claim(id)?;
+        let pod = self.pod_of(id).filter(|&pod| !self.pod(pod).removed);
         if let Some(pod) = pod {
-            self.may_release(pod, events)?;
+            self.check_finalizer_removal(pod, events)?;
         }
-        let told = events.0.len();
+        let event_count = events.0.len();
         if claim.finalizer {
-            events.tell(Event::ClaimReleased { claim: id });
-            if claim.deleting == Some(Cascade::Background) {
-                events.tell(Event::ClaimGone { claim: id });
+            events.emit(Event::ClaimFinalizerRemoved { claim: id });
+            if claim.deletion == Some(Cascade::Background) {
+                events.emit(Event::ClaimDeleted { claim: id });
             }
         }
         if let Some(pod) = pod.filter(|&pod| self.pod(pod).finalizer) {
-            events.tell(Event::PodReleased { pod });
+            events.emit(Event::PodFinalizerRemoved { pod });
         }
-        if events.0.len() == told {
-            events.tell(Event::NothingToDo);
+        if events.0.len() == event_count {
+            events.emit(Event::NothingToDo);
         }
         Ok(())
     }
 
-    pub(super) fn release_pod(&self, id: PodId, events: &mut Events) -> Answer {
-        self.may_release(id, events)?;
-        let held = self.pod(id).finalizer;
-        events.tell(if held { Event::PodReleased { pod: id } } else { Event::NothingToDo });
+    pub(super) fn remove_pod_finalizer(&self, id: PodId, events: &mut Events) -> CheckResult {
+        self.check_finalizer_removal(id, events)?;
+        let has_finalizer = self.pod(id).finalizer;
+        events.emit(if has_finalizer { Event::PodFinalizerRemoved { pod: id } } else { Event::NothingToDo });
         Ok(())
     }
 
     /// Checks that finalizers may be removed. On an unreachable node, it is unknown whether the
     /// mounts and writers are gone.
-    fn may_release(&self, id: PodId, events: &mut Events) -> Answer {
+    fn check_finalizer_removal(&self, id: PodId, events: &mut Events) -> CheckResult {
         let pod = self.pod(id);
-        let silent = self.health(pod) != Health::Up;
-        let guard = if silent { Rule::NodeNotFenced } else { Rule::FinalizerBeforeUnmount };
-        let about = About { volume: pod.mounts.last().map(|mount| mount.volume), ..About::of_pod(id) };
-        self.guard(guard, self.bound(id), About { node: pod.node, ..about }, events)
+        let unreachable = self.node_health(pod) != NodeHealth::Up;
+        let guard = if unreachable { Rule::NodeNotFenced } else { Rule::FinalizerBeforeUnmount };
+        let refs = ObjectRefs { volume: pod.mounts.last().map(|mount| mount.volume), ..ObjectRefs::for_pod(id) };
+        self.check_guard(guard, self.has_mounts(id), ObjectRefs { node: pod.node, ..refs }, events)
     }
 
-    pub(super) fn delete_volume(&self, id: VolumeId, events: &mut Events) -> Answer {
-        let volume = self.known_volume(id)?;
-        let mounts = |&pod: &PodId| {
+    pub(super) fn delete_volume(&self, id: VolumeId, events: &mut Events) -> CheckResult {
+        let volume = self.require_volume(id)?;
+        let uses_volume = |&pod: &PodId| {
             let pod = self.pod(pod);
-            !pod.gone && (pod.mounts.iter().any(|mount| mount.volume == id) || self.writes(pod, id))
+            !pod.removed && (pod.mounts.iter().any(|mount| mount.volume == id) || self.can_write(pod, id))
         };
-        let other = self.pod_ids().find(mounts);
-        let about = About { other, ..About::of_volume(id) };
-        self.guard(Rule::VolumeInUse, other.is_some(), about, events)?;
-        events.tell(match volume.spec.reclaim {
-            Reclaim::Delete => Event::VolumeDeleted { volume: id, mounted: other.is_some() },
-            Reclaim::Retain => Event::VolumeReleased { volume: id },
+        let other = self.pod_ids().find(uses_volume);
+        let refs = ObjectRefs { other_pod: other, ..ObjectRefs::for_volume(id) };
+        self.check_guard(Rule::VolumeInUse, other.is_some(), refs, events)?;
+        events.emit(match volume.spec.reclaim {
+            ReclaimPolicy::Delete => Event::VolumeDeleted { volume: id, mounted: other.is_some() },
+            ReclaimPolicy::Retain => Event::VolumeReleased { volume: id },
         });
         Ok(())
     }

@@ -4,12 +4,12 @@ use super::world::World;
 use crate::place::{Name, NodeId};
 use crate::sandbox::api::event::Event;
 use crate::sandbox::api::object::{
-    Agent, Belongs, Claim, Containers, Cwd, Health, Life, Mount, MountPoint, Node, Pod, Removal, Sandbox,
+    Agent, SandboxOwner, Claim, ContainerState, Cwd, NodeHealth, SandboxPhase, Mount, MountPoint, Node, Pod, EmptyDirRemoval, Sandbox,
     Volume, VolumePhase, Wiped,
 };
 use crate::sandbox::api::rule::Rule;
 use crate::sandbox::api::spec::{
-    ClaimId, Mark, Owner, PodId, SandboxId, Tamper, Target, VolumeId, VolumeSpec,
+    ClaimId, ReadyLocation, FileOwner, PodId, SandboxId, TamperAction, MountTarget, VolumeId, VolumeSpec,
 };
 use alloc::string::String;
 use alloc::vec::Vec;
@@ -18,223 +18,223 @@ impl World {
     #[allow(clippy::too_many_lines, reason = "one match arm per event")]
     pub(crate) fn evolve(&mut self, event: &Event) {
         match event {
-            Event::Passing { guard, past } => self.pass(*guard, *past),
-            Event::TemplateEdited { template, rolls } => {
+            Event::GuardBypassChanged { guard, bypass } => self.set_guard_bypassed(*guard, *bypass),
+            Event::TemplateEdited { template, makes_stale } => {
                 self.template = *template;
                 for sandbox in &mut self.sandboxes {
-                    sandbox.stale |= *rolls && sandbox.owner == Belongs::Pool;
+                    sandbox.stale |= *makes_stale && sandbox.owner == SandboxOwner::Pool;
                 }
             }
             Event::PoolEdited { replicas, strategy } => {
                 (self.pool.replicas, self.pool.strategy) = (*replicas, *strategy);
             }
             Event::PoolDeleted => self.pool.exists = false,
-            Event::MemberMade { .. } => {
-                let name = Name::numbered(&joined(&self.pool.name, "-"), self.sandboxes.len() + 1);
-                self.make_sandbox(name, Belongs::Pool);
+            Event::PoolMemberCreated { .. } => {
+                let name = Name::numbered(&with_suffix(&self.pool.name, "-"), self.sandboxes.len() + 1);
+                self.create_sandbox(name, SandboxOwner::Pool);
             }
-            Event::DiskMade { sandbox, .. } => {
-                let made = &self.sandboxes[sandbox.index()];
+            Event::DiskCreated { sandbox, .. } => {
+                let owner_sandbox = &self.sandboxes[sandbox.index()];
                 let spec = VolumeSpec {
-                    reclaim: made.template.disk.unwrap_or(crate::volume::Reclaim::Delete),
-                    owner: Owner::Agent,
-                    ..VolumeSpec::new(Name::made(&(String::from("data-") + made.name.as_str())))
+                    reclaim: owner_sandbox.template.disk.unwrap_or(crate::volume::ReclaimPolicy::Delete),
+                    owner: FileOwner::Agent,
+                    ..VolumeSpec::new(Name::new_unchecked(&(String::from("data-") + owner_sandbox.name.as_str())))
                 };
-                self.make_volume(spec, Some(*sandbox), VolumePhase::Bound);
+                self.create_volume(spec, Some(*sandbox), VolumePhase::Bound);
             }
-            Event::MemberDropped { sandbox } | Event::SandboxGone { sandbox } => {
-                self.sandbox_mut(*sandbox).life = Life::Gone;
+            Event::PoolMemberDeleted { sandbox } | Event::SandboxDeleted { sandbox } => {
+                self.sandbox_mut(*sandbox).phase = SandboxPhase::Deleted;
             }
             Event::ClaimCreated { spec, .. } => {
                 let finalizer = spec.finalizer;
                 let (spec, deleting, picked, sandbox, volume) = (spec.clone(), None, None, None, None);
                 let (gone, expired) = (false, false);
-                self.claims.push(Claim { spec, finalizer, deleting, gone, expired, picked, sandbox, volume });
+                self.claims.push(Claim { spec, finalizer, deletion: deleting, removed: gone, expired, picked, sandbox, volume });
             }
-            Event::Picked { claim, sandbox } => {
+            Event::SandboxPicked { claim, sandbox } => {
                 let claim = self.claim_mut(*claim);
                 (claim.picked, claim.sandbox) = (Some(*sandbox), None);
             }
-            Event::Adopted { claim, sandbox } => {
-                let taken = self.sandbox_mut(*sandbox);
-                (taken.owner, taken.warm) = (Belongs::Claim(*claim), Some(true));
+            Event::SandboxAdopted { claim, sandbox } => {
+                let adopted = self.sandbox_mut(*sandbox);
+                (adopted.owner, adopted.warm) = (SandboxOwner::Claim(*claim), Some(true));
                 let claim = self.claim_mut(*claim);
                 (claim.picked, claim.sandbox) = (None, Some(*sandbox));
             }
             Event::AdoptionConflict { claim, .. } => self.claim_mut(*claim).picked = None,
             Event::ColdStarted { claim, sandbox } => {
                 let name = self.claims[claim.index()].spec.name.clone();
-                self.make_sandbox(name, Belongs::Claim(*claim));
+                self.create_sandbox(name, SandboxOwner::Claim(*claim));
                 self.sandbox_mut(*sandbox).warm = Some(false);
                 self.claim_mut(*claim).sandbox = Some(*sandbox);
             }
-            Event::ClaimDeleting { claim, cascade } => self.claim_mut(*claim).deleting = Some(*cascade),
-            Event::ClaimReleased { claim } => self.claim_mut(*claim).finalizer = false,
-            Event::ClaimGone { claim } => self.claim_mut(*claim).gone = true,
+            Event::ClaimTerminating { claim, cascade } => self.claim_mut(*claim).deletion = Some(*cascade),
+            Event::ClaimFinalizerRemoved { claim } => self.claim_mut(*claim).finalizer = false,
+            Event::ClaimDeleted { claim } => self.claim_mut(*claim).removed = true,
             Event::ClaimExpired { claim } => self.claim_mut(*claim).expired = true,
             Event::VolumeRequested { spec, .. } => {
-                self.make_volume(spec.clone(), None, VolumePhase::Pending);
+                self.create_volume(spec.clone(), None, VolumePhase::Pending);
             }
             Event::VolumeBound { volume } => self.volume_mut(*volume).phase = VolumePhase::Bound,
-            Event::Selected { claim, volume } => self.claim_mut(*claim).volume = Some(*volume),
+            Event::VolumeSelected { claim, volume } => self.claim_mut(*claim).volume = Some(*volume),
             Event::VolumeReleased { volume } => self.volume_mut(*volume).phase = VolumePhase::Released,
             Event::VolumeDeleted { volume, mounted } => {
                 let volume = self.volume_mut(*volume);
-                (volume.phase, volume.destroyed, volume.old) = (VolumePhase::Deleted, *mounted, 0);
-                volume.written.clear();
+                (volume.phase, volume.deleted_while_mounted, volume.initial_files) = (VolumePhase::Deleted, *mounted, 0);
+                volume.written_by.clear();
             }
-            Event::PodMade { pod, sandbox } => {
+            Event::PodCreated { pod, sandbox } => {
                 self.sandbox_mut(*sandbox).pod = Some(*pod);
                 self.pods.push(Pod::new(*sandbox));
             }
-            Event::PodPlaced { pod, node } => {
+            Event::PodScheduled { pod, node } => {
                 let pod = self.pod_mut(*pod);
-                (pod.node, pod.containers) = (Some(*node), Containers::Starting);
+                (pod.node, pod.containers) = (Some(*node), ContainerState::Starting);
             }
-            Event::PodRuns { pod } => self.pod_mut(*pod).containers = Containers::Running,
-            Event::Protected { pod } => self.pod_mut(*pod).finalizer = true,
-            Event::PodReleased { pod } => self.pod_mut(*pod).finalizer = false,
-            Event::PodDeleting { pod } => self.pod_mut(*pod).deleting = true,
-            Event::Failed { pod } => {
+            Event::PodRunning { pod } => self.pod_mut(*pod).containers = ContainerState::Running,
+            Event::PodFinalizerAdded { pod } => self.pod_mut(*pod).finalizer = true,
+            Event::PodFinalizerRemoved { pod } => self.pod_mut(*pod).finalizer = false,
+            Event::PodTerminating { pod } => self.pod_mut(*pod).terminating = true,
+            Event::PodFailed { pod } => {
                 let pod = self.pod_mut(*pod);
                 pod.failed = true;
                 pod.stop();
             }
-            Event::Restarted { pod, copy } => {
+            Event::ContainerRestarted { pod, private_mount } => {
                 let pod = self.pod_mut(*pod);
-                (pod.agent, pod.blind, pod.hung, pod.copy) = (Agent::Waiting, false, false, *copy);
+                (pod.agent, pod.unmounted_inside, pod.write_blocked, pod.private_mount) = (Agent::Waiting, false, false, *private_mount);
             }
-            Event::Stopped { pod } => self.pod_mut(*pod).stop(),
-            Event::PodGone { pod } => self.pod_mut(*pod).gone = true,
+            Event::ContainersStopped { pod } => self.pod_mut(*pod).stop(),
+            Event::PodDeleted { pod } => self.pod_mut(*pod).removed = true,
             Event::Mounted { pod, mount } => {
                 let pod = self.pod_mut(*pod);
                 pod.mounts.push(*mount);
-                if pod.mount_point == MountPoint::Absent && mount.place == Target::Subdirectory {
+                if pod.mount_point == MountPoint::Absent && mount.location == MountTarget::Subdirectory {
                     pod.mount_point = MountPoint::Root;
                 }
             }
-            Event::Chowned { volume, .. } => self.volume_mut(*volume).files_of = Owner::Agent,
-            Event::Signalled { pod, mark, onto } => {
+            Event::Chowned { volume, .. } => self.volume_mut(*volume).files_owner = FileOwner::Agent,
+            Event::ReadySignaled { pod, mark, on_volume } => {
                 let pod = self.pod_mut(*pod);
-                (pod.told, pod.late) = (true, *mark == Mark::Server);
-                pod.ready |= *mark == Mark::Directory && onto.is_none();
-                if let Some(volume) = onto {
-                    self.volume_mut(*volume).ready = true;
+                (pod.signaled, pod.signaled_remotely) = (true, *mark == ReadyLocation::Server);
+                pod.has_ready_file |= *mark == ReadyLocation::Directory && on_volume.is_none();
+                if let Some(volume) = on_volume {
+                    self.volume_mut(*volume).has_ready_file = true;
                 }
             }
-            Event::Woke { pod, cwd, .. } => self.pod_mut(*pod).agent = Agent::Working(*cwd),
-            Event::AgentEnded { pod } => {
+            Event::AgentStarted { pod, cwd, .. } => self.pod_mut(*pod).agent = Agent::Working(*cwd),
+            Event::AgentExited { pod } => {
                 let pod = self.pod_mut(*pod);
-                (pod.agent, pod.told, pod.hung) = (Agent::Ended, false, false);
+                (pod.agent, pod.signaled, pod.write_blocked) = (Agent::Exited, false, false);
             }
             Event::Unmounted { pod, .. } => self.unmount(*pod),
             Event::Wrote { pod, volume } => {
-                self.pod_mut(*pod).hung = false;
-                let written = &mut self.volume_mut(*volume).written;
-                let at = written.partition_point(|other| other < pod);
-                if written.get(at) != Some(pod) {
-                    written.insert(at, *pod);
+                self.pod_mut(*pod).write_blocked = false;
+                let written = &mut self.volume_mut(*volume).written_by;
+                let index = written.partition_point(|other| other < pod);
+                if written.get(index) != Some(pod) {
+                    written.insert(index, *pod);
                 }
             }
             Event::WroteLocally { pod } => {
                 let pod = self.pod_mut(*pod);
-                pod.local |= pod.told;
+                pod.has_local_work |= pod.signaled;
             }
-            Event::Hangs { pod } => self.pod_mut(*pod).hung = true,
+            Event::WriteBlocked { pod } => self.pod_mut(*pod).write_blocked = true,
             Event::FilesRemoved { volume, .. } => {
                 let volume = self.volume_mut(*volume);
-                volume.old = 0;
-                volume.written.clear();
+                volume.initial_files = 0;
+                volume.written_by.clear();
             }
-            Event::Tampered { pod, how } => {
-                self.pod_mut(*pod).mount_point = match how {
-                    Tamper::Link => MountPoint::Link,
-                    Tamper::Own => MountPoint::Agent,
-                    Tamper::Remove => MountPoint::Absent,
+            Event::Tampered { pod, action } => {
+                self.pod_mut(*pod).mount_point = match action {
+                    TamperAction::Symlink => MountPoint::Symlink,
+                    TamperAction::OwnDirectory => MountPoint::Agent,
+                    TamperAction::Remove => MountPoint::Absent,
                 };
             }
             Event::MountLost { pod, .. } => {
                 let pod = self.pod_mut(*pod);
-                pod.mounts.retain(|mount| mount.place != Target::Subdirectory);
+                pod.mounts.retain(|mount| mount.location != MountTarget::Subdirectory);
             }
             Event::UnmountedInside { pod } => {
                 let pod = self.pod_mut(*pod);
-                pod.blind = pod.copy.take().is_none();
+                pod.unmounted_inside = pod.private_mount.take().is_none();
             }
-            Event::Suspended { sandbox } => self.sandbox_mut(*sandbox).life = Life::Suspended,
-            Event::Resumed { sandbox } => self.sandbox_mut(*sandbox).life = Life::Running,
-            Event::SandboxExpired { sandbox } => self.sandbox_mut(*sandbox).life = Life::Expired,
-            Event::RemovalBegan { pod, volume } => {
+            Event::Suspended { sandbox } => self.sandbox_mut(*sandbox).phase = SandboxPhase::Suspended,
+            Event::Resumed { sandbox } => self.sandbox_mut(*sandbox).phase = SandboxPhase::Running,
+            Event::SandboxExpired { sandbox } => self.sandbox_mut(*sandbox).phase = SandboxPhase::Expired,
+            Event::EmptyDirRemovalStarted { pod, volume } => {
                 let pod = self.pod_mut(*pod);
-                pod.removal = Removal::Inside(pod.top_inside().filter(|_| volume.is_some()));
+                pod.removal = EmptyDirRemoval::InProgress(pod.top_mount_in_empty_dir().filter(|_| volume.is_some()));
             }
-            Event::Wiped { volume, .. } => {
+            Event::VolumeWiped { volume, .. } => {
                 let volume = self.volume_mut(*volume);
-                (volume.wiped, volume.old) = (Wiped::All, 0);
-                volume.written.clear();
+                (volume.wiped, volume.initial_files) = (Wiped::All, 0);
+                volume.written_by.clear();
             }
-            Event::PartlyWiped { volume, .. } => self.volume_mut(*volume).wiped = Wiped::Partly,
-            Event::RemovalStuck { pod } => {
+            Event::VolumePartlyWiped { volume, .. } => self.volume_mut(*volume).wiped = Wiped::Partly,
+            Event::EmptyDirRemovalStuck { pod } => {
                 let pod = self.pod_mut(*pod);
-                (pod.removal, pod.ready) = (Removal::Stuck, false);
+                (pod.removal, pod.has_ready_file) = (EmptyDirRemoval::Stuck, false);
             }
-            Event::Removed { pod, lost } => {
-                self.pod_mut(*pod).removed(*lost);
+            Event::EmptyDirRemoved { pod, work_lost } => {
+                self.pod_mut(*pod).finish_removal(*work_lost);
             }
-            Event::NodeDied { node } => self.node_mut(*node).health = Health::Dead,
-            Event::NodeCutOff { node } => self.node_mut(*node).health = Health::CutOff,
-            Event::NodeRevived { node } => self.revive(*node),
-            Event::Fenced { node } => self.fence(*node),
-            Event::Cordoned { node } => self.node_mut(*node).cordoned = true,
-            Event::DaemonStopped { node } => self.node_mut(*node).daemon = false,
-            Event::DaemonStarted { node } => self.node_mut(*node).daemon = true,
+            Event::NodePoweredOff { node } => self.node_mut(*node).health = NodeHealth::PoweredOff,
+            Event::NodeDisconnected { node } => self.node_mut(*node).health = NodeHealth::Partitioned,
+            Event::NodeRestored { node } => self.restore_node(*node),
+            Event::NodeFenced { node } => self.fence(*node),
+            Event::NodeCordoned { node } => self.node_mut(*node).cordoned = true,
+            Event::DaemonStopped { node } => self.node_mut(*node).daemon_running = false,
+            Event::DaemonStarted { node } => self.node_mut(*node).daemon_running = true,
             Event::StorageFailed => self.storage.up = false,
             Event::StorageRecovered => self.storage.up = true,
-            Event::WentPast { .. }
+            Event::GuardBypassed { .. }
             | Event::NothingToDo
-            | Event::WaitsForMember { .. }
-            | Event::VolumeWaits { .. }
+            | Event::WaitingForPoolMember { .. }
+            | Event::WaitForFirstConsumer { .. }
             | Event::AlreadyMounted { .. }
-            | Event::ChownRefused { .. }
-            | Event::Verified { .. }
+            | Event::ChownDenied { .. }
+            | Event::MountVerified { .. }
             | Event::NothingMounted { .. }
-            | Event::Spared { .. } => {}
+            | Event::VolumeSpared { .. } => {}
         }
     }
 
-    pub(crate) fn pass(&mut self, guard: Rule, past: bool) {
+    pub(crate) fn set_guard_bypassed(&mut self, guard: Rule, bypass: bool) {
         let bit = 1 << guard as u64;
-        self.passed = if past { self.passed | bit } else { self.passed & !bit };
+        self.bypassed_guards = if bypass { self.bypassed_guards | bit } else { self.bypassed_guards & !bit };
     }
 
-    fn make_sandbox(&mut self, name: Name, owner: Belongs) {
+    fn create_sandbox(&mut self, name: Name, owner: SandboxOwner) {
         let template = self.template;
-        let (warm, life, stale, pod) = (None, Life::Running, false, None);
-        self.sandboxes.push(Sandbox { name, owner, warm, life, template, stale, pod });
+        let (warm, life, stale, pod) = (None, SandboxPhase::Running, false, None);
+        self.sandboxes.push(Sandbox { name, owner, warm, phase: life, template, stale, pod });
     }
 
-    fn make_volume(&mut self, spec: VolumeSpec, owner: Option<SandboxId>, phase: VolumePhase) {
-        let (files_of, old, written) = (spec.owner, spec.files, Vec::new());
+    fn create_volume(&mut self, spec: VolumeSpec, owner: Option<SandboxId>, phase: VolumePhase) {
+        let (files_owner, initial_files, written) = (spec.owner, spec.files, Vec::new());
         let (ready, wiped, destroyed) = (false, Wiped::No, false);
-        self.volumes.push(Volume { spec, owner, phase, files_of, old, written, ready, wiped, destroyed });
+        self.volumes.push(Volume { spec, owner, phase, files_owner, initial_files, written_by: written, has_ready_file: ready, wiped, deleted_while_mounted: destroyed });
     }
 
     /// Removes the topmost mount. A removal that is running inside a flat volume finds no more
     /// files.
     fn unmount(&mut self, id: PodId) {
         let pod = self.pod_mut(id);
-        pod.told = false;
+        pod.signaled = false;
         pod.mounts.pop();
     }
 
     /// Restores a node. After a power loss, its mounts are gone and its containers restart.
-    fn revive(&mut self, id: NodeId) {
+    fn restore_node(&mut self, id: NodeId) {
         let node = self.node_mut(id);
-        let dead = node.health == Health::Dead;
-        (node.health, node.cordoned) = (Health::Up, false);
-        for pod in self.pods.iter_mut().filter(|pod| dead && pod.node == Some(id)) {
-            pod.forget_mounts();
-            if pod.containers == Containers::Running {
+        let was_powered_off = node.health == NodeHealth::PoweredOff;
+        (node.health, node.cordoned) = (NodeHealth::Up, false);
+        for pod in self.pods.iter_mut().filter(|pod| was_powered_off && pod.node == Some(id)) {
+            pod.clear_mounts();
+            if pod.containers == ContainerState::Running {
                 pod.agent = Agent::Waiting;
             }
         }
@@ -243,12 +243,12 @@ impl World {
     /// Fences a node. Its pods have certainly stopped, and their mounts and emptyDirs are gone.
     fn fence(&mut self, id: NodeId) {
         let node = self.node_mut(id);
-        (node.health, node.cordoned) = (Health::Dead, true);
+        (node.health, node.cordoned) = (NodeHealth::PoweredOff, true);
         for pod in self.pods.iter_mut().filter(|pod| pod.node == Some(id)) {
-            pod.forget_mounts();
+            pod.clear_mounts();
             pod.stop();
-            pod.deleting = true;
-            pod.removed(pod.lost || pod.local);
+            pod.terminating = true;
+            pod.finish_removal(pod.work_lost || pod.has_local_work);
         }
     }
 
@@ -278,53 +278,53 @@ impl Pod {
         Pod {
             sandbox,
             node: None,
-            containers: Containers::Unscheduled,
+            containers: ContainerState::Unscheduled,
             failed: false,
-            deleting: false,
+            terminating: false,
             finalizer: false,
-            gone: false,
+            removed: false,
             mount_point: MountPoint::Absent,
             mounts: Vec::new(),
-            copy: None,
-            blind: false,
-            ready: false,
-            told: false,
-            late: false,
+            private_mount: None,
+            unmounted_inside: false,
+            has_ready_file: false,
+            signaled: false,
+            signaled_remotely: false,
             agent: Agent::Waiting,
-            hung: false,
-            local: false,
-            removal: Removal::None,
-            lost: false,
+            write_blocked: false,
+            has_local_work: false,
+            removal: EmptyDirRemoval::NotStarted,
+            work_lost: false,
         }
     }
 
     fn stop(&mut self) {
-        self.containers = Containers::Stopped;
-        (self.agent, self.copy, self.blind, self.hung, self.told) = (Agent::Ended, None, false, false, false);
+        self.containers = ContainerState::Stopped;
+        (self.agent, self.private_mount, self.unmounted_inside, self.write_blocked, self.signaled) = (Agent::Exited, None, false, false, false);
     }
 
-    fn removed(&mut self, lost: bool) {
-        (self.removal, self.mount_point) = (Removal::Done, MountPoint::Absent);
-        (self.ready, self.local, self.lost) = (false, false, lost);
+    fn finish_removal(&mut self, work_lost: bool) {
+        (self.removal, self.mount_point) = (EmptyDirRemoval::Done, MountPoint::Absent);
+        (self.has_ready_file, self.has_local_work, self.work_lost) = (false, false, work_lost);
     }
 
-    fn forget_mounts(&mut self) {
+    fn clear_mounts(&mut self) {
         self.mounts.clear();
-        (self.copy, self.blind, self.hung, self.told) = (None, false, false, false);
+        (self.private_mount, self.unmounted_inside, self.write_blocked, self.signaled) = (None, false, false, false);
     }
 
     /// Returns `true` if the agent's working directory is in this volume.
     #[must_use]
     pub fn works_in(&self, volume: VolumeId) -> bool {
-        matches!(self.agent, Agent::Working(Cwd::Volume(inside, _)) if inside == volume)
+        matches!(self.agent, Agent::Working(Cwd::Volume(current, _)) if current == volume)
     }
 
     /// Returns the topmost mount inside the emptyDir, which a removal would descend into.
-    pub(crate) fn top_inside(&self) -> Option<Mount> {
-        self.mounts.iter().rev().find(|mount| mount.place != Target::HostPath).copied()
+    pub(crate) fn top_mount_in_empty_dir(&self) -> Option<Mount> {
+        self.mounts.iter().rev().find(|mount| mount.location != MountTarget::HostPath).copied()
     }
 }
 
-fn joined(name: &Name, end: &str) -> String {
-    String::from(name.as_str()) + end
+fn with_suffix(name: &Name, suffix: &str) -> String {
+    String::from(name.as_str()) + suffix
 }

@@ -1,9 +1,9 @@
 //! The violations of a session's safety invariants that can be detected from the state.
 
-use super::visibility::Sight;
+use super::visibility::MountView;
 use super::world::World;
-use crate::sandbox::api::object::{Agent, Belongs, Cwd, Removal, Wiped};
-use crate::sandbox::api::spec::{Mode, PodId, Target, VolumeId};
+use crate::sandbox::api::object::{Agent, SandboxOwner, Cwd, EmptyDirRemoval, Wiped};
+use crate::sandbox::api::spec::{MountMode, PodId, MountTarget, VolumeId};
 use alloc::vec::Vec;
 use strum::{IntoStaticStr, VariantNames};
 
@@ -15,25 +15,25 @@ pub enum Harm {
     FilesWiped(VolumeId),
     /// A volume was deleted while it was mounted.
     #[strum(serialize = "destroyed")]
-    Destroyed(VolumeId),
+    DeletedWhileMounted(VolumeId),
     /// Two pods can write to a volume that should be exclusive.
     #[strum(serialize = "two-writers")]
-    TwoWriters(VolumeId),
+    ConcurrentWriters(VolumeId),
     /// A pod sees a volume that does not belong to its session.
     #[strum(serialize = "foreign-volume")]
     ForeignVolume(PodId),
     /// A second mount is stacked on top of the first.
     #[strum(serialize = "stacked")]
-    Stacked(PodId),
+    StackedMounts(PodId),
     /// A volume is mounted at an unintended path on the node.
     #[strum(serialize = "astray")]
-    Astray(PodId),
+    MountOutsidePod(PodId),
     /// The agent was told that its volume is ready, but works outside it.
     #[strum(serialize = "beside-volume")]
-    BesideVolume(PodId),
+    WorkingOutsideVolume(PodId),
     /// The agent was signaled but cannot see `.ready`, so it waits forever.
     #[strum(serialize = "waits-for-ever")]
-    WaitsForEver(PodId),
+    ReadyNotVisible(PodId),
     /// `.ready` is on the volume, where the next session will also find it.
     #[strum(serialize = "stale-ready")]
     StaleReady(VolumeId),
@@ -42,11 +42,11 @@ pub enum Harm {
     WorkLost(PodId),
     /// The kubelet cannot remove the emptyDir, because it contains a mount.
     #[strum(serialize = "stuck")]
-    Stuck(PodId),
+    EmptyDirStuck(PodId),
 }
 
 /// The names of all harms in stories.
-pub const HARMS: &[&str] = Harm::VARIANTS;
+pub const HARM_SLUGS: &[&str] = Harm::VARIANTS;
 
 impl Harm {
     /// Returns the harm's name in stories.
@@ -65,67 +65,67 @@ impl World {
             if volume.wiped != Wiped::No {
                 harms.push(Harm::FilesWiped(id));
             }
-            if volume.destroyed {
-                harms.push(Harm::Destroyed(id));
+            if volume.deleted_while_mounted {
+                harms.push(Harm::DeletedWhileMounted(id));
             }
-            if self.two_writers(id) {
-                harms.push(Harm::TwoWriters(id));
+            if self.has_conflicting_writers(id) {
+                harms.push(Harm::ConcurrentWriters(id));
             }
-            if volume.ready {
+            if volume.has_ready_file {
                 harms.push(Harm::StaleReady(id));
             }
         }
         for id in self.pod_ids() {
-            self.harms_of_pod(id, &mut harms);
+            self.collect_pod_harms(id, &mut harms);
         }
         harms
     }
 
-    fn two_writers(&self, id: VolumeId) -> bool {
+    fn has_conflicting_writers(&self, id: VolumeId) -> bool {
         if self.writers(id).count() < 2 {
             return false;
         }
         // Multiple writers are allowed if all of them mounted the volume as shared.
-        let alone = |pod: PodId| {
+        let is_exclusive = |pod: PodId| {
             let pod = self.pod(pod);
-            let mounts = pod.mounts.iter().chain(&pod.copy);
-            let shared = mounts.filter(|mount| mount.volume == id).any(|mount| mount.mode == Mode::Shared);
+            let mounts = pod.mounts.iter().chain(&pod.private_mount);
+            let shared = mounts.filter(|mount| mount.volume == id).any(|mount| mount.mode == MountMode::Shared);
             !shared
         };
-        self.writers(id).any(alone)
+        self.writers(id).any(is_exclusive)
     }
 
-    fn harms_of_pod(&self, id: PodId, harms: &mut Vec<Harm>) {
+    fn collect_pod_harms(&self, id: PodId, harms: &mut Vec<Harm>) {
         let pod = self.pod(id);
-        let lives = self.lives(pod);
-        if let Sight::Volume(mount) = self.sees(pod)
-            && lives
+        let running = self.is_running(pod);
+        if let MountView::Volume(mount) = self.mount_view(pod)
+            && running
         {
-            let own = match self.sandbox(pod.sandbox).owner {
-                Belongs::Pool => None,
-                Belongs::Claim(claim) => self.claims[claim.index()].volume,
+            let expected = match self.sandbox(pod.sandbox).owner {
+                SandboxOwner::Pool => None,
+                SandboxOwner::Claim(claim) => self.claims[claim.index()].volume,
             };
-            if own != Some(mount.volume) {
+            if expected != Some(mount.volume) {
                 harms.push(Harm::ForeignVolume(id));
             }
         }
         if pod.mounts.len() > 1 {
-            harms.push(Harm::Stacked(id));
+            harms.push(Harm::StackedMounts(id));
         }
-        if pod.mounts.iter().any(|mount| mount.place == Target::HostPath) {
-            harms.push(Harm::Astray(id));
+        if pod.mounts.iter().any(|mount| mount.location == MountTarget::HostPath) {
+            harms.push(Harm::MountOutsidePod(id));
         }
-        if lives && pod.told && pod.agent == Agent::Working(Cwd::Directory) {
-            harms.push(Harm::BesideVolume(id));
+        if running && pod.signaled && pod.agent == Agent::Working(Cwd::Directory) {
+            harms.push(Harm::WorkingOutsideVolume(id));
         }
-        if lives && pod.told && pod.agent == Agent::Waiting && !self.sees_ready(pod) {
-            harms.push(Harm::WaitsForEver(id));
+        if running && pod.signaled && pod.agent == Agent::Waiting && !self.sees_ready_file(pod) {
+            harms.push(Harm::ReadyNotVisible(id));
         }
-        if pod.lost {
+        if pod.work_lost {
             harms.push(Harm::WorkLost(id));
         }
-        if pod.removal == Removal::Stuck && pod.top_inside().is_some() {
-            harms.push(Harm::Stuck(id));
+        if pod.removal == EmptyDirRemoval::Stuck && pod.top_mount_in_empty_dir().is_some() {
+            harms.push(Harm::EmptyDirStuck(id));
         }
     }
 }

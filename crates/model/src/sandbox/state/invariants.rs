@@ -2,53 +2,53 @@
 //! a guard is a [`Harm`](crate::sandbox::Harm) and stands in `harm.rs`.
 
 use super::world::World;
-use crate::sandbox::api::object::{Belongs, Life, MountPoint, Removal, Sandbox, Volume, VolumePhase};
+use crate::sandbox::api::object::{SandboxOwner, SandboxPhase, MountPoint, EmptyDirRemoval, Sandbox, Volume, VolumePhase};
 
-pub(crate) fn broken(world: &World) -> Option<&'static str> {
+pub(crate) fn check_invariants(world: &World) -> Option<&'static str> {
     for (id, claim) in world.claim_ids().zip(&world.claims) {
-        let own = |sandbox| world.sandbox(sandbox).owner == Belongs::Claim(id);
-        if claim.sandbox.is_some_and(|sandbox| !own(sandbox)) {
+        let is_owned = |sandbox| world.sandbox(sandbox).owner == SandboxOwner::Claim(id);
+        if claim.sandbox.is_some_and(|sandbox| !is_owned(sandbox)) {
             return Some("a claim refers to a sandbox that it does not own");
         }
     }
     for (id, sandbox) in world.sandbox_ids().zip(&world.sandboxes) {
-        let Belongs::Claim(claim) = sandbox.owner else { continue };
-        let twice = world.sandbox_ids().filter(|&other| {
+        let SandboxOwner::Claim(claim) = sandbox.owner else { continue };
+        let siblings = world.sandbox_ids().filter(|&other| {
             let other = world.sandbox(other);
-            other.owner == Belongs::Claim(claim) && other.life != Life::Gone
+            other.owner == SandboxOwner::Claim(claim) && other.phase != SandboxPhase::Deleted
         });
-        if sandbox.life != Life::Gone && twice.count() > 1 {
+        if sandbox.phase != SandboxPhase::Deleted && siblings.count() > 1 {
             return Some("a claim owns two sandboxes");
         }
         if sandbox.pod.is_some_and(|pod| world.pod(pod).sandbox != id) {
             return Some("a sandbox refers to another sandbox's pod");
         }
     }
-    if world.pool.exists && world.surplus().is_none() && members(world) > world.pool.replicas as usize {
+    if world.pool.exists && world.surplus_member().is_none() && unclaimed_members(world) > world.pool.replicas as usize {
         return Some("a pool has more members than its desired count");
     }
     for pod in &world.pods {
-        if pod.removal == Removal::Done
-            && (pod.top_inside().is_some() || pod.mount_point != MountPoint::Absent)
+        if pod.removal == EmptyDirRemoval::Done
+            && (pod.top_mount_in_empty_dir().is_some() || pod.mount_point != MountPoint::Absent)
         {
             return Some("a removed emptyDir still has contents");
         }
-        if pod.gone && pod.finalizer {
+        if pod.removed && pod.finalizer {
             return Some("a pod was removed despite its finalizer");
         }
     }
-    let owned = |volume: &Volume| {
-        volume.owner.is_some_and(|id| world.sandbox(id).life == Life::Gone)
+    let outlived_owner = |volume: &Volume| {
+        volume.owner.is_some_and(|id| world.sandbox(id).phase == SandboxPhase::Deleted)
             && volume.phase == VolumePhase::Bound
     };
-    if world.volumes.iter().any(owned) {
+    if world.volumes.iter().any(outlived_owner) {
         return Some("a disk outlived the sandbox that owns it");
     }
     None
 }
 
 /// Returns the number of unclaimed pool members that have not been deleted.
-fn members(world: &World) -> usize {
-    let free = |sandbox: &&Sandbox| sandbox.owner == Belongs::Pool && sandbox.life != Life::Gone;
-    world.sandboxes.iter().filter(free).count()
+fn unclaimed_members(world: &World) -> usize {
+    let is_unclaimed = |sandbox: &&Sandbox| sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted;
+    world.sandboxes.iter().filter(is_unclaimed).count()
 }

@@ -2,9 +2,9 @@
 
 use crate::place::{Name, NodeId};
 use crate::sandbox::api::object::{
-    Belongs, Claim, Health, Life, Node, Pod, Pool, Sandbox, Storage, Volume, VolumePhase,
+    SandboxOwner, Claim, NodeHealth, SandboxPhase, Node, Pod, Pool, Sandbox, FileServer, Volume, VolumePhase,
 };
-use crate::sandbox::api::rule::{About, Refusal, Rule};
+use crate::sandbox::api::rule::{ObjectRefs, Rejection, Rule};
 use crate::sandbox::api::spec::{ClaimId, PodId, SandboxId, Template, VolumeId};
 use alloc::vec::Vec;
 
@@ -18,18 +18,18 @@ pub struct Setup {
     /// The pool.
     pub pool: Pool,
     /// The file server.
-    pub storage: Storage,
+    pub storage: FileServer,
 }
 
 /// The state of the nodes, the warm pool, and all sandboxes, pods, claims and volumes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct World {
     /// A bit set of the guards that are bypassed.
-    pub(crate) passed: u64,
+    pub(crate) bypassed_guards: u64,
     pub(crate) nodes: Vec<Node>,
     pub(crate) template: Template,
     pub(crate) pool: Pool,
-    pub(crate) storage: Storage,
+    pub(crate) storage: FileServer,
     pub(crate) sandboxes: Vec<Sandbox>,
     pub(crate) pods: Vec<Pod>,
     pub(crate) claims: Vec<Claim>,
@@ -42,7 +42,7 @@ impl World {
     pub fn new(setup: Setup) -> World {
         let Setup { nodes, template, pool, storage } = setup;
         let (sandboxes, pods, claims, volumes) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        World { passed: 0, nodes, template, pool, storage, sandboxes, pods, claims, volumes }
+        World { bypassed_guards: 0, nodes, template, pool, storage, sandboxes, pods, claims, volumes }
     }
 
     /// Returns the nodes in their configured order.
@@ -65,7 +65,7 @@ impl World {
 
     /// Returns the file server.
     #[must_use]
-    pub fn storage(&self) -> Storage {
+    pub fn storage(&self) -> FileServer {
         self.storage
     }
 
@@ -120,8 +120,8 @@ impl World {
 
     /// Returns `true` if this guard is bypassed.
     #[must_use]
-    pub const fn passes(&self, guard: Rule) -> bool {
-        self.passed & (1 << guard as u64) != 0
+    pub const fn is_bypassed(&self, guard: Rule) -> bool {
+        self.bypassed_guards & (1 << guard as u64) != 0
     }
 
     /// Returns the claim's current pod.
@@ -135,8 +135,8 @@ impl World {
     #[must_use]
     pub fn claim_of(&self, pod: PodId) -> Option<ClaimId> {
         match self.sandboxes[self.pods.get(pod.index())?.sandbox.index()].owner {
-            Belongs::Claim(claim) => Some(claim),
-            Belongs::Pool => None,
+            SandboxOwner::Claim(claim) => Some(claim),
+            SandboxOwner::Pool => None,
         }
     }
 
@@ -145,7 +145,7 @@ impl World {
     pub fn claim_named(&self, name: &Name) -> Option<ClaimId> {
         self.claim_ids().find(|&id| {
             let claim = &self.claims[id.index()];
-            !claim.gone && claim.spec.name == *name
+            !claim.removed && claim.spec.name == *name
         })
     }
 
@@ -154,7 +154,7 @@ impl World {
     pub fn sandbox_named(&self, name: &Name) -> Option<SandboxId> {
         self.sandbox_ids().find(|&id| {
             let sandbox = &self.sandboxes[id.index()];
-            sandbox.life != Life::Gone && sandbox.name == *name
+            sandbox.phase != SandboxPhase::Deleted && sandbox.name == *name
         })
     }
 
@@ -202,47 +202,47 @@ impl World {
     /// # Panics
     /// If the ID does not belong to this world.
     #[must_use]
-    pub fn vol(&self, id: VolumeId) -> &Volume {
+    pub fn volume(&self, id: VolumeId) -> &Volume {
         &self.volumes[id.index()]
     }
 
     /// Returns the health of the pod's node, or `Up` for an unscheduled pod.
-    pub(crate) fn health(&self, pod: &Pod) -> Health {
-        pod.node.map_or(Health::Up, |node| self.nodes[node.index()].health)
+    pub(crate) fn node_health(&self, pod: &Pod) -> NodeHealth {
+        pod.node.map_or(NodeHealth::Up, |node| self.nodes[node.index()].health)
     }
 
     /// Returns the pod, or a rejection if it does not exist.
-    pub(crate) fn known_pod(&self, id: PodId) -> Result<&Pod, Refusal> {
-        let about = About { pod: Some(id).filter(|id| id.index() < self.pods.len()), ..About::default() };
-        let found = self.pods.get(id.index()).filter(|pod| !pod.gone);
-        found.ok_or(Refusal { rule: Rule::UnknownPod, about })
+    pub(crate) fn require_pod(&self, id: PodId) -> Result<&Pod, Rejection> {
+        let refs = ObjectRefs { pod: Some(id).filter(|id| id.index() < self.pods.len()), ..ObjectRefs::default() };
+        let found = self.pods.get(id.index()).filter(|pod| !pod.removed);
+        found.ok_or(Rejection { rule: Rule::UnknownPod, refs })
     }
 
     /// Returns the claim, or a rejection if it does not exist.
-    pub(crate) fn known_claim(&self, id: ClaimId) -> Result<&Claim, Refusal> {
-        let about = About { claim: Some(id).filter(|id| id.index() < self.claims.len()), ..About::default() };
-        let found = self.claims.get(id.index()).filter(|claim| !claim.gone);
-        found.ok_or(Refusal { rule: Rule::UnknownClaim, about })
+    pub(crate) fn require_claim(&self, id: ClaimId) -> Result<&Claim, Rejection> {
+        let refs = ObjectRefs { claim: Some(id).filter(|id| id.index() < self.claims.len()), ..ObjectRefs::default() };
+        let found = self.claims.get(id.index()).filter(|claim| !claim.removed);
+        found.ok_or(Rejection { rule: Rule::UnknownClaim, refs })
     }
 
     /// Returns the sandbox, or a rejection if it does not exist.
-    pub(crate) fn known_sandbox(&self, id: SandboxId) -> Result<&Sandbox, Refusal> {
+    pub(crate) fn require_sandbox(&self, id: SandboxId) -> Result<&Sandbox, Rejection> {
         let sandbox = Some(id).filter(|id| id.index() < self.sandboxes.len());
-        let found = self.sandboxes.get(id.index()).filter(|sandbox| sandbox.life != Life::Gone);
-        found.ok_or(Refusal { rule: Rule::UnknownSandbox, about: About { sandbox, ..About::default() } })
+        let found = self.sandboxes.get(id.index()).filter(|sandbox| sandbox.phase != SandboxPhase::Deleted);
+        found.ok_or(Rejection { rule: Rule::UnknownSandbox, refs: ObjectRefs { sandbox, ..ObjectRefs::default() } })
     }
 
     /// Returns the volume, or a rejection unless it is Pending or Bound.
-    pub(crate) fn known_volume(&self, id: VolumeId) -> Result<&Volume, Refusal> {
+    pub(crate) fn require_volume(&self, id: VolumeId) -> Result<&Volume, Rejection> {
         let volume = Some(id).filter(|id| id.index() < self.volumes.len());
-        let there = |volume: &&Volume| matches!(volume.phase, VolumePhase::Pending | VolumePhase::Bound);
-        let found = self.volumes.get(id.index()).filter(there);
-        found.ok_or(Refusal { rule: Rule::UnknownVolume, about: About { volume, ..About::default() } })
+        let exists = |volume: &&Volume| matches!(volume.phase, VolumePhase::Pending | VolumePhase::Bound);
+        let found = self.volumes.get(id.index()).filter(exists);
+        found.ok_or(Rejection { rule: Rule::UnknownVolume, refs: ObjectRefs { volume, ..ObjectRefs::default() } })
     }
 
     /// Returns the node, or a rejection if it does not exist.
-    pub(crate) fn known_node(&self, id: NodeId) -> Result<&Node, Refusal> {
-        let none = Refusal { rule: Rule::UnknownNode, about: About::default() };
-        self.nodes.get(id.index()).ok_or(none)
+    pub(crate) fn require_node(&self, id: NodeId) -> Result<&Node, Rejection> {
+        let not_found = Rejection { rule: Rule::UnknownNode, refs: ObjectRefs::default() };
+        self.nodes.get(id.index()).ok_or(not_found)
     }
 }

@@ -1,28 +1,28 @@
 //! Checks the cluster model against the CSI specification: access modes, state transitions and
 //! error codes. `explore_cluster.rs` checks that the transitions hold in every interleaving.
 
-use tsunagu_model::cluster::csi::{Code, Mode, Rpc, State};
-use tsunagu_model::cluster::{Modes, Rule};
+use tsunagu_model::cluster::csi::{Code, CsiAccessMode, Rpc, VolumeState};
+use tsunagu_model::cluster::{AccessModes, Rule};
 use tsunagu_model::volume::AccessMode;
 
 /// Each set of access modes and the CSI mode sent to the driver, without and with the
 /// SINGLE_NODE_MULTI_WRITER capability. Sets that are not listed have no CSI equivalent.
-const MODES: [(&[&str], Mode, Mode); 7] = [
-    (&["ReadWriteOnce"], Mode::SingleNodeWriter, Mode::SingleNodeMultiWriter),
-    (&["ReadWriteOncePod"], Mode::SingleNodeWriter, Mode::SingleNodeSingleWriter),
-    (&["ReadOnlyMany"], Mode::MultiNodeReaderOnly, Mode::MultiNodeReaderOnly),
-    (&["ReadWriteMany"], Mode::MultiNodeMultiWriter, Mode::MultiNodeMultiWriter),
-    (&["ReadWriteOnce", "ReadWriteMany"], Mode::MultiNodeMultiWriter, Mode::MultiNodeMultiWriter),
-    (&["ReadOnlyMany", "ReadWriteMany"], Mode::MultiNodeMultiWriter, Mode::MultiNodeMultiWriter),
+const MODES: [(&[&str], CsiAccessMode, CsiAccessMode); 7] = [
+    (&["ReadWriteOnce"], CsiAccessMode::SingleNodeWriter, CsiAccessMode::SingleNodeMultiWriter),
+    (&["ReadWriteOncePod"], CsiAccessMode::SingleNodeWriter, CsiAccessMode::SingleNodeSingleWriter),
+    (&["ReadOnlyMany"], CsiAccessMode::MultiNodeReaderOnly, CsiAccessMode::MultiNodeReaderOnly),
+    (&["ReadWriteMany"], CsiAccessMode::MultiNodeMultiWriter, CsiAccessMode::MultiNodeMultiWriter),
+    (&["ReadWriteOnce", "ReadWriteMany"], CsiAccessMode::MultiNodeMultiWriter, CsiAccessMode::MultiNodeMultiWriter),
+    (&["ReadOnlyMany", "ReadWriteMany"], CsiAccessMode::MultiNodeMultiWriter, CsiAccessMode::MultiNodeMultiWriter),
     (
         &["ReadWriteOnce", "ReadOnlyMany", "ReadWriteMany"],
-        Mode::MultiNodeMultiWriter,
-        Mode::MultiNodeMultiWriter,
+        CsiAccessMode::MultiNodeMultiWriter,
+        CsiAccessMode::MultiNodeMultiWriter,
     ),
 ];
 
 #[test]
-fn each_set_of_modes_has_one_word_or_none() {
+fn access_modes_map_to_at_most_one_csi_mode() {
     for set in 0..16_u8 {
         let modes: Vec<AccessMode> =
             AccessMode::ALL.into_iter().filter(|&mode| set & 1 << mode as u8 != 0).collect();
@@ -30,24 +30,24 @@ fn each_set_of_modes_has_one_word_or_none() {
         let found = MODES.iter().find(|(listed, ..)| {
             listed.len() == names.len() && listed.iter().all(|name| names.contains(name))
         });
-        let word = |multi_writer| Modes::of(&modes).csi(multi_writer);
+        let csi_mode = |multi_writer| AccessModes::from_slice(&modes).to_csi(multi_writer);
         match found {
-            Some((_, plain, capable)) => assert_eq!((word(false), word(true)), (Ok(*plain), Ok(*capable))),
-            None => assert_eq!(word(false), Err(Rule::ModesConflict), "{names:?}"),
+            Some((_, plain, capable)) => assert_eq!((csi_mode(false), csi_mode(true)), (Ok(*plain), Ok(*capable))),
+            None => assert_eq!(csi_mode(false), Err(Rule::AccessModesConflict), "{names:?}"),
         }
     }
 }
 
 /// A set of access modes allows multiple nodes if and only if its CSI mode does.
 #[test]
-fn what_attaches_to_many_nodes_is_said_so() {
+fn multi_node_access_modes_map_to_multi_node_csi_modes() {
     for set in 1..16_u8 {
         let modes: Vec<AccessMode> =
             AccessMode::ALL.into_iter().filter(|&mode| set & 1 << mode as u8 != 0).collect();
-        let modes = Modes::of(&modes);
-        if let Ok(mode) = modes.csi(true) {
-            let many = matches!(mode, Mode::MultiNodeReaderOnly | Mode::MultiNodeMultiWriter);
-            assert_eq!(many, modes.many_nodes(), "{modes:?}");
+        let modes = AccessModes::from_slice(&modes);
+        if let Ok(mode) = modes.to_csi(true) {
+            let many = matches!(mode, CsiAccessMode::MultiNodeReaderOnly | CsiAccessMode::MultiNodeMultiWriter);
+            assert_eq!(many, modes.is_multi_attach_allowed(), "{modes:?}");
         }
     }
 }
@@ -55,35 +55,35 @@ fn what_attaches_to_many_nodes_is_said_so() {
 /// A rule that cites CSI names the call and the code with which a driver rejects it, and the error
 /// table of that call agrees.
 #[test]
-fn codes_stand_where_the_rules_say() {
+fn error_codes_match_rule_sources() {
     for &rule in Rule::ALL {
         let source = rule.source();
-        let of = Rpc::ALL.iter().filter(|rpc| rpc.refusals().iter().any(|(one, _)| *one == rule));
-        let of: Vec<&Rpc> = of.collect();
-        assert_eq!(!of.is_empty(), source.document == "CSI", "{rule:?}");
-        for rpc in of {
+        let rpcs = Rpc::ALL.iter().filter(|rpc| rpc.errors().iter().any(|(other, _)| *other == rule));
+        let rpcs: Vec<&Rpc> = rpcs.collect();
+        assert_eq!(!rpcs.is_empty(), source.document == "CSI", "{rule:?}");
+        for rpc in rpcs {
             let code = rule.code().map_or("", Code::as_str);
-            let general = source.place.starts_with("error scheme");
-            assert!(source.place.contains(code), "{rule:?}: {code} is not in its source");
-            assert!(general || source.place.contains(rpc.as_str()), "{rule:?}: {rpc:?}");
+            let general = source.location.starts_with("error scheme");
+            assert!(source.location.contains(code), "{rule:?}: {code} is not in its source");
+            assert!(general || source.location.contains(rpc.as_str()), "{rule:?}: {rpc:?}");
         }
     }
 }
 
 /// Every state transition has an inverse between the same states.
 #[test]
-fn the_diagram_can_be_walked_both_ways() {
-    let arrows: Vec<(State, State)> = Rpc::ALL.iter().filter_map(|rpc| rpc.arrow()).collect();
-    assert_eq!(arrows.len(), 6);
-    for (from, to) in &arrows {
-        assert!(arrows.contains(&(*to, *from)), "no inverse transition from {to:?}");
+fn every_transition_has_an_inverse() {
+    let transitions: Vec<(VolumeState, VolumeState)> = Rpc::ALL.iter().filter_map(|rpc| rpc.transition()).collect();
+    assert_eq!(transitions.len(), 6);
+    for (from, to) in &transitions {
+        assert!(transitions.contains(&(*to, *from)), "no inverse transition from {to:?}");
     }
     let numbers = [
-        Mode::SingleNodeWriter as u8,
-        Mode::MultiNodeReaderOnly as u8,
-        Mode::MultiNodeMultiWriter as u8,
-        Mode::SingleNodeSingleWriter as u8,
-        Mode::SingleNodeMultiWriter as u8,
+        CsiAccessMode::SingleNodeWriter as u8,
+        CsiAccessMode::MultiNodeReaderOnly as u8,
+        CsiAccessMode::MultiNodeMultiWriter as u8,
+        CsiAccessMode::SingleNodeSingleWriter as u8,
+        CsiAccessMode::SingleNodeMultiWriter as u8,
     ];
     assert_eq!(numbers, [1, 3, 5, 6, 7], "enum values in the CSI protocol");
 }

@@ -1,78 +1,78 @@
 //! Explores expansion, snapshots, clones, static binding and disk contents in every order, with a
 //! statically provisioned PV, a PVC that binds to it, a pod that writes, and user actions on them.
 
-use super::explorer::{Moves, Search, counts, explore};
+use super::explorer::{Moves, Search, assert_counts, explore};
 use tsunagu_model::Model;
 use tsunagu_model::cluster::{
-    ClaimId, ClaimSpec, Class, Command, Driver, Given, Modes, NodeSpec, PodId, PodSpec, Quantity,
-    SnapshotClass, SnapshotId, SnapshotSpec, Source, VolumePhase, VolumeSpec, What, World,
+    ClaimId, ClaimSpec, StorageClass, Command, CsiDriver, InitialState, AccessModes, NodeSpec, PodId, PodSpec, Quantity,
+    SnapshotClass, SnapshotId, SnapshotSpec, Source, VolumePhase, VolumeSpec, EventKind, World,
 };
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::time::Millis;
-use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
 
-const NODE_A: NodeId = NodeId::nth(0);
-const DATA: ClaimId = ClaimId::nth(0);
-const SNAP: SnapshotId = SnapshotId::nth(0);
-const WEB: PodId = PodId::nth(0);
+const NODE_A: NodeId = NodeId::from_index(0);
+const DATA: ClaimId = ClaimId::from_index(0);
+const SNAP: SnapshotId = SnapshotId::from_index(0);
+const WEB: PodId = PodId::from_index(0);
 
 fn name(text: &str) -> Name {
     Name::new(text).unwrap()
 }
 
-fn claim(called: &str, source: Option<Source>) -> ClaimSpec {
+fn claim(claim_name: &str, source: Option<Source>) -> ClaimSpec {
     ClaimSpec {
         namespace: name("default"),
-        name: name(called),
+        name: name(claim_name),
         class: Some(name("disk")),
-        size: Quantity::gi(2),
-        modes: Modes::from(AccessMode::ReadWriteOnce),
+        size: Quantity::from_gib(2),
+        access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
         block: false,
-        source,
-        classless: false,
-        attributes: None,
+        data_source: source,
+        explicitly_no_class: false,
+        attributes_class: None,
         selector: Vec::new(),
-        volume: None,
+        volume_name: None,
     }
 }
 
 /// Creates one node, an expandable StorageClass, a matching 2Gi PV, and a PVC and a pod that use
 /// it, then lets the cluster settle.
 fn start() -> World {
-    let class = Class {
+    let class = StorageClass {
         name: name("disk"),
         driver: name("disk"),
-        binding: Binding::Immediate,
-        reclaim: Reclaim::Delete,
-        expand: true,
-        default: false,
-        allowed: Vec::new(),
+        binding_mode: VolumeBindingMode::Immediate,
+        reclaim_policy: ReclaimPolicy::Delete,
+        allow_volume_expansion: true,
+        is_default: false,
+        allowed_topologies: Vec::new(),
     };
-    let node = NodeSpec { room: 10, ..NodeSpec::new(name("node-a")) };
+    let node = NodeSpec { capacity: 10, ..NodeSpec::new(name("node-a")) };
     let volume = VolumeSpec {
         name: name("given"),
         driver: name("disk"),
         handle: "given".into(),
         class: Some(name("disk")),
-        size: Quantity::gi(2),
-        modes: Modes::from(AccessMode::ReadWriteOnce),
+        size: Quantity::from_gib(2),
+        access_modes: AccessModes::from(AccessMode::ReadWriteOnce),
         block: false,
-        attributes: None,
+        attributes_class: None,
         claim_ref: None,
-        affinity: None,
+        node_affinity: None,
         labels: Vec::new(),
-        reclaim: Reclaim::Delete,
+        reclaim_policy: ReclaimPolicy::Delete,
         read_only: false,
     };
-    let kept =
-        SnapshotClass { name: name("kept"), driver: name("disk"), deletion: Reclaim::Delete, default: true };
-    let mut world = World::new(Given {
-        drivers: vec![Driver::disk(name("disk"))],
+    let snapshot_class =
+        SnapshotClass { name: name("kept"), driver: name("disk"), deletion_policy: ReclaimPolicy::Delete, default: true };
+    let mut world = World::new(InitialState {
+        drivers: vec![CsiDriver::disk(name("disk"))],
         classes: vec![class],
         nodes: vec![node],
         volumes: vec![volume],
-        snapshot_classes: vec![kept],
-        ..Given::default()
+        snapshot_classes: vec![snapshot_class],
+        ..InitialState::default()
     })
     .unwrap();
     world.apply(&Command::CreateClaim(claim("data", None))).unwrap();
@@ -83,11 +83,11 @@ fn start() -> World {
 }
 
 /// Returns the actions that expand, write, snapshot, clone and delete.
-fn storage(world: &World) -> Vec<Command> {
-    let spec = |called: &str| world.claim_named(&name("default"), &name(called));
-    let write = |word, sync| Command::Write { pod: WEB, claim: name("data"), word: name(word), sync };
+fn storage_actions(world: &World) -> Vec<Command> {
+    let spec = |claim_name: &str| world.claim_named(&name("default"), &name(claim_name));
+    let write = |word, sync| Command::Write { pod: WEB, claim: name("data"), record: name(word), sync };
     let mut moves = vec![
-        Command::ResizeClaim(DATA, Quantity::gi(3)),
+        Command::ResizeClaim(DATA, Quantity::from_gib(3)),
         Command::DeleteClaim(DATA),
         Command::DeletePod(WEB),
         Command::DeleteSnapshot(SNAP),
@@ -115,67 +115,67 @@ fn storage(world: &World) -> Vec<Command> {
 }
 
 /// Checks the invariants of stored data.
-fn holds(before: &World, after: &World) {
+fn check_invariants(before: &World, after: &World) {
     for (id, volume) in before.volumes() {
-        let now = after.volume(id).unwrap();
-        assert!(now.spec.size >= volume.spec.size, "a volume shrank");
-        if now.phase != VolumePhase::Deleted {
+        let new = after.volume(id).unwrap();
+        assert!(new.spec.size >= volume.spec.size, "a volume shrank");
+        if new.phase != VolumePhase::Deleted {
             assert!(after.contents(id).starts_with(before.contents(id)), "disk contents were lost");
         }
     }
-    for (id, claim) in after.claims().filter(|(_, claim)| claim.bound && !claim.gone) {
+    for (id, claim) in after.claims().filter(|(_, claim)| claim.bound && !claim.removed) {
         let volume = after.volume(claim.volume.unwrap()).unwrap();
         let capacity = claim.capacity.as_ref().unwrap();
         assert!(*capacity <= volume.spec.size, "a file system is larger than its disk");
         match before.claim(id).filter(|claim| claim.bound) {
             Some(old) => assert!(old.capacity.as_ref() <= Some(capacity), "the capacity of a PVC decreased"),
-            None => bound(before, claim),
+            None => check_new_binding(before, claim),
         }
     }
     for (id, snapshot) in before.snapshots() {
-        let now = after.snapshot(id).unwrap();
-        let under_way = snapshot.work.is_some() && !snapshot.ready;
+        let new = after.snapshot(id).unwrap();
+        let in_progress = snapshot.driver_call.is_some() && !snapshot.ready;
         let source = |world: &World| world.claim_named(&snapshot.spec.namespace, &snapshot.spec.claim);
-        assert!(!under_way || source(after) == source(before), "a PVC was deleted while a snapshot of it was in progress");
-        assert!(snapshot.taken.is_none() || snapshot.taken == now.taken, "a snapshot changed");
-        if now.gone && !snapshot.gone {
-            assert!(snapshot.deleted.is_some() && now.erased == snapshot.taken.is_some());
+        assert!(!in_progress || source(after) == source(before), "a PVC was deleted while a snapshot of it was in progress");
+        assert!(snapshot.content.is_none() || snapshot.content == new.content, "a snapshot changed");
+        if new.removed && !snapshot.removed {
+            assert!(snapshot.deletion_timestamp.is_some() && new.content_deleted == snapshot.content.is_some());
             let from = Some(Source::Snapshot(snapshot.spec.name.clone()));
-            let waits = |claim: &tsunagu_model::cluster::Claim| claim.spec.source == from && !claim.bound;
-            assert!(!after.claims().any(|(_, claim)| !claim.gone && waits(claim)), "a snapshot was deleted while a PVC was restoring from it");
+            let waits = |claim: &tsunagu_model::cluster::Claim| claim.spec.data_source == from && !claim.bound;
+            assert!(!after.claims().any(|(_, claim)| !claim.removed && waits(claim)), "a snapshot was deleted while a PVC was restoring from it");
         }
     }
 }
 
 /// Checks that a newly bound PVC has at least the requested size and the size of its source.
-fn bound(before: &World, claim: &tsunagu_model::cluster::Claim) {
+fn check_new_binding(before: &World, claim: &tsunagu_model::cluster::Claim) {
     assert!(claim.capacity.as_ref() >= Some(&claim.spec.size), "a PVC got less than it requested");
-    if let Some(Source::Snapshot(source)) = &claim.spec.source {
+    if let Some(Source::Snapshot(source)) = &claim.spec.data_source {
         let snapshot = before.snapshot_named(&claim.spec.namespace, source).unwrap();
-        let taken = before.snapshot(snapshot).unwrap().taken.as_ref().unwrap();
+        let taken = before.snapshot(snapshot).unwrap().content.as_ref().unwrap();
         assert!(claim.capacity.as_ref() >= Some(&taken.size), "a restored PVC is smaller than its source");
     }
 }
 
-fn search(moves: Moves, strokes: u32) -> Search {
-    Search { moves, strokes, holds }
+fn search(moves: Moves, max_actions: u32) -> Search {
+    Search { moves, max_actions, check: check_invariants }
 }
 
 #[test]
-fn what_is_stored_is_kept_in_every_order() {
-    let found = explore(start(), &search(storage, 3));
-    counts("storage, 3 actions", &found, 90_948, 111_559, 2654);
-    for what in [
-        What::FileSystemGrown,
-        What::SnapshotReady,
-        What::SnapshotErased,
-        What::SnapshotGone,
-        What::Provisioned,
-        What::VolumeDeleted,
-        What::WrittenOut,
-        What::WritesLost,
+fn stored_data_survives_every_interleaving() {
+    let result = explore(start(), &search(storage_actions, 3));
+    assert_counts("storage, 3 actions", &result, 90_948, 111_559, 2654);
+    for kind in [
+        EventKind::FileSystemResized,
+        EventKind::SnapshotReady,
+        EventKind::SnapshotContentDeleted,
+        EventKind::SnapshotDeleted,
+        EventKind::Provisioned,
+        EventKind::VolumeDeleted,
+        EventKind::WritesFlushed,
+        EventKind::WritesLost,
     ] {
-        assert!(found.seen.contains(&what), "{what:?} never occurred");
+        assert!(result.seen.contains(&kind), "{kind:?} never occurred");
     }
-    assert_eq!((found.damage, found.outside), (Vec::new(), 0));
+    assert_eq!((result.damage, result.outside_csi), (Vec::new(), 0));
 }

@@ -19,13 +19,13 @@ use std::hash::{Hash, Hasher};
 use tsunagu_model::Model;
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
-    Access, Agent, Belongs, Cascade, ClaimSpec, Command, Cwd, Harm, Health, Life, Mark, Mode, Owner, Pod,
-    PodId, Propagation, Rule, Setup, Tamper, Target, Template, VolumeId, VolumePhase, VolumeSpec, World,
+    MountMethod, Agent, SandboxOwner, Cascade, ClaimSpec, Command, Cwd, Harm, NodeHealth, SandboxPhase, ReadyLocation, MountMode, FileOwner, Pod,
+    PodId, MountPropagation, Rule, Setup, TamperAction, MountTarget, Template, VolumeId, VolumePhase, VolumeSpec, World,
     board,
 };
 
 /// A search that exceeds this many states is assumed not to terminate.
-const LIMIT: usize = 3_000_000;
+const MAX_STATES: usize = 3_000_000;
 
 /// The number of sessions. With one, every fault can occur and a third pod replaces a deleted one.
 /// With two, which share the volume, only machine faults occur, and the second claim gets its
@@ -39,25 +39,25 @@ enum Sessions {
 /// Whether the kubelet may evict a pod under pressure.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Eviction {
-    Out,
-    In,
+    Disabled,
+    Enabled,
 }
 
 /// Creates two warm sandboxes and a volume with three files from an earlier session.
-fn begin(setup: Setup) -> World {
-    let owner = if setup.storage.squash { Owner::Agent } else { Owner::Root };
+fn start_with(setup: Setup) -> World {
+    let owner = if setup.storage.root_squash { FileOwner::Agent } else { FileOwner::Root };
     let mut world = World::new(setup);
-    world.settled();
+    world.run_until_stable();
     let spec = VolumeSpec { files: 3, owner, ..VolumeSpec::new(Name::new("data").unwrap()) };
-    world.apply(&Command::Provision { spec }).unwrap();
-    world.settled();
+    world.apply(&Command::CreateVolume { spec }).unwrap();
+    world.run_until_stable();
     world
 }
 
 fn start(squash: bool) -> World {
     let mut setup = board::setup();
-    setup.storage.squash = squash;
-    begin(setup)
+    setup.storage.root_squash = squash;
+    start_with(setup)
 }
 
 fn volume(world: &World) -> VolumeId {
@@ -66,7 +66,7 @@ fn volume(world: &World) -> VolumeId {
 
 /// Returns the possible faults. A history contains at most one.
 fn faults(world: &World, eviction: Eviction, all: bool) -> Vec<Command> {
-    let used = |pod: &PodId| world.claim_of(*pod).is_some() && !world.pods()[pod.index()].gone;
+    let used = |pod: &PodId| world.claim_of(*pod).is_some() && !world.pods()[pod.index()].removed;
     let node = |pod: PodId| world.pods()[pod.index()].node;
     if !world.pod_ids().any(|pod| used(&pod)) {
         return Vec::new();
@@ -74,21 +74,21 @@ fn faults(world: &World, eviction: Eviction, all: bool) -> Vec<Command> {
     let mut faults = vec![Command::StorageDown];
     for node in world.node_ids().filter(|&id| world.pod_ids().any(|pod| used(&pod) && node(pod) == Some(id)))
     {
-        faults.extend([Command::Kill { node }, Command::CutOff { node }, Command::StopDaemon { node }]);
+        faults.extend([Command::PowerOff { node }, Command::Disconnect { node }, Command::StopDaemon { node }]);
         faults.extend(all.then_some(Command::Drain { node }));
     }
     for pod in world.pod_ids().filter(used) {
-        faults.extend([Command::Restart { pod }, Command::DeletePod { pod, force: false }]);
-        faults.extend((eviction == Eviction::In).then_some(Command::Evict { pod }));
+        faults.extend([Command::RestartContainer { pod }, Command::DeletePod { pod, force: false }]);
+        faults.extend((eviction == Eviction::Enabled).then_some(Command::Evict { pod }));
     }
     if !all {
         return faults;
     }
-    for claim in world.claim_ids().filter(|id| !world.claims()[id.index()].gone) {
+    for claim in world.claim_ids().filter(|id| !world.claims()[id.index()].removed) {
         faults.push(Command::ExpireClaim { claim });
     }
-    for (sandbox, known) in world.sandbox_ids().zip(world.sandboxes()) {
-        if known.life == Life::Running && known.owner != Belongs::Pool {
+    for (sandbox, state) in world.sandbox_ids().zip(world.sandboxes()) {
+        if state.phase == SandboxPhase::Running && state.owner != SandboxOwner::Pool {
             faults.extend([Command::Suspend { sandbox }, Command::DeleteSandbox { sandbox }]);
         }
     }
@@ -98,11 +98,11 @@ fn faults(world: &World, eviction: Eviction, all: bool) -> Vec<Command> {
 /// Returns the commands that repair a fault.
 fn repairs(world: &World) -> Vec<Command> {
     let mut repairs = Vec::new();
-    for (node, known) in world.node_ids().zip(world.nodes()) {
-        if known.health != Health::Up {
-            repairs.extend([Command::Revive { node }, Command::Fence { node }]);
+    for (node, state) in world.node_ids().zip(world.nodes()) {
+        if state.health != NodeHealth::Up {
+            repairs.extend([Command::RestoreNode { node }, Command::Fence { node }]);
         }
-        if !known.daemon {
+        if !state.daemon_running {
             repairs.push(Command::StartDaemon { node });
         }
     }
@@ -120,39 +120,39 @@ fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
     if world.claims().len() <= sessions as usize && bound {
         let name = Name::new(["session-1", "session-2"][world.claims().len()]).unwrap();
         for finalizer in [true, false] {
-            moves.push(Command::Claim { spec: ClaimSpec { finalizer, ..ClaimSpec::new(name.clone()) } });
+            moves.push(Command::CreateClaim { spec: ClaimSpec { finalizer, ..ClaimSpec::new(name.clone()) } });
         }
     }
-    for (claim, known) in world.claim_ids().zip(world.claims()).filter(|(_, known)| !known.gone) {
-        if known.deleting.is_none() {
+    for (claim, state) in world.claim_ids().zip(world.claims()).filter(|(_, state)| !state.removed) {
+        if state.deletion.is_none() {
             moves.push(Command::DeleteClaim { claim, cascade: Cascade::Background });
         }
-        if known.deleting.is_none() {
+        if state.deletion.is_none() {
             moves.push(Command::DeleteClaim { claim, cascade: Cascade::Foreground });
         }
-        moves.push(Command::Release { claim });
+        moves.push(Command::RemoveFinalizers { claim });
     }
-    for (pod, known) in world.pod_ids().zip(world.pods()).filter(|(_, known)| !known.gone) {
-        if world.claim_of(pod).is_none() && !world.passes(Rule::MountBeforeOwnership) {
+    for (pod, state) in world.pod_ids().zip(world.pods()).filter(|(_, state)| !state.removed) {
+        if world.claim_of(pod).is_none() && !world.is_bypassed(Rule::MountBeforeOwnership) {
             continue;
         }
-        if known.finalizer && (known.deleting || known.failed) {
-            moves.push(Command::ReleasePod { pod });
-        } else if !known.finalizer {
-            moves.push(Command::Protect { pod });
+        if state.finalizer && (state.terminating || state.failed) {
+            moves.push(Command::RemovePodFinalizer { pod });
+        } else if !state.finalizer {
+            moves.push(Command::AddFinalizer { pod });
         }
-        if known.mounts.len() < 2 {
-            let (mode, target) = (Mode::ReadWrite, Target::Subdirectory);
-            moves.push(Command::Bind { pod, volume, mode, target });
-            moves.push(Command::Bind { pod, volume, mode, target: Target::Root });
+        if state.mounts.len() < 2 {
+            let (mode, target) = (MountMode::ReadWrite, MountTarget::Subdirectory);
+            moves.push(Command::BindMount { pod, volume, mode, target });
+            moves.push(Command::BindMount { pod, volume, mode, target: MountTarget::Root });
         }
-        if !known.mounts.is_empty() {
-            moves.extend([Command::Unbind { pod, lazy: false }, Command::Unbind { pod, lazy: true }]);
+        if !state.mounts.is_empty() {
+            moves.extend([Command::Unmount { pod, lazy: false }, Command::Unmount { pod, lazy: true }]);
         }
-        if !known.told {
-            moves.extend([Mark::Directory, Mark::Volume].map(|mark| Command::Signal { pod, mark }));
+        if !state.signaled {
+            moves.extend([ReadyLocation::Directory, ReadyLocation::Volume].map(|mark| Command::SignalReady { pod, mark }));
         }
-        if matches!(known.agent, Agent::Working(_)) {
+        if matches!(state.agent, Agent::Working(_)) {
             moves.push(Command::StopAgent { pod });
         }
     }
@@ -164,12 +164,12 @@ fn orchestrator(world: &World, sessions: Sessions) -> Vec<Command> {
 
 fn agent(world: &World) -> Vec<Command> {
     let mut moves = Vec::new();
-    for (pod, known) in world.pod_ids().zip(world.pods()) {
-        if known.agent == Agent::Working(Cwd::Directory) && !known.local {
+    for (pod, state) in world.pod_ids().zip(world.pods()) {
+        if state.agent == Agent::Working(Cwd::Directory) && !state.has_local_work {
             moves.push(Command::Write { pod });
         }
-        if known.agent == Agent::Waiting && known.mounts.is_empty() {
-            moves.push(Command::Tamper { pod, how: Tamper::Link });
+        if state.agent == Agent::Waiting && state.mounts.is_empty() {
+            moves.push(Command::Tamper { pod, action: TamperAction::Symlink });
         }
     }
     moves
@@ -178,19 +178,19 @@ fn agent(world: &World) -> Vec<Command> {
 /// Returns the automatic steps that are due, within the bounds.
 fn due(world: &World, sessions: Sessions) -> Vec<Command> {
     let bounded = |command: &Command| match command {
-        Command::Refill | Command::Drop { .. } => false,
-        Command::MakePod { .. } => sessions == Sessions::One && world.pods().len() < 3,
-        Command::Pick { .. } => world.sandboxes().len() < 3,
+        Command::RefillPool | Command::DeletePoolMember { .. } => false,
+        Command::CreatePod { .. } => sessions == Sessions::One && world.pods().len() < 3,
+        Command::PickSandbox { .. } => world.sandboxes().len() < 3,
         _ => true,
     };
-    world.due().into_iter().filter(bounded).collect()
+    world.due_actions().into_iter().filter(bounded).collect()
 }
 
-struct Found {
-    worlds: usize,
+struct Exploration {
+    states: usize,
     /// The conditions that occurred in some state, which show that the absence of harm is not
     /// vacuous.
-    seen: BTreeSet<&'static str>,
+    covered: BTreeSet<&'static str>,
     /// The first harm found and the commands that led to it.
     harm: Option<(Harm, Vec<Command>)>,
 }
@@ -198,9 +198,9 @@ struct Found {
 /// A rotate-and-multiply hasher over 8-byte words. A state has about a thousand words, and the
 /// default hasher would dominate the search time.
 #[derive(Default)]
-struct Quick(u64);
+struct FastHasher(u64);
 
-impl Hasher for Quick {
+impl Hasher for FastHasher {
     fn write(&mut self, bytes: &[u8]) {
         for chunk in bytes.chunks(8) {
             let mut word = [0; 8];
@@ -220,28 +220,28 @@ impl Hasher for Quick {
 }
 
 fn fingerprint(world: &World, faulty: bool) -> u64 {
-    let mut hasher = Quick::default();
+    let mut hasher = FastHasher::default();
     (world, faulty).hash(&mut hasher);
     hasher.finish()
 }
 
-fn explore(start: World, eviction: Eviction, sessions: Sessions) -> Found {
+fn explore(start: World, eviction: Eviction, sessions: Sessions) -> Exploration {
     explore_for(start, eviction, sessions, |_| true)
 }
 
 /// Applies every command in every reachable state, until the first harm that matches `is_target`.
-fn explore_for(start: World, eviction: Eviction, sessions: Sessions, looked: fn(&Harm) -> bool) -> Found {
-    let mut seen = HashSet::from([fingerprint(&start, false)]);
-    let passing = Rule::GUARDS.iter().any(|guard| start.passes(*guard));
+fn explore_for(start: World, eviction: Eviction, sessions: Sessions, is_target: fn(&Harm) -> bool) -> Exploration {
+    let mut visited = HashSet::from([fingerprint(&start, false)]);
+    let guard_bypassed = Rule::GUARDS.iter().any(|guard| start.is_bypassed(*guard));
     // How each state was reached: the index of its parent and the command.
     let mut parents: Vec<(usize, Option<Command>)> = vec![(0, None)];
-    let mut waiting = VecDeque::from([(0_usize, start, false)]);
-    let mut worlds = 1;
-    let mut seen_once = BTreeSet::new();
-    while let Some((at, world, faulty)) = waiting.pop_front() {
+    let mut queue = VecDeque::from([(0_usize, start, false)]);
+    let mut states = 1;
+    let mut covered = BTreeSet::new();
+    while let Some((index, world, faulty)) = queue.pop_front() {
         let mut moves: Vec<(Command, bool)> = Vec::new();
-        let calm = [orchestrator(&world, sessions), agent(&world), repairs(&world), due(&world, sessions)];
-        moves.extend(calm.into_iter().flatten().map(|command| (command, faulty)));
+        let fault_free = [orchestrator(&world, sessions), agent(&world), repairs(&world), due(&world, sessions)];
+        moves.extend(fault_free.into_iter().flatten().map(|command| (command, faulty)));
         if !faulty {
             moves.extend(
                 faults(&world, eviction, sessions == Sessions::One)
@@ -255,109 +255,109 @@ fn explore_for(start: World, eviction: Eviction, sessions: Sessions, looked: fn(
             }
             let mut after = world.clone();
             after.apply(&command).unwrap();
-            if let Command::Claim { .. } = command {
+            if let Command::CreateClaim { .. } = command {
                 let claim = after.claim_ids().last().unwrap();
-                after.apply(&Command::Select { claim, volume: volume(&after) }).unwrap();
-                let taken = [Command::Pick { claim, waited: false }, Command::Adopt { claim }];
-                if claim.index() == 1 && taken.iter().any(|command| after.apply(command).is_err()) {
+                after.apply(&Command::SelectVolume { claim, volume: volume(&after) }).unwrap();
+                let adoption = [Command::PickSandbox { claim, waited: false }, Command::AdoptSandbox { claim }];
+                if claim.index() == 1 && adoption.iter().any(|command| after.apply(command).is_err()) {
                     continue;
                 }
             }
-            if !seen.insert(fingerprint(&after, faulty)) {
+            if !visited.insert(fingerprint(&after, faulty)) {
                 continue;
             }
-            assert_eq!(after.broken(), None, "after {command:?}");
-            if !passing {
-                assert_eq!(careless(&world, &command, &after), None, "{command:?}");
+            assert_eq!(after.violated_invariant(), None, "after {command:?}");
+            if !guard_bypassed {
+                assert_eq!(violated_transition_invariant(&world, &command, &after), None, "{command:?}");
             }
-            look(&after, &mut seen_once);
-            worlds += 1;
-            assert!(worlds <= LIMIT, "more than {LIMIT} states");
-            parents.push((at, Some(command)));
-            let here = parents.len() - 1;
-            if let Some(harm) = after.harms().into_iter().find(looked) {
-                return Found { worlds, seen: seen_once, harm: Some((harm, history(&parents, here))) };
+            record_coverage(&after, &mut covered);
+            states += 1;
+            assert!(states <= MAX_STATES, "more than {MAX_STATES} states");
+            parents.push((index, Some(command)));
+            let current = parents.len() - 1;
+            if let Some(harm) = after.harms().into_iter().find(is_target) {
+                return Exploration { states, covered: covered, harm: Some((harm, history(&parents, current))) };
             }
-            waiting.push_back((here, after, faulty));
+            queue.push_back((current, after, faulty));
         }
     }
-    Found { worlds, seen: seen_once, harm: None }
+    Exploration { states, covered: covered, harm: None }
 }
 
 /// Checks the invariants that concern a transition rather than a single state. The other invariants
 /// are either harms or hold even without guards (`World::broken`).
-fn careless(before: &World, command: &Command, after: &World) -> Option<&'static str> {
+fn violated_transition_invariant(before: &World, command: &Command, after: &World) -> Option<&'static str> {
     let pods = || before.pods().iter().zip(after.pods());
-    if pods().any(|(pod, then)| pod.finalizer && !then.finalizer && !pod.mounts.is_empty()) {
+    if pods().any(|(pod, next)| pod.finalizer && !next.finalizer && !pod.mounts.is_empty()) {
         return Some("I2: a pod's finalizer was removed while its volume was mounted");
     }
-    for (claim, (known, then)) in before.claim_ids().zip(before.claims().iter().zip(after.claims())) {
+    for (claim, (state, next)) in before.claim_ids().zip(before.claims().iter().zip(after.claims())) {
         let pod = before.pod_of(claim).map(|pod| &before.pods()[pod.index()]);
-        let mounted = pod.is_some_and(|pod| !pod.gone && !pod.mounts.is_empty());
-        if known.finalizer && !then.finalizer && mounted {
+        let mounted = pod.is_some_and(|pod| !pod.removed && !pod.mounts.is_empty());
+        if state.finalizer && !next.finalizer && mounted {
             return Some("I2: a claim's finalizer was removed while its volume was mounted");
         }
     }
-    let ends = |volume: &VolumePhase, then: &VolumePhase| *volume == VolumePhase::Bound && volume != then;
+    let is_unbound = |volume: &VolumePhase, next: &VolumePhase| *volume == VolumePhase::Bound && volume != next;
     let mut volumes = before.volumes().iter().zip(after.volumes());
-    if volumes.any(|(volume, then)| ends(&volume.phase, &then.phase))
+    if volumes.any(|(volume, next)| is_unbound(&volume.phase, &next.phase))
         && !matches!(command, Command::DeleteVolume { .. })
     {
         return Some("I7: a volume was deleted with its session");
     }
-    if pods().any(|(pod, then)| pod.gone && then.mounts.len() > pod.mounts.len()) {
+    if pods().any(|(pod, next)| pod.removed && next.mounts.len() > pod.mounts.len()) {
         return Some("I12: a volume was mounted for a deleted pod");
     }
     None
 }
 
-fn history(parents: &[(usize, Option<Command>)], mut at: usize) -> Vec<Command> {
+fn history(parents: &[(usize, Option<Command>)], mut index: usize) -> Vec<Command> {
     let mut moves = Vec::new();
-    while let (before, Some(command)) = &parents[at] {
+    while let (before, Some(command)) = &parents[index] {
         moves.push(command.clone());
-        at = *before;
+        index = *before;
     }
     moves.reverse();
     moves
 }
 
-fn look(world: &World, seen: &mut BTreeSet<&'static str>) {
+fn record_coverage(world: &World, covered: &mut BTreeSet<&'static str>) {
     let volume = volume(world);
-    let works = |pod: &&Pod| world.lives(pod) && pod.agent == Agent::Working(Cwd::Volume(volume, true));
-    let working = world.pods().iter().filter(works).count();
-    let over = world.claims().iter().filter(|claim| claim.gone).count();
+    let is_working = |pod: &&Pod| world.is_running(pod) && pod.agent == Agent::Working(Cwd::Volume(volume, true));
+    let working = world.pods().iter().filter(is_working).count();
+    let finished = world.claims().iter().filter(|claim| claim.removed).count();
     let mounted = world.pods().iter().any(|pod| !pod.mounts.is_empty());
     let facts = [
         (working == 1, "an agent works on the volume"),
-        (over == 1 && !mounted && world.pods().iter().any(|pod| pod.gone), "a session is over"),
-        (over == 1 && working == 1, "the next session works on the same volume"),
-        (over == 2, "two sessions are over"),
+        (finished == 1 && !mounted && world.pods().iter().any(|pod| pod.removed), "a session is over"),
+        (finished == 1 && working == 1, "the next session works on the same volume"),
+        (finished == 2, "two sessions are over"),
         (world.pods().len() == 3, "a pod was recreated"),
         (world.volumes()[volume.index()].phase == VolumePhase::Deleted, "the volume was deleted on purpose"),
         (
-            mounted && world.nodes().iter().any(|node| node.health == Health::CutOff),
+            mounted && world.nodes().iter().any(|node| node.health == NodeHealth::Partitioned),
             "a bound node is cut off",
         ),
     ];
-    seen.extend(facts.iter().filter(|fact| fact.0).map(|fact| fact.1));
+    covered.extend(facts.iter().filter(|fact| fact.0).map(|fact| fact.1));
 }
 
 /// Formats a history with the step names of stories. The implicit pick and adopt are shown only for
 /// the second claim.
-fn told(moves: &[Command]) -> String {
+fn format_history(moves: &[Command]) -> String {
     let mut claims = 0;
-    let word = |command: &Command| {
-        claims += u32::from(matches!(command, Command::Claim { .. }));
+    let name_of = |command: &Command| {
+        claims += u32::from(matches!(command, Command::CreateClaim { .. }));
         match (command, claims) {
-            (Command::Claim { .. }, 2) => "claim pick adopt",
+            (Command::CreateClaim { .. }, 2) => "claim pick adopt",
             _ => command.as_str(),
         }
     };
-    moves.iter().map(word).collect::<Vec<_>>().join(" ")
+    moves.iter().map(name_of).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the steps of the story that shows what happens without `guard`, starting at the claim.
-fn story(guard: Rule) -> String {
+fn story_commands(guard: Rule) -> String {
     let path =
         format!("{}/../../tests/stories/sandbox/guards/{}.yaml", env!("CARGO_MANIFEST_DIR"), guard.as_str());
     let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
@@ -367,41 +367,41 @@ fn story(guard: Rule) -> String {
 }
 
 #[test]
-fn with_all_guards_on_nothing_goes_wrong() {
-    let one = explore(start(false), Eviction::Out, Sessions::One);
+fn no_harm_with_all_guards_enabled() {
+    let one = explore(start(false), Eviction::Disabled, Sessions::One);
     assert!(one.harm.is_none(), "{:?}", one.harm);
-    assert_eq!(one.worlds, 18_932);
-    let some = [
+    assert_eq!(one.states, 18_932);
+    let common = [
         "a bound node is cut off",
         "a session is over",
         "an agent works on the volume",
         "the volume was deleted on purpose",
     ];
     let only_one = ["a pod was recreated"];
-    assert_eq!(one.seen, some.into_iter().chain(only_one).collect());
+    assert_eq!(one.covered, common.into_iter().chain(only_one).collect());
 
     // Two sessions reach 40 times as many states.
     if tsunagu_tests::is_full_run() {
-        let two = explore(start(false), Eviction::Out, Sessions::Two);
+        let two = explore(start(false), Eviction::Disabled, Sessions::Two);
         assert!(two.harm.is_none(), "{:?}", two.harm);
-        assert_eq!(two.worlds, 771_688);
+        assert_eq!(two.states, 771_688);
         let only_two = ["the next session works on the same volume", "two sessions are over"];
-        assert_eq!(two.seen, some.into_iter().chain(only_two).collect());
+        assert_eq!(two.covered, common.into_iter().chain(only_two).collect());
     }
 }
 
 /// An eviction deletes no object, so nothing that watches objects can stop the kubelet. A server
 /// with root squash can, even if every other precaution is missing.
 #[test]
-fn against_an_eviction_only_root_squash_helps() {
-    let found = explore(start(false), Eviction::In, Sessions::One);
+fn only_root_squash_protects_against_eviction() {
+    let found = explore(start(false), Eviction::Enabled, Sessions::One);
     let (harm, moves) = found.harm.unwrap();
     assert!(matches!(harm, Harm::FilesWiped(_)), "{harm:?}");
-    assert_eq!(told(&moves), "claim pick adopt protect bind evict remove-dir end-removal");
+    assert_eq!(format_history(&moves), "claim pick adopt protect bind evict remove-dir end-removal");
 
     let wiped = |harm: &Harm| matches!(harm, Harm::FilesWiped(_));
-    let found = explore_for(start(true), Eviction::In, Sessions::One, wiped);
-    assert_eq!((found.harm, found.worlds), (None, 16_364));
+    let found = explore_for(start(true), Eviction::Enabled, Sessions::One, wiped);
+    assert_eq!((found.harm, found.states), (None, 16_364));
 }
 
 /// Each guard, with the shortest history that causes harm without it.
@@ -411,7 +411,7 @@ const SHORTEST: [(Rule, &str); Rule::GUARDS.len()] = [
     (Rule::PodUnprotected, "claim pick adopt drain bind stop remove-dir end-removal"),
     (Rule::MountOnRoot, "claim pick adopt protect bind signal"),
     (Rule::MountPointOutside, "claim tamper pick adopt protect bind"),
-    (Rule::UnfitTemplate, "claim pick adopt protect bind signal wake"),
+    (Rule::IncompatibleTemplate, "claim pick adopt protect bind signal wake"),
     (Rule::AlreadyMounted, "claim pick adopt protect bind bind"),
     (Rule::VolumeHasLiveWriter, "claim claim pick adopt protect bind pick adopt protect bind"),
     (Rule::SignalBeforeMount, "claim pick adopt signal wake"),
@@ -433,7 +433,7 @@ const SHORTEST: [(Rule, &str); Rule::GUARDS.len()] = [
 ];
 
 /// The first harm that occurs without each guard.
-const NEEDED: [&str; Rule::GUARDS.len()] = [
+const FIRST_HARMS: [&str; Rule::GUARDS.len()] = [
     "FilesWiped",
     "ForeignVolume",
     "FilesWiped",
@@ -452,30 +452,30 @@ const NEEDED: [&str; Rule::GUARDS.len()] = [
 ];
 
 /// Returns the first harm that occurs without `guard`, and the history that leads to it.
-fn without(guard: Rule, setup: Setup) -> (String, String) {
-    let mut world = begin(setup);
-    world.apply(&Command::Pass { guard, past: true }).unwrap();
+fn first_harm_without(guard: Rule, setup: Setup) -> (String, String) {
+    let mut world = start_with(setup);
+    world.apply(&Command::BypassGuard { guard, bypass: true }).unwrap();
     // A competing writer requires two sessions.
     let two = guard == Rule::VolumeHasLiveWriter;
-    let found = explore(world, Eviction::Out, if two { Sessions::Two } else { Sessions::One });
+    let found = explore(world, Eviction::Disabled, if two { Sessions::Two } else { Sessions::One });
     let (harm, moves) = found.harm.unwrap_or_else(|| panic!("no harm occurs without {guard:?}"));
     let harm = format!("{harm:?}");
-    (harm.split('(').next().unwrap().to_owned(), told(&moves))
+    (harm.split('(').next().unwrap().to_owned(), format_history(&moves))
 }
 
 #[test]
 fn each_guard_is_needed() {
-    for ((&(guard, moves), harm), known) in SHORTEST.iter().zip(NEEDED).zip(Rule::GUARDS) {
-        assert_eq!(guard, *known);
+    for ((&(guard, moves), harm), listed) in SHORTEST.iter().zip(FIRST_HARMS).zip(Rule::GUARDS) {
+        assert_eq!(guard, *listed);
         let mut setup = board::setup();
         match guard {
-            Rule::UnfitTemplate => setup.template.propagation = Propagation::None,
+            Rule::IncompatibleTemplate => setup.template.propagation = MountPropagation::None,
             // Mounting the same share twice has no effect, but a second bind mount does.
-            Rule::AlreadyMounted => setup.storage.access = Access::Bind,
+            Rule::AlreadyMounted => setup.storage.mount_method = MountMethod::Bind,
             _ => {}
         }
-        assert_eq!(without(guard, setup), (harm.to_owned(), moves.to_owned()), "{guard:?}");
-        assert_eq!(story(guard), moves, "the story of {guard:?} is the shortest history");
+        assert_eq!(first_harm_without(guard, setup), (harm.to_owned(), moves.to_owned()), "{guard:?}");
+        assert_eq!(story_commands(guard), moves, "the story of {guard:?} is the shortest history");
     }
 }
 
@@ -492,8 +492,8 @@ fn each_part_of_the_template_is_needed() {
         let mut setup = board::setup();
         setup.template = template;
         for node in &mut setup.nodes {
-            node.shared = shared;
+            node.shared_mounts = shared;
         }
-        assert_eq!(without(Rule::UnfitTemplate, setup), (harm.to_owned(), moves.to_owned()));
+        assert_eq!(first_harm_without(Rule::IncompatibleTemplate, setup), (harm.to_owned(), moves.to_owned()));
     }
 }

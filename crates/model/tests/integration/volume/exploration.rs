@@ -19,79 +19,79 @@ use AccessMode::{ReadOnlyMany, ReadWriteMany, ReadWriteOnce, ReadWriteOncePod};
 use state_space::{Setting, VOLUMES, key, moves};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use tsunagu_model::Model;
-use tsunagu_model::volume::{AccessMode, Command, Reclaim, World};
+use tsunagu_model::volume::{AccessMode, Command, ReclaimPolicy, World};
 use tsunagu_tests::is_full_run;
 
 /// A search that exceeds this many states is assumed not to terminate.
-const LIMIT: usize = 200_000;
+const MAX_STATES: usize = 200_000;
 
 /// The outcome of a command and the key of the next state, or `None` if that state exceeds the
 /// bound.
 type Edge = (&'static str, Option<u64>);
 
-struct Found {
+struct Exploration {
     /// Every state, with its outgoing edges in a fixed order.
-    worlds: BTreeMap<u64, Vec<Edge>>,
+    states: BTreeMap<u64, Vec<Edge>>,
     /// The conditions that occurred at least once.
-    seen: BTreeSet<&'static str>,
+    covered: BTreeSet<&'static str>,
 }
 
-impl Found {
-    fn cut(&self) -> usize {
-        self.worlds.values().flatten().filter(|edge| edge.1.is_none()).count()
+impl Exploration {
+    fn pruned(&self) -> usize {
+        self.states.values().flatten().filter(|edge| edge.1.is_none()).count()
     }
 
-    fn moves(&self) -> usize {
-        self.worlds.values().map(Vec::len).sum()
+    fn edge_count(&self) -> usize {
+        self.states.values().map(Vec::len).sum()
     }
 }
 
 /// Applies every command in every reachable state. `next` takes the next state from the queue.
-fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Option<World>) -> Found {
+fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Option<World>) -> Exploration {
     let start = setting.start();
-    let mut found = Found { worlds: BTreeMap::from([(key(&start), Vec::new())]), seen: BTreeSet::new() };
-    let mut waiting = VecDeque::from([start]);
-    while let Some(world) = next(&mut waiting) {
-        let moves = moves(setting, &world);
-        properties::world(&world, &moves, &mut found.seen);
-        let here = key(&world);
+    let mut result = Exploration { states: BTreeMap::from([(key(&start), Vec::new())]), covered: BTreeSet::new() };
+    let mut queue = VecDeque::from([start]);
+    while let Some(world) = next(&mut queue) {
+        let commands = moves(setting, &world);
+        properties::world(&world, &commands, &mut result.covered);
+        let current_key = key(&world);
         let mut edges = Vec::new();
         let mut after = world.clone();
-        for command in moves {
+        for command in commands {
             if !force && matches!(command, Command::ForceDetach { .. }) {
                 continue;
             }
             let outcome = after.apply(&command);
             assert_eq!(outcome, world.decide(&command), "apply agrees with decide");
             match outcome {
-                Err(refusal) => {
+                Err(rejection) => {
                     assert_eq!(after, world, "{command:?} was rejected but changed the state");
-                    let slug = refusal.rule().as_str();
-                    found.seen.insert(slug);
-                    edges.push((slug, Some(here)));
+                    let slug = rejection.rule().as_str();
+                    result.covered.insert(slug);
+                    edges.push((slug, Some(current_key)));
                 }
                 Ok(events) => {
-                    properties::step(&world, &command, &events, &after, &mut found.seen);
+                    properties::step(&world, &command, &events, &after, &mut result.covered);
                     if after == world {
-                        edges.push(("ok", Some(here)));
+                        edges.push(("ok", Some(current_key)));
                         continue;
                     }
                     let reached = (after.volumes().count() <= VOLUMES).then(|| key(&after));
                     edges.push(("ok", reached));
-                    let left = std::mem::replace(&mut after, world.clone());
+                    let next_world = std::mem::replace(&mut after, world.clone());
                     if let Some(reached) = reached
-                        && !found.worlds.contains_key(&reached)
+                        && !result.states.contains_key(&reached)
                     {
-                        found.worlds.insert(reached, Vec::new());
-                        waiting.push_back(left);
+                        result.states.insert(reached, Vec::new());
+                        queue.push_back(next_world);
                     }
                 }
             }
         }
-        found.worlds.insert(here, edges);
-        assert!(found.worlds.len() <= LIMIT, "{setting:?}: more than {LIMIT} states");
+        result.states.insert(current_key, edges);
+        assert!(result.states.len() <= MAX_STATES, "{setting:?}: more than {MAX_STATES} states");
     }
-    found
+    result
 }
 
 /// The number of states with and without force detach, for zones off and on. The multi-node access
@@ -100,21 +100,21 @@ fn explore(setting: Setting, force: bool, next: fn(&mut VecDeque<World>) -> Opti
 type Counts = [[(usize, usize); 2]; 4];
 
 #[rustfmt::skip]
-const ONCE: Counts = [
+const RWO_COUNTS: Counts = [
     [(9113, 359), (4259, 292)], // Immediate, Delete
     [(17849, 571), (32021, 1631)], // Immediate, Retain
     [(13364, 490), (2572, 556)], // WaitForFirstConsumer, Delete
     [(34996, 986), (8260, 1396)], // WaitForFirstConsumer, Retain
 ];
 #[rustfmt::skip]
-const MANY: Counts = [
+const MULTI_NODE_COUNTS: Counts = [
     [(29413, 1729), (8529, 657)], // Immediate, Delete
     [(48653, 2309), (70745, 4169)], // Immediate, Retain
     [(40820, 2132), (2572, 556)], // WaitForFirstConsumer, Delete
     [(86420, 3412), (8260, 1396)], // WaitForFirstConsumer, Retain
 ];
 #[rustfmt::skip]
-const POD: Counts = [
+const RWOP_COUNTS: Counts = [
     [(8049, 259), (3749, 202)], // Immediate, Delete
     [(16273, 439), (28865, 1191)], // Immediate, Retain
     [(12036, 370), (2284, 428)], // WaitForFirstConsumer, Delete
@@ -134,17 +134,17 @@ fn all_settings(mode: AccessMode, counts: Counts) {
         }
         expected.push(count);
         let forced = explore(setting, true, VecDeque::pop_front);
-        let gentle = explore(setting, false, VecDeque::pop_front);
-        for (found, force) in [(&forced, true), (&gentle, false)] {
-            assert_eq!(found.seen, setting.expected(force), "{setting:?}, force detach: {force}");
+        let unforced = explore(setting, false, VecDeque::pop_front);
+        for (result, force) in [(&forced, true), (&unforced, false)] {
+            assert_eq!(result.covered, setting.expected(force), "{setting:?}, force detach: {force}");
         }
-        let (worlds, without) = (forced.worlds.len(), gentle.worlds.len());
+        let (states, without) = (forced.states.len(), unforced.states.len());
         println!(
-            "{setting}: {worlds} states ({without} without force detach), {} transitions, {} beyond {VOLUMES} volumes",
-            forced.moves(),
-            forced.cut()
+            "{setting}: {states} states ({without} without force detach), {} transitions, {} beyond {VOLUMES} volumes",
+            forced.edge_count(),
+            forced.pruned()
         );
-        reached.push((worlds, without));
+        reached.push((states, without));
     }
     assert!(!reached.is_empty());
     assert_eq!(reached, expected, "states with and without force detach");
@@ -152,32 +152,32 @@ fn all_settings(mode: AccessMode, counts: Counts) {
 
 #[test]
 fn read_write_once() {
-    all_settings(ReadWriteOnce, ONCE);
+    all_settings(ReadWriteOnce, RWO_COUNTS);
 }
 
 #[test]
 fn read_only_many() {
-    all_settings(ReadOnlyMany, MANY);
+    all_settings(ReadOnlyMany, MULTI_NODE_COUNTS);
 }
 
 #[test]
 fn read_write_many() {
-    all_settings(ReadWriteMany, MANY);
+    all_settings(ReadWriteMany, MULTI_NODE_COUNTS);
 }
 
 #[test]
 fn read_write_once_pod() {
-    all_settings(ReadWriteOncePod, POD);
+    all_settings(ReadWriteOncePod, RWOP_COUNTS);
 }
 
 /// Depth-first search reaches each state through a different and much longer history, with other
 /// deleted objects. If deleted objects mattered, some command would lead to a different state.
 #[test]
-fn what_is_gone_changes_no_answer() {
+fn deleted_objects_do_not_affect_outcomes() {
     for setting in AccessMode::ALL.into_iter().flat_map(Setting::all) {
-        let force = is_full_run() && setting.mode == ReadWriteOncePod && setting.reclaim == Reclaim::Delete;
-        let wide = explore(setting, force, VecDeque::pop_front);
-        let deep = explore(setting, force, VecDeque::pop_back);
-        assert!(wide.worlds == deep.worlds, "{setting:?}: breadth-first and depth-first search disagree");
+        let force = is_full_run() && setting.mode == ReadWriteOncePod && setting.reclaim == ReclaimPolicy::Delete;
+        let breadth_first = explore(setting, force, VecDeque::pop_front);
+        let depth_first = explore(setting, force, VecDeque::pop_back);
+        assert!(breadth_first.states == depth_first.states, "{setting:?}: breadth-first and depth-first search disagree");
     }
 }

@@ -3,104 +3,104 @@
 
 use tsunagu_model::Model;
 use tsunagu_model::place::NodeId;
-use tsunagu_model::volume::{Class, Command, Node, Refusal, Rule, World};
-use tsunagu_tests::volume_fixture::{Stage, name};
+use tsunagu_model::volume::{StorageClass, Command, Node, Rejection, Rule, World};
+use tsunagu_tests::volume_fixture::{Fixture, name};
 
 /// Returns a scenario that triggers `rule`, and the next rule in precedence. There is no wildcard
 /// arm, so a new rule does not compile until it has a scenario and a position.
-fn scene(rule: Rule) -> (Stage, Command, Option<Rule>) {
-    let scene = |moves: &[&str], line: &str, next| {
-        let stage = Stage::after(true, moves);
-        let command = stage.command(line).unwrap();
-        (stage, command, next)
+fn scenario(rule: Rule) -> (Fixture, Command, Option<Rule>) {
+    let scenario = |setup: &[&str], line: &str, next| {
+        let fixture = Fixture::after(true, setup);
+        let command = fixture.command(line).unwrap();
+        (fixture, command, next)
     };
     let data = "request data late";
-    let here = [data, "attach data node-a", "mount data node-a web-1"];
-    let pod = ["request data late ReadWriteOncePod", here[1], here[2]];
+    let mounted = [data, "attach data node-a", "mount data node-a web-1"];
+    let pod = ["request data late ReadWriteOncePod", mounted[1], mounted[2]];
     match rule {
-        Rule::UnknownClass => scene(&[], "request data gold", Some(Rule::InvalidSize)),
-        Rule::InvalidSize => scene(&[], "request data now ReadWriteOnce 0", Some(Rule::ClaimExists)),
-        Rule::ClaimExists => scene(&[data], "request data now", Some(Rule::UnknownClaim)),
+        Rule::UnknownStorageClass => scenario(&[], "request data gold", Some(Rule::InvalidSize)),
+        Rule::InvalidSize => scenario(&[], "request data now ReadWriteOnce 0", Some(Rule::ClaimExists)),
+        Rule::ClaimExists => scenario(&[data], "request data now", Some(Rule::UnknownClaim)),
         Rule::UnknownClaim => {
-            let (mut stage, command, next) = scene(&[data], "attach data node-a", Some(Rule::UnknownNode));
-            stage.ok("delete-claim data");
-            (stage, command, next)
+            let (mut fixture, command, next) = scenario(&[data], "attach data node-a", Some(Rule::UnknownNode));
+            fixture.ok("delete-claim data");
+            (fixture, command, next)
         }
         Rule::UnknownNode => {
-            let stage = Stage::after(true, &[data]);
-            let command = Command::Attach { claim: stage.claim("data"), node: nowhere() };
-            (stage, command, Some(Rule::UnknownVolume))
+            let fixture = Fixture::after(true, &[data]);
+            let command = Command::Attach { claim: fixture.claim("data"), node: unknown_node() };
+            (fixture, command, Some(Rule::UnknownVolume))
         }
-        Rule::UnknownVolume => scene(
+        Rule::UnknownVolume => scenario(
             &["request data now", "delete-claim data"],
             "clear-claim-ref pv-1",
             Some(Rule::ClaimTerminating),
         ),
         Rule::ClaimTerminating => {
-            let moves = [&here[..], &["delete-claim data"]].concat();
-            scene(&moves, "mount data node-a web-2", Some(Rule::NotProvisioned))
+            let setup = [&mounted[..], &["delete-claim data"]].concat();
+            scenario(&setup, "mount data node-a web-2", Some(Rule::NotProvisioned))
         }
-        Rule::NotProvisioned => scene(&[data], "mount data node-a web-1", Some(Rule::ZoneMismatch)),
-        Rule::ZoneMismatch => scene(
+        Rule::NotProvisioned => scenario(&[data], "mount data node-a web-1", Some(Rule::ZoneMismatch)),
+        Rule::ZoneMismatch => scenario(
             &["request data now ReadWriteOnce 20 zone-a"],
             "attach data node-b",
             Some(Rule::AttachedElsewhere),
         ),
         Rule::AttachedElsewhere => {
-            let moves = ["request data now", "attach data node-a"];
-            scene(&moves, "attach data node-b", Some(Rule::NotAttachedHere))
+            let setup = ["request data now", "attach data node-a"];
+            scenario(&setup, "attach data node-b", Some(Rule::NotAttachedToNode))
         }
-        Rule::NotAttachedHere => scene(&here, "mount data node-b web-1", Some(Rule::SinglePodOnly)),
-        Rule::SinglePodOnly => scene(&pod, "mount data node-a web-2", Some(Rule::StillMounted)),
-        Rule::StillMounted => scene(&here, "detach data", Some(Rule::NotReleased)),
-        Rule::NotReleased => scene(&here, "clear-claim-ref pv-1", None),
+        Rule::NotAttachedToNode => scenario(&mounted, "mount data node-b web-1", Some(Rule::ReadWriteOncePodConflict)),
+        Rule::ReadWriteOncePodConflict => scenario(&pod, "mount data node-a web-2", Some(Rule::StillMounted)),
+        Rule::StillMounted => scenario(&mounted, "detach data", Some(Rule::NotReleased)),
+        Rule::NotReleased => scenario(&mounted, "clear-claim-ref pv-1", None),
     }
 }
 
 /// Returns a node ID that does not exist in a two-node cluster.
-fn nowhere() -> NodeId {
+fn unknown_node() -> NodeId {
     let nodes = ["node-a", "node-b", "node-c"].map(|text| Node { name: name(text), zone: None });
-    World::new([] as [Class; 0], nodes).unwrap().node_ids().last().unwrap()
+    World::new([] as [StorageClass; 0], nodes).unwrap().node_ids().last().unwrap()
 }
 
 /// Asserts that `rule` rejects the command, that `decide` and `apply` agree, and that the state is
 /// unchanged.
 #[track_caller]
-fn refused(stage: &mut Stage, command: &Command, rule: Rule) {
-    let before = stage.world.clone();
-    let decided: Result<_, Refusal> = stage.world.decide(command);
-    assert_eq!(decided.as_ref().map_err(Refusal::rule), Err(rule), "{command:?}");
-    assert_eq!(stage.world, before, "decide changed the state: {command:?}");
-    assert_eq!(stage.world.apply(command), decided, "apply agrees with decide");
-    assert_eq!(stage.world, before, "a rejected command changed the state: {command:?}");
-    assert_eq!(stage.world.broken(), None);
+fn assert_rejected(fixture: &mut Fixture, command: &Command, rule: Rule) {
+    let before = fixture.world.clone();
+    let decided: Result<_, Rejection> = fixture.world.decide(command);
+    assert_eq!(decided.as_ref().map_err(Rejection::rule), Err(rule), "{command:?}");
+    assert_eq!(fixture.world, before, "decide changed the state: {command:?}");
+    assert_eq!(fixture.world.apply(command), decided, "apply agrees with decide");
+    assert_eq!(fixture.world, before, "a rejected command changed the state: {command:?}");
+    assert_eq!(fixture.world.violated_invariant(), None);
 }
 
 #[test]
-fn every_rule_is_provoked_in_order_of_precedence() {
-    let mut told = Vec::new();
-    let mut next = Some(Rule::UnknownClass);
+fn every_rule_is_triggered_in_order_of_precedence() {
+    let mut triggered = Vec::new();
+    let mut next = Some(Rule::UnknownStorageClass);
     while let Some(rule) = next {
-        let (mut stage, command, follows) = scene(rule);
-        refused(&mut stage, &command, rule);
-        told.push(rule);
-        next = follows;
+        let (mut fixture, command, successor) = scenario(rule);
+        assert_rejected(&mut fixture, &command, rule);
+        triggered.push(rule);
+        next = successor;
     }
-    assert_eq!(told, Rule::ALL, "Rule::ALL lists every rule in order of precedence");
+    assert_eq!(triggered, Rule::ALL, "Rule::ALL lists every rule in order of precedence");
     assert!(Rule::ALL.is_sorted(), "rules are ordered by precedence");
 }
 
 #[test]
-fn every_rule_has_a_slug_of_its_own_and_a_source() {
+fn every_rule_has_a_unique_slug_and_a_source() {
     let mut slugs: Vec<&str> = Rule::ALL.iter().map(|rule| rule.as_str()).collect();
     slugs.sort_unstable();
     slugs.dedup();
     assert_eq!(slugs.len(), Rule::ALL.len());
     for rule in Rule::ALL {
-        let plain = |byte: u8| byte.is_ascii_lowercase() || byte == b'-';
-        assert!(rule.as_str().bytes().all(plain), "{rule:?}");
+        let is_slug_char = |byte: u8| byte.is_ascii_lowercase() || byte == b'-';
+        assert!(rule.as_str().bytes().all(is_slug_char), "{rule:?}");
         let source = rule.source();
-        assert!(!source.document.is_empty() && !source.place.is_empty(), "{rule:?}");
+        assert!(!source.document.is_empty() && !source.location.is_empty(), "{rule:?}");
     }
 }
 
@@ -110,19 +110,19 @@ struct Pair {
     earlier: Rule,
     later: Rule,
     both: (bool, &'static [&'static str], &'static str),
-    cured: (bool, &'static [&'static str], &'static str),
+    later_only: (bool, &'static [&'static str], &'static str),
 }
 
 const ZONES: bool = true;
 const NO_ZONES: bool = false;
 const USED: &[&str] = &["request data now", "attach data node-a", "mount data node-a web-1"];
 const USED_LATE: &[&str] = &["request data late", "attach data node-a", "mount data node-a web-1"];
-const ENDING: &[&str] =
+const TERMINATING: &[&str] =
     &["request data now", "attach data node-a", "mount data node-a web-1", "delete-claim data"];
-const ENDING_LATE: &[&str] =
+const TERMINATING_LATE: &[&str] =
     &["request data late", "attach data node-a", "mount data node-a web-1", "delete-claim data"];
 const POD: &[&str] = &["request data now ReadWriteOncePod", "attach data node-a", "mount data node-a web-1"];
-const ENDING_POD: &[&str] = &[
+const TERMINATING_POD: &[&str] = &[
     "request data now ReadWriteOncePod",
     "attach data node-a",
     "mount data node-a web-1",
@@ -131,21 +131,21 @@ const ENDING_POD: &[&str] = &[
 const PENDING: &[&str] = &["request data late"];
 
 #[test]
-fn of_two_rules_that_forbid_a_move_the_earlier_is_told() {
+fn earlier_of_two_violated_rules_is_reported() {
     use Rule::{
-        AttachedElsewhere, ClaimExists, ClaimTerminating, InvalidSize, NotAttachedHere, NotProvisioned,
-        NotReleased, SinglePodOnly, UnknownClass, UnknownVolume, ZoneMismatch,
+        AttachedElsewhere, ClaimExists, ClaimTerminating, InvalidSize, NotAttachedToNode, NotProvisioned,
+        NotReleased, ReadWriteOncePodConflict, UnknownStorageClass, UnknownVolume, ZoneMismatch,
     };
-    let pair = |earlier, later, both, cured| Pair { earlier, later, both, cured };
+    let pair = |earlier, later, both, later_only| Pair { earlier, later, both, later_only };
     let pairs = [
         pair(
-            UnknownClass,
+            UnknownStorageClass,
             InvalidSize,
             (NO_ZONES, &[], "request data gold ReadWriteOnce 0"),
             (NO_ZONES, &[], "request data now ReadWriteOnce 0"),
         ),
         pair(
-            UnknownClass,
+            UnknownStorageClass,
             ClaimExists,
             (NO_ZONES, PENDING, "request data gold"),
             (NO_ZONES, PENDING, "request data now"),
@@ -165,30 +165,30 @@ fn of_two_rules_that_forbid_a_move_the_earlier_is_told() {
         pair(
             ClaimTerminating,
             ZoneMismatch,
-            (ZONES, ENDING_LATE, "attach data node-b"),
+            (ZONES, TERMINATING_LATE, "attach data node-b"),
             (ZONES, USED_LATE, "attach data node-b"),
         ),
         pair(
             ClaimTerminating,
             AttachedElsewhere,
-            (NO_ZONES, ENDING, "attach data node-b"),
+            (NO_ZONES, TERMINATING, "attach data node-b"),
             (NO_ZONES, USED, "attach data node-b"),
         ),
         pair(
             ClaimTerminating,
-            NotAttachedHere,
-            (NO_ZONES, ENDING, "mount data node-b web-2"),
+            NotAttachedToNode,
+            (NO_ZONES, TERMINATING, "mount data node-b web-2"),
             (NO_ZONES, USED, "mount data node-b web-2"),
         ),
         pair(
             ClaimTerminating,
-            SinglePodOnly,
-            (NO_ZONES, ENDING_POD, "mount data node-a web-2"),
+            ReadWriteOncePodConflict,
+            (NO_ZONES, TERMINATING_POD, "mount data node-a web-2"),
             (NO_ZONES, POD, "mount data node-a web-2"),
         ),
         pair(
             NotProvisioned,
-            NotAttachedHere,
+            NotAttachedToNode,
             (NO_ZONES, PENDING, "mount data node-a web-1"),
             (NO_ZONES, &["request data now"], "mount data node-a web-1"),
         ),
@@ -199,25 +199,25 @@ fn of_two_rules_that_forbid_a_move_the_earlier_is_told() {
             (NO_ZONES, USED_LATE, "attach data node-b"),
         ),
         pair(
-            NotAttachedHere,
-            SinglePodOnly,
+            NotAttachedToNode,
+            ReadWriteOncePodConflict,
             (NO_ZONES, POD, "mount data node-b web-2"),
             (NO_ZONES, POD, "mount data node-a web-2"),
         ),
     ];
-    for Pair { earlier, later, both, cured } in pairs {
+    for Pair { earlier, later, both, later_only } in pairs {
         assert!(earlier < later);
-        for (rule, (zones, moves, line)) in [(earlier, both), (later, cured)] {
-            let mut stage = Stage::after(zones, moves);
-            let command = stage.command(line).unwrap();
-            refused(&mut stage, &command, rule);
+        for (rule, (zones, setup, line)) in [(earlier, both), (later, later_only)] {
+            let mut fixture = Fixture::after(zones, setup);
+            let command = fixture.command(line).unwrap();
+            assert_rejected(&mut fixture, &command, rule);
         }
     }
 }
 
 /// Returns the commands that take both a PVC and a node.
-fn on_claim_and_node(stage: &Stage, node: NodeId) -> [Command; 5] {
-    let claim = stage.claim("data");
+fn on_claim_and_node(fixture: &Fixture, node: NodeId) -> [Command; 5] {
+    let claim = fixture.claim("data");
     [
         Command::Attach { claim, node },
         Command::Mount { claim, node, pod: name("web-2") },
@@ -228,45 +228,45 @@ fn on_claim_and_node(stage: &Stage, node: NodeId) -> [Command; 5] {
 }
 
 #[test]
-fn a_claim_that_is_gone_is_told_before_a_node_that_is_not_there() {
-    let mut stage = Stage::after(NO_ZONES, PENDING);
-    let commands = on_claim_and_node(&stage, nowhere());
+fn unknown_claim_precedes_unknown_node() {
+    let mut fixture = Fixture::after(NO_ZONES, PENDING);
+    let commands = on_claim_and_node(&fixture, unknown_node());
     for command in &commands {
-        refused(&mut stage, command, Rule::UnknownNode);
+        assert_rejected(&mut fixture, command, Rule::UnknownNode);
     }
-    stage.ok("delete-claim data");
+    fixture.ok("delete-claim data");
     for command in &commands {
-        refused(&mut stage, command, Rule::UnknownClaim);
+        assert_rejected(&mut fixture, command, Rule::UnknownClaim);
     }
 }
 
 #[test]
-fn a_node_that_is_not_there_is_told_before_all_that_follows() {
-    use Rule::{AttachedElsewhere, ClaimTerminating, NotAttachedHere, NotProvisioned};
+fn unknown_node_precedes_all_later_rules() {
+    use Rule::{AttachedElsewhere, ClaimTerminating, NotAttachedToNode, NotProvisioned};
     // The rules that reject attach, mount and detach if the node exists.
     let later = [
         (PENDING, [None, Some(NotProvisioned), Some(NotProvisioned)]),
-        (USED, [Some(AttachedElsewhere), Some(NotAttachedHere), None]),
-        (ENDING, [Some(ClaimTerminating), Some(ClaimTerminating), None]),
+        (USED, [Some(AttachedElsewhere), Some(NotAttachedToNode), None]),
+        (TERMINATING, [Some(ClaimTerminating), Some(ClaimTerminating), None]),
     ];
-    for (moves, rules) in later {
-        let mut stage = Stage::after(NO_ZONES, moves);
-        for command in &on_claim_and_node(&stage, nowhere()) {
-            refused(&mut stage, command, Rule::UnknownNode);
+    for (setup, rules) in later {
+        let mut fixture = Fixture::after(NO_ZONES, setup);
+        for command in &on_claim_and_node(&fixture, unknown_node()) {
+            assert_rejected(&mut fixture, command, Rule::UnknownNode);
         }
-        let [attach, mount, _, detach, _] = on_claim_and_node(&stage, stage.node("node-b"));
+        let [attach, mount, _, detach, _] = on_claim_and_node(&fixture, fixture.node("node-b"));
         for (command, rule) in [attach, mount, detach].iter().zip(rules) {
-            let told = stage.world.decide(command).err().map(|refusal| refusal.rule());
-            assert_eq!(told, rule, "{command:?}");
+            let actual = fixture.world.decide(command).err().map(|rejection| rejection.rule());
+            assert_eq!(actual, rule, "{command:?}");
         }
     }
 }
 
 #[test]
-fn a_name_that_leads_nowhere_is_refused_with_that_name() {
-    let stage = Stage::new(NO_ZONES);
+fn unknown_name_is_included_in_the_rejection() {
+    let fixture = Fixture::new(NO_ZONES);
     let claim = name("data");
-    assert_eq!(stage.world.claim_named(&claim), Err(Refusal::UnknownClaim { claim: Some(claim) }));
+    assert_eq!(fixture.world.claim_named(&claim), Err(Rejection::UnknownClaim { claim: Some(claim) }));
     let node = name("node-z");
-    assert_eq!(stage.world.node_named(&node), Err(Refusal::UnknownNode { node: Some(node) }));
+    assert_eq!(fixture.world.node_named(&node), Err(Rejection::UnknownNode { node: Some(node) }));
 }

@@ -5,7 +5,7 @@ use crate::format::{Name, Set};
 use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_lessons::blackout::{
-    Answer, App, Back, Balancer, Layout, Part, Served, Session, Since, Step, Volume, World,
+    OutageReport, WorkloadReport, Recovery, LoadBalancerReport, Layout, MachineRole, Availability, SessionReport, AtCheckpoints, RunbookStep, VolumeReport, World,
 };
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
@@ -135,22 +135,22 @@ enum RecoveryStep {
 }
 
 pub(super) fn observe(world: &World) -> Fact {
-    let Some(answer) = world.answer() else { return Fact::Record(Vec::new()) };
+    let Some(answer) = world.report() else { return Fact::Record(Vec::new()) };
     let layout = world.layout();
     let machine_name = |index: usize| layout.machines()[index].name.as_str();
 
-    let (from, to) = recovery_times(answer.writes);
-    let writes = [("from", from), ("to", to), ("dark", Fact::Bool(answer.dark.quorum.leader().is_some()))];
+    let (from, to) = recovery_times(answer.write_recovery);
+    let writes = [("from", from), ("to", to), ("dark", Fact::Bool(answer.during_outage.quorum.leader().is_some()))];
     let api_servers = layout
-        .of(Part::Control)
-        .zip(&answer.controls)
+        .machines_with_role(MachineRole::ControlPlane)
+        .zip(&answer.api_servers)
         .map(|(index, serves)| (machine_name(index), phases(serves, |serves| Fact::Bool(*serves))));
     let load_balancers = answer
         .balancers
         .iter()
         .map(|balancer| (machine_name(balancer.machine), observe_load_balancer(layout, answer, balancer)));
     let workloads = layout
-        .works()
+        .workloads()
         .iter()
         .zip(&answer.apps)
         .map(|(workload, app)| (workload.name.as_str(), observe_workload(answer, app)));
@@ -162,7 +162,7 @@ pub(super) fn observe(world: &World) -> Fact {
         .zip(&answer.sessions)
         .map(|(number, session)| (format!("session-{number}"), observe_session(answer, session)));
     let tainted = answer.steps.iter().filter_map(|step| match step {
-        Step::Taint { node, .. } => Some(node_name(answer, *node)),
+        RunbookStep::Taint { node, .. } => Some(node_name(answer, *node)),
         _ => None,
     });
     Fact::record([
@@ -178,24 +178,24 @@ pub(super) fn observe(world: &World) -> Fact {
 }
 
 /// Returns the earliest and the latest time of a recovery.
-fn recovery_times(recovery: Back) -> (Fact, Fact) {
+fn recovery_times(recovery: Recovery) -> (Fact, Fact) {
     match recovery {
-        Back::Kept => (Fact::time(Millis::ZERO), Fact::time(Millis::ZERO)),
-        Back::Between(from, to) => (Fact::time(from), Fact::time(to)),
-        Back::Perhaps(from) => (Fact::time(from), Fact::Never),
-        Back::Never => (Fact::Never, Fact::Never),
+        Recovery::Unaffected => (Fact::time(Millis::ZERO), Fact::time(Millis::ZERO)),
+        Recovery::Between(from, to) => (Fact::time(from), Fact::time(to)),
+        Recovery::Uncertain(from) => (Fact::time(from), Fact::Never),
+        Recovery::Never => (Fact::Never, Fact::Never),
     }
 }
 
-fn phases<T>(values: &Since<T>, observe: impl Fn(&T) -> Fact) -> Fact {
-    Fact::record([("dark", observe(&values.dark)), ("end", observe(&values.end))])
+fn phases<T>(values: &AtCheckpoints<T>, observe: impl Fn(&T) -> Fact) -> Fact {
+    Fact::record([("dark", observe(&values.during_outage)), ("end", observe(&values.end))])
 }
 
-fn observe_load_balancer(layout: &Layout, answer: &Answer, balancer: &Balancer) -> Fact {
+fn observe_load_balancer(layout: &Layout, answer: &OutageReport, balancer: &LoadBalancerReport) -> Fact {
     let during_outage =
-        |(time, _): &&(Millis, Served)| *time < answer.dark.at || answer.question.lasts.is_none();
-    let served = |entry: Option<&(Millis, Served)>| Fact::optional(entry.map(|(_, served)| served.as_str()));
-    Fact::record(layout.works().iter().zip(&balancer.served).map(|(workload, history)| {
+        |(time, _): &&(Millis, Availability)| *time < answer.during_outage.at || answer.outage.duration.is_none();
+    let served = |entry: Option<&(Millis, Availability)>| Fact::optional(entry.map(|(_, served)| served.as_str()));
+    Fact::record(layout.workloads().iter().zip(&balancer.served).map(|(workload, history)| {
         let dark = history.iter().rfind(during_outage).or(history.first());
         let rule = dark.and_then(|(_, served)| served.rule());
         let facts = Fact::record([
@@ -208,16 +208,16 @@ fn observe_load_balancer(layout: &Layout, answer: &Answer, balancer: &Balancer) 
     }))
 }
 
-fn observe_workload(answer: &Answer, app: &App) -> Fact {
+fn observe_workload(answer: &OutageReport, app: &WorkloadReport) -> Fact {
     let min_working = app.working.iter().map(|(_, pods)| *pods).min().unwrap_or_default();
-    let (one_from, one_to) = recovery_times(app.first);
-    let (all_from, all_to) = recovery_times(app.full);
+    let (one_from, one_to) = recovery_times(app.first_pod_recovery);
+    let (all_from, all_to) = recovery_times(app.all_pods_recovery);
     Fact::record([
         ("least", Fact::count(min_working as usize)),
-        ("runsOn", phases(&app.on, |nodes| node_names(answer, nodes))),
+        ("runsOn", phases(&app.nodes, |nodes| node_names(answer, nodes))),
         (
             "waitsFor",
-            phases(&app.why, |causes| Fact::optional(causes.last().map(|cause| cause.rule.as_str()))),
+            phases(&app.blockers, |causes| Fact::optional(causes.last().map(|cause| cause.rule.as_str()))),
         ),
         ("oneFrom", one_from),
         ("oneTo", one_to),
@@ -226,7 +226,7 @@ fn observe_workload(answer: &Answer, app: &App) -> Fact {
     ])
 }
 
-fn observe_volume(layout: &Layout, answer: &Answer, volume: &Volume) -> Fact {
+fn observe_volume(layout: &Layout, answer: &OutageReport, volume: &VolumeReport) -> Fact {
     Fact::record([
         ("store", Fact::optional(volume.store.map(|index| &layout.machines()[index].name))),
         ("attached", phases(&volume.attached, |nodes| node_names(answer, nodes))),
@@ -234,18 +234,18 @@ fn observe_volume(layout: &Layout, answer: &Answer, volume: &Volume) -> Fact {
     ])
 }
 
-fn observe_session(answer: &Answer, session: &Session) -> Fact {
+fn observe_session(answer: &OutageReport, session: &SessionReport) -> Fact {
     Fact::record([
         ("node", session.node.map_or(Fact::Absent, |node| node_name(answer, node))),
-        ("standing", phases(&session.standing, |status| Fact::text(status.as_str()))),
-        ("why", phases(&session.standing, |status| Fact::optional(status.rule().map(|rule| rule.as_str())))),
+        ("standing", phases(&session.status, |status| Fact::text(status.as_str()))),
+        ("why", phases(&session.status, |status| Fact::optional(status.rule().map(|rule| rule.as_str())))),
     ])
 }
 
-fn node_name(answer: &Answer, id: NodeId) -> Fact {
+fn node_name(answer: &OutageReport, id: NodeId) -> Fact {
     Fact::optional(answer.end.cluster.node(id).map(|node| &node.spec.name))
 }
 
-fn node_names(answer: &Answer, ids: &[NodeId]) -> Fact {
+fn node_names(answer: &OutageReport, ids: &[NodeId]) -> Fact {
     Fact::List(ids.iter().map(|&id| node_name(answer, id)).collect())
 }

@@ -5,11 +5,11 @@ use crate::models::topology::{Domain, DomainGroups};
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_lessons::blackout::{Example, Part};
+use tsunagu_lessons::blackout::{Example, MachineRole};
 
 vocabulary! {
     "ExampleCluster" => Example,
-    "MachineRole" => Part,
+    "MachineRole" => MachineRole,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -35,7 +35,7 @@ pub(crate) struct Given {
 pub(crate) struct Machine {
     pub(super) name: Name,
     /// The role of the machine.
-    pub(super) part: Keyword<Part>,
+    pub(super) part: Keyword<MachineRole>,
     /// Groups of domains, such as `[[site-a], [pdu-a, pdu-b]]`. The machine is up if at least one
     /// domain of every group is up.
     pub(super) needs: DomainGroups,

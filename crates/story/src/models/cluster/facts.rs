@@ -7,9 +7,9 @@ use crate::runner::Aliases;
 use crate::unit::Unit;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::cluster::csi::State;
+use tsunagu_model::cluster::csi::VolumeState;
 use tsunagu_model::cluster::{
-    Claim, ClaimId, EVENT_TTL, Ends, Link, Node, Pod, PodId, PodPhase, Rule, Snapshot, SnapshotId, Volume,
+    Claim, ClaimId, EVENT_TTL, Resolution, Blocker, Node, Pod, PodId, PodPhase, Rule, Snapshot, SnapshotId, Volume,
     VolumeId, VolumePhase, Workload, WorkloadId, World,
 };
 use tsunagu_model::place::{self, NodeId};
@@ -245,7 +245,7 @@ pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
         .map(|(id, workload)| (workload.name().as_str(), observe_workload(world, id, workload)));
     Fact::record([
         ("time", Fact::time(world.now())),
-        ("writes", Fact::Bool(world.unwritable().is_none())),
+        ("writes", Fact::Bool(world.api_outage_since().is_none())),
         ("nodes", Fact::by_name(nodes)),
         ("pods", Fact::by_name(pods)),
         ("claims", Fact::by_name(claims)),
@@ -256,11 +256,11 @@ pub(super) fn observe(world: &World, aliases: &Aliases<PodId>) -> Fact {
 }
 
 /// Returns the facts about why an object is blocked. The last of `causes` is the root cause.
-fn observe_blockers(world: &World, causes: &[Link]) -> [(&'static str, Fact); 4] {
+fn observe_blockers(world: &World, causes: &[Blocker]) -> [(&'static str, Fact); 4] {
     let root_cause = causes.last();
-    let remaining = root_cause.map_or(Fact::Absent, |cause| match cause.ends {
-        Ends::Never | Ends::WithNext => Fact::Never,
-        Ends::Between(from, to) => {
+    let remaining = root_cause.map_or(Fact::Absent, |cause| match cause.resolution {
+        Resolution::Never | Resolution::WithNext => Fact::Never,
+        Resolution::Between(from, to) => {
             Fact::Interval(Unit::Milliseconds, (from - world.now()).0, (to - world.now()).0)
         }
     });
@@ -273,26 +273,26 @@ fn observe_blockers(world: &World, causes: &[Link]) -> [(&'static str, Fact); 4]
 }
 
 fn observe_node(world: &World, id: NodeId, node: &Node) -> Fact {
-    if node.gone.is_some() {
+    if node.removed_at.is_some() {
         return Fact::Absent;
     }
-    let running = world.pods().filter(|(_, pod)| pod.alive && pod.on() == Some(id));
+    let running = world.pods().filter(|(_, pod)| pod.process_running && pod.node_id() == Some(id));
     Fact::record([
         ("ready", Fact::Bool(node.ready())),
-        ("unreachable", Fact::Bool(node.no_execute.is_some())),
+        ("unreachable", Fact::Bool(node.no_execute_since.is_some())),
         ("outOfService", Fact::Bool(node.out_of_service.is_some())),
-        ("volumesInUse", volume_names(world, node.in_use.iter().copied())),
-        ("volumesAttached", volume_names(world, node.attached.iter().copied())),
+        ("volumesInUse", volume_names(world, node.volumes_in_use.iter().copied())),
+        ("volumesAttached", volume_names(world, node.volumes_attached.iter().copied())),
         ("processes", Fact::texts(running.map(|(_, pod)| &pod.name))),
     ])
 }
 
 fn observe_pod(world: &World, id: PodId, pod: &Pod) -> Fact {
-    if pod.gone {
+    if pod.removed {
         return Fact::Absent;
     }
     let status = match pod.phase {
-        _ if pod.deleted.is_some() => "Terminating",
+        _ if pod.deletion_timestamp.is_some() => "Terminating",
         PodPhase::Succeeded => "Succeeded",
         PodPhase::Failed => "Failed",
         PodPhase::Running => "Running",
@@ -301,29 +301,29 @@ fn observe_pod(world: &World, id: PodId, pod: &Pod) -> Fact {
     };
     let excluded_nodes =
         pod.unschedulable.iter().map(|(rule, nodes)| (rule.as_str(), Fact::count(*nodes as usize)));
-    let contents = |claim: &place::Name| Some((claim.to_string(), Fact::texts(world.sees(id, claim)?)));
-    let events_visible = pod.multi_attach_at.is_some_and(|time| time + EVENT_TTL > world.now());
+    let contents = |claim: &place::Name| Some((claim.to_string(), Fact::texts(world.visible_records(id, claim)?)));
+    let events_visible = pod.last_multi_attach_at.is_some_and(|time| time + EVENT_TTL > world.now());
     let fields = [
         ("status", Fact::text(status)),
-        ("node", node_name(world, pod.on())),
+        ("node", node_name(world, pod.node_id())),
         ("ready", Fact::Bool(pod.ready)),
-        ("processRuns", Fact::Bool(pod.alive)),
+        ("processRuns", Fact::Bool(pod.process_running)),
         ("runningSince", Fact::time(pod.running_since.filter(|_| pod.ready))),
         ("unschedulable", Fact::record(excluded_nodes)),
         ("sees", Fact::record(pod.spec.claims.iter().filter_map(contents))),
-        ("multiAttach", Fact::count(pod.multi_attach as usize)),
-        ("multiAttachShown", Fact::count(if events_visible { pod.multi_attach as usize } else { 0 })),
+        ("multiAttach", Fact::count(pod.multi_attach_events as usize)),
+        ("multiAttachShown", Fact::count(if events_visible { pod.multi_attach_events as usize } else { 0 })),
     ];
-    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.why(id))))
+    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.pod_blockers(id))))
 }
 
 fn observe_claim(world: &World, id: ClaimId, claim: &Claim) -> Fact {
-    if claim.gone {
+    if claim.removed {
         return Fact::Absent;
     }
-    let phase = if claim.deleted.is_some() {
+    let phase = if claim.deletion_timestamp.is_some() {
         "Terminating"
-    } else if world.lost(id) {
+    } else if world.is_claim_lost(id) {
         "Lost"
     } else if claim.bound {
         "Bound"
@@ -332,18 +332,18 @@ fn observe_claim(world: &World, id: ClaimId, claim: &Claim) -> Fact {
     };
     let volume = claim.volume.filter(|_| claim.bound).and_then(|id| world.volume(id));
     let excluded =
-        world.passed_over(id).map(|(volume, rule)| (volume.spec.name.as_str(), Fact::text(rule.as_str())));
+        world.mismatched_volumes(id).map(|(volume, rule)| (volume.spec.name.as_str(), Fact::text(rule.as_str())));
     let fields = [
         ("phase", Fact::text(phase)),
         ("passesOver", Fact::record(excluded)),
         ("volume", Fact::optional(volume.map(|volume| &volume.spec.name))),
         ("storage", Fact::text(&claim.spec.size)),
-        ("condition", Fact::optional(claim.condition().map(|condition| condition.as_str()))),
+        ("condition", Fact::optional(claim.resize_condition().map(|condition| condition.as_str()))),
         ("capacity", Fact::optional(claim.capacity.as_ref())),
         ("storageClassName", Fact::optional(claim.spec.class.as_ref())),
-        ("selectedNode", node_name(world, claim.selected)),
+        ("selectedNode", node_name(world, claim.selected_node)),
     ];
-    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.why_claim(id))))
+    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.claim_blockers(id))))
 }
 
 fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
@@ -359,57 +359,57 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
         entries.filter(move |entry| entry.confirmed == confirmed).map(|entry| entry.node)
     };
     let csi_states = world.nodes().filter_map(|(node_id, node)| match world.csi_state(id, node_id) {
-        Some(State::Created) => None,
+        Some(VolumeState::Created) => None,
         state => Some((node.spec.name.as_str(), Fact::text(state.map_or("none", |state| state.as_str())))),
     });
-    let csi_mode = world.driver_of(id).and_then(|driver| volume.spec.modes.csi(driver.multi_writer).ok());
+    let csi_mode = world.driver_of(id).and_then(|driver| volume.spec.access_modes.to_csi(driver.multi_writer).ok());
     let bound_claim = volume.claim.and_then(|id| world.claim(id)).map(|claim| &claim.spec.name);
     let claim = bound_claim.or(volume.spec.claim_ref.as_ref().map(|claim| &claim.name));
     Fact::record([
         ("phase", Fact::text(phase)),
         ("capacity", Fact::text(&volume.spec.size)),
         ("claim", Fact::optional(claim)),
-        ("terminating", Fact::Bool(volume.deleted.is_some())),
+        ("terminating", Fact::Bool(volume.deletion_timestamp.is_some())),
         ("attached", node_names(world, attached_nodes(true))),
         ("uncertain", node_names(world, attached_nodes(false))),
         ("attachments", node_names(world, world.attachments_of(id).map(|attachment| attachment.node))),
         ("places", Fact::texts(volume.spec.requirements().flat_map(|requirement| &requirement.values))),
         ("csi", Fact::record(csi_states)),
         ("csiMode", Fact::optional(csi_mode.map(|mode| mode.as_str()))),
-        ("keptBy", Fact::optional(volume.refused.map(|rule| rule.as_str()))),
+        ("keptBy", Fact::optional(volume.delete_blocker.map(|rule| rule.as_str()))),
         ("contents", Fact::texts(world.contents(id))),
-        ("writers", Fact::count(volume.writes.iter().filter(|session| session.to.is_none()).count())),
-        ("mostWriters", Fact::count(volume.most_writers())),
+        ("writers", Fact::count(volume.writes.iter().filter(|session| session.end.is_none()).count())),
+        ("mostWriters", Fact::count(volume.max_concurrent_writers())),
         ("damage", Fact::text(volume.damage().map_or("none", |damage| damage.as_str()))),
     ])
 }
 
 fn observe_snapshot(world: &World, id: SnapshotId, snapshot: &Snapshot) -> Fact {
-    if snapshot.gone {
+    if snapshot.removed {
         return Fact::Absent;
     }
-    let content = snapshot.taken.as_ref();
+    let content = snapshot.content.as_ref();
     let source = content.and_then(|content| world.volume(content.volume));
     let fields = [
         ("readyToUse", Fact::Bool(snapshot.ready)),
-        ("terminating", Fact::Bool(snapshot.deleted.is_some())),
+        ("terminating", Fact::Bool(snapshot.deletion_timestamp.is_some())),
         ("volume", Fact::optional(source.map(|volume| &volume.spec.name))),
-        ("contents", Fact::texts(content.map_or(&[][..], |content| &content.words))),
+        ("contents", Fact::texts(content.map_or(&[][..], |content| &content.records))),
         ("restoreSize", Fact::optional(content.map(|content| &content.size))),
     ];
-    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.why_snapshot(id))))
+    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.snapshot_blockers(id))))
 }
 
 fn observe_workload(world: &World, id: WorkloadId, workload: &Workload) -> Fact {
-    if workload.gone {
+    if workload.removed {
         return Fact::Absent;
     }
-    let active = || workload.pods.iter().filter_map(|&id| world.pod(id)).filter(|pod| pod.active());
+    let active = || workload.pods.iter().filter_map(|&id| world.pod(id)).filter(|pod| pod.is_active());
     let fields = [
         ("pods", Fact::count(active().count())),
         ("ready", Fact::count(active().filter(|pod| pod.ready).count())),
     ];
-    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.why_workload(id))))
+    Fact::record(fields.into_iter().chain(observe_blockers(world, &world.workload_blockers(id))))
 }
 
 fn node_name(world: &World, id: Option<NodeId>) -> Fact {

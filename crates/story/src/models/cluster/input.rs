@@ -1,20 +1,20 @@
 //! The `given` block and the actions of the `cluster` model.
 
 use super::objects::{
-    Claim, Deployment, Driver, Namespace, Node, Pod, Snapshot, SnapshotClass, StatefulSet, StorageClass,
+    Claim, Deployment, CsiDriver, Namespace, Node, Pod, Snapshot, SnapshotClass, StatefulSet, StorageClass,
     Strategy, Volume,
 };
 use crate::format::{Duration, Keyword, Name, NameRef, Quantity};
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::volume::Reclaim;
+use tsunagu_model::volume::ReclaimPolicy;
 
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Given {
     /// The CSI drivers.
-    pub(super) drivers: Vec<Driver>,
+    pub(super) drivers: Vec<CsiDriver>,
     #[serde(default)]
     pub(super) classes: Vec<StorageClass>,
     pub(super) nodes: Vec<Node>,
@@ -96,7 +96,7 @@ pub(crate) enum Action {
     SetReclaimPolicy {
         volume: NameRef,
         /// Defaults to `Delete`.
-        reclaim_policy: Option<Keyword<Reclaim>>,
+        reclaim_policy: Option<Keyword<ReclaimPolicy>>,
     },
 
     /// Creates a pod. Accepts `as`.
@@ -188,7 +188,7 @@ pub(crate) enum Action {
     TaintOutOfService {
         node: NameRef,
         /// Defaults to `NoExecute`.
-        effect: Option<TaintEffect>,
+        effect: Option<TaintEffectInput>,
     },
     /// Removes the `node.kubernetes.io/out-of-service` taint.
     Untaint { node: NameRef },
@@ -233,7 +233,7 @@ pub(crate) enum FinalPhase {
 }
 
 #[derive(Deserialize, JsonSchema)]
-pub(crate) enum TaintEffect {
+pub(crate) enum TaintEffectInput {
     NoExecute,
     NoSchedule,
 }

@@ -5,9 +5,9 @@ use crate::format::{Duration, Keyword, Name, NameOrEmpty, NameRef, Quantity, Set
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::cluster::{self as model, Operator, Tolerates, WorkloadKind};
+use tsunagu_model::cluster::{self as model, Operator, NoExecuteToleration, WorkloadKind};
 use tsunagu_model::place;
-use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
 
 const MAX_REPLICAS: u32 = 1000;
 /// The highest priority that Kubernetes allows for a user-defined PriorityClass.
@@ -61,17 +61,17 @@ impl Requirement {
 
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct Driver {
+pub(crate) struct CsiDriver {
     name: Name,
     /// A zonal block device, a shared file system, or node-local storage. Defaults to `disk`.
     kind: Option<DriverKind>,
     /// The node label that determines where the volumes are accessible.
     topology_key: Option<LabelText>,
     /// Which multi-node volumes the driver supports.
-    many_nodes: Option<MultiNodeSupport>,
+    multi_node: Option<MultiNodeSupport>,
     /// Whether volumes are provisioned dynamically. Defaults to `true`; `false` corresponds to
     /// `kubernetes.io/no-provisioner`.
-    provisions: Option<bool>,
+    has_provisioner: Option<bool>,
     /// Whether detaching from a machine that no longer exists returns an error.
     #[serde(default)]
     fails_when_machine_is_gone: bool,
@@ -82,7 +82,7 @@ pub(crate) struct Driver {
     /// Whether expansion calls `NodeExpandVolume`. Defaults to `true`, except for `file` drivers.
     expands_node: Option<bool>,
     /// The maximum volume size. Unlimited by default.
-    largest: Option<Quantity>,
+    max_size: Option<Quantity>,
     /// Whether snapshots are supported. Defaults to `true`, except for `local` drivers.
     snapshots: Option<bool>,
     /// Whether a snapshot can only be restored in the topology of its source volume.
@@ -100,7 +100,7 @@ pub(crate) struct Driver {
     single_node_multi_writer: bool,
     /// Whether `SINGLE_NODE_WRITER` allows only one pod, as the CSI specification says.
     #[serde(default)]
-    one_target: bool,
+    strict_single_writer: bool,
     /// Whether the external-attacher attaches volumes read-only if their only access mode is
     /// ReadOnlyMany.
     #[serde(default)]
@@ -129,39 +129,39 @@ enum Expansion {
     Online,
 }
 
-impl Driver {
-    pub(super) fn to_model(&self) -> model::Driver {
+impl CsiDriver {
+    pub(super) fn to_model(&self) -> model::CsiDriver {
         let mut driver = match self.kind {
-            Some(DriverKind::Disk) | None => model::Driver::disk(self.name.get()),
-            Some(DriverKind::File) => model::Driver::file(self.name.get()),
-            Some(DriverKind::Local) => model::Driver::local(self.name.get()),
+            Some(DriverKind::Disk) | None => model::CsiDriver::disk(self.name.get()),
+            Some(DriverKind::File) => model::CsiDriver::file(self.name.get()),
+            Some(DriverKind::Local) => model::CsiDriver::local(self.name.get()),
         };
-        driver.topology = self.topology_key.as_ref().map(|key| key.0.as_str().into()).or(driver.topology);
-        driver.many_nodes = match self.many_nodes {
-            Some(MultiNodeSupport::Never) => model::ManyNodes::Never,
-            Some(MultiNodeSupport::Block) => model::ManyNodes::Block,
-            Some(MultiNodeSupport::Always) => model::ManyNodes::Always,
-            None => driver.many_nodes,
+        driver.topology_key = self.topology_key.as_ref().map(|key| key.0.as_str().into()).or(driver.topology_key);
+        driver.multi_node = match self.multi_node {
+            Some(MultiNodeSupport::Never) => model::MultiNodeSupport::Never,
+            Some(MultiNodeSupport::Block) => model::MultiNodeSupport::Block,
+            Some(MultiNodeSupport::Always) => model::MultiNodeSupport::Always,
+            None => driver.multi_node,
         };
-        driver.expand = match self.expansion {
-            Some(Expansion::None) => model::Expand::Never,
-            Some(Expansion::Offline) => model::Expand::Offline,
-            Some(Expansion::Online) => model::Expand::Online,
-            None => driver.expand,
+        driver.expansion = match self.expansion {
+            Some(Expansion::None) => model::ExpansionSupport::Never,
+            Some(Expansion::Offline) => model::ExpansionSupport::Offline,
+            Some(Expansion::Online) => model::ExpansionSupport::Online,
+            None => driver.expansion,
         };
         driver.controller_expand = self.expands_controller.unwrap_or(driver.controller_expand);
         driver.node_expand = self.expands_node.unwrap_or(driver.node_expand);
-        driver.largest = self.largest.as_ref().map(Quantity::get).or(driver.largest);
+        driver.max_size = self.max_size.as_ref().map(Quantity::get).or(driver.max_size);
         driver.snapshots = self.snapshots.unwrap_or(driver.snapshots);
         driver.clones = self.clones.unwrap_or(driver.clones);
-        driver.snapshots_travel = !self.snapshots_stay_in_place;
-        driver.snapshots_hold = self.snapshots_hold_disk;
-        driver.stage = self.stages.unwrap_or(driver.stage);
+        driver.cross_zone_restore = !self.snapshots_stay_in_place;
+        driver.snapshots_block_delete = self.snapshots_hold_disk;
+        driver.stage_unstage = self.stages.unwrap_or(driver.stage_unstage);
         driver.multi_writer = self.single_node_multi_writer;
-        driver.one_target = self.one_target;
+        driver.strict_single_writer = self.strict_single_writer;
         driver.publish_read_only = self.controller_publish_read_only;
-        driver.provisions = self.provisions.unwrap_or(true);
-        driver.forgives_gone_machine = !self.fails_when_machine_is_gone;
+        driver.has_provisioner = self.has_provisioner.unwrap_or(true);
+        driver.detaches_from_missing_node = !self.fails_when_machine_is_gone;
         driver
     }
 }
@@ -173,9 +173,9 @@ pub(crate) struct StorageClass {
     /// The name of the driver.
     provisioner: Name,
     /// Defaults to `Immediate`.
-    volume_binding_mode: Option<Keyword<Binding>>,
+    volume_binding_mode: Option<Keyword<VolumeBindingMode>>,
     /// Defaults to `Delete`.
-    reclaim_policy: Option<Keyword<Reclaim>>,
+    reclaim_policy: Option<Keyword<ReclaimPolicy>>,
     #[serde(default)]
     allow_volume_expansion: bool,
     /// Whether this is the default StorageClass. If there are several, the last one is used.
@@ -187,15 +187,15 @@ pub(crate) struct StorageClass {
 }
 
 impl StorageClass {
-    pub(super) fn to_model(&self) -> model::Class {
-        model::Class {
+    pub(super) fn to_model(&self) -> model::StorageClass {
+        model::StorageClass {
             name: self.name.get(),
             driver: self.provisioner.get(),
-            binding: Keyword::or(self.volume_binding_mode, Binding::Immediate),
-            reclaim: Keyword::or(self.reclaim_policy, Reclaim::Delete),
-            expand: self.allow_volume_expansion,
-            default: self.default,
-            allowed: labels(&self.allowed_topologies),
+            binding_mode: Keyword::or(self.volume_binding_mode, VolumeBindingMode::Immediate),
+            reclaim_policy: Keyword::or(self.reclaim_policy, ReclaimPolicy::Delete),
+            allow_volume_expansion: self.allow_volume_expansion,
+            is_default: self.default,
+            allowed_topologies: labels(&self.allowed_topologies),
         }
     }
 }
@@ -222,21 +222,21 @@ struct VolumeLimit {
     /// The limit that the CSINode reports. Unlimited by default.
     count: Option<u32>,
     /// The limit that the machine actually enforces. Unlimited by default.
-    real: Option<u32>,
+    actual: Option<u32>,
 }
 
 impl Node {
     pub(super) fn to_model(&self) -> model::NodeSpec {
         let limits = self.volume_limits.iter();
-        let limits = limits.map(|limit| model::Limit {
+        let limits = limits.map(|limit| model::VolumeLimit {
             driver: limit.driver.get(),
-            told: limit.count,
-            real: limit.real,
+            advertised: limit.count,
+            actual: limit.actual,
         });
         model::NodeSpec {
             zone: self.zone.as_ref().map(Zone::get),
             labels: labels(&self.labels),
-            room: self.room.unwrap_or(10),
+            capacity: self.room.unwrap_or(10),
             limits: limits.collect(),
             ..model::NodeSpec::new(self.name.get())
         }
@@ -249,8 +249,8 @@ enum VolumeMode {
     Block,
 }
 
-fn access_modes(modes: &Set<Keyword<AccessMode>>) -> model::Modes {
-    model::Modes::of(&modes.iter().map(|mode| mode.0).collect::<Vec<_>>())
+fn access_modes(access_modes: &Set<Keyword<AccessMode>>) -> model::AccessModes {
+    model::AccessModes::from_slice(&access_modes.iter().map(|mode| mode.0).collect::<Vec<_>>())
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -265,7 +265,7 @@ pub(crate) struct Volume {
     /// Defaults to `Filesystem`.
     volume_mode: Option<VolumeMode>,
     /// Defaults to `Delete`.
-    reclaim_policy: Option<Keyword<Reclaim>>,
+    reclaim_policy: Option<Keyword<ReclaimPolicy>>,
     volume_attributes_class_name: Option<Name>,
     /// The PVC that the PV is reserved for.
     claim_ref: Option<ClaimRef>,
@@ -301,28 +301,28 @@ struct NodeSelectorTerm {
 
 impl Volume {
     pub(super) fn to_model(&self) -> model::VolumeSpec {
-        let term = |term: &NodeSelectorTerm| model::Term {
+        let term = |term: &NodeSelectorTerm| model::NodeSelectorTerm {
             expressions: term.match_expressions.iter().map(Requirement::to_model).collect(),
-            fields: term.match_fields,
+            has_match_fields: term.match_fields,
         };
         let claim_ref =
-            |claim: &ClaimRef| model::ClaimName { namespace: claim.namespace.get(), name: claim.name.get() };
+            |claim: &ClaimRef| model::ClaimRef { namespace: claim.namespace.get(), name: claim.name.get() };
         model::VolumeSpec {
             name: self.name.get(),
             driver: self.driver.get(),
             handle: self.name.as_str().into(),
             class: self.storage_class_name.clone().and_then(|name| name.0),
             size: self.storage.get(),
-            modes: access_modes(&self.access_modes),
+            access_modes: access_modes(&self.access_modes),
             block: matches!(self.volume_mode, Some(VolumeMode::Block)),
-            attributes: self.volume_attributes_class_name.as_ref().map(Name::get),
+            attributes_class: self.volume_attributes_class_name.as_ref().map(Name::get),
             claim_ref: self.claim_ref.as_ref().map(claim_ref),
-            affinity: match &self.node_selector_terms {
+            node_affinity: match &self.node_selector_terms {
                 Some(terms) => Some(terms.iter().map(term).collect()),
-                None => model::one_of(labels(&self.node_affinity)),
+                None => model::terms_for_any_label(labels(&self.node_affinity)),
             },
             labels: labels(&self.labels),
-            reclaim: Keyword::or(self.reclaim_policy, Reclaim::Delete),
+            reclaim_policy: Keyword::or(self.reclaim_policy, ReclaimPolicy::Delete),
             read_only: self.read_only,
         }
     }
@@ -360,22 +360,22 @@ struct DataSource {
 
 impl Claim {
     pub(super) fn to_model(&self) -> model::ClaimSpec {
-        let source = |source: &DataSource| match &source.snapshot {
+        let data_source = |data_source: &DataSource| match &data_source.snapshot {
             Some(snapshot) => Some(model::Source::Snapshot(snapshot.get())),
-            None => source.claim.as_ref().map(|claim| model::Source::Claim(claim.get())),
+            None => data_source.claim.as_ref().map(|claim| model::Source::Claim(claim.get())),
         };
         model::ClaimSpec {
             namespace: self.namespace.get(),
             name: self.name.get(),
             class: self.storage_class_name.clone().and_then(|name| name.0),
-            classless: matches!(self.storage_class_name, Some(NameOrEmpty(None))),
+            explicitly_no_class: matches!(self.storage_class_name, Some(NameOrEmpty(None))),
             size: self.storage.get(),
-            modes: access_modes(&self.access_modes),
+            access_modes: access_modes(&self.access_modes),
             block: matches!(self.volume_mode, Some(VolumeMode::Block)),
-            source: self.data_source.as_ref().and_then(source),
-            attributes: self.volume_attributes_class_name.as_ref().map(Name::get),
+            data_source: self.data_source.as_ref().and_then(data_source),
+            attributes_class: self.volume_attributes_class_name.as_ref().map(Name::get),
             selector: self.selector.iter().map(Requirement::to_model).collect(),
-            volume: self.volume_name.as_ref().map(Name::get),
+            volume_name: self.volume_name.as_ref().map(Name::get),
         }
     }
 }
@@ -386,7 +386,7 @@ pub(crate) struct SnapshotClass {
     name: Name,
     driver: Name,
     /// Defaults to `Delete`.
-    deletion_policy: Option<Keyword<Reclaim>>,
+    deletion_policy: Option<Keyword<ReclaimPolicy>>,
     /// Whether this is the driver's default VolumeSnapshotClass.
     #[serde(default)]
     default: bool,
@@ -397,7 +397,7 @@ impl SnapshotClass {
         model::SnapshotClass {
             name: self.name.get(),
             driver: self.driver.get(),
-            deletion: Keyword::or(self.deletion_policy, Reclaim::Delete),
+            deletion_policy: Keyword::or(self.deletion_policy, ReclaimPolicy::Delete),
             default: self.default,
         }
     }
@@ -443,14 +443,14 @@ struct PodTemplate {
     node_selector: Vec<Label>,
     /// Whether pod anti-affinity keeps the pods of a workload on different nodes.
     #[serde(default)]
-    apart: bool,
+    one_per_node: bool,
     /// The resource request, in the units of a node's `room`. Defaults to 1.
     room: Option<u32>,
     /// The scheduling priority. Defaults to 0.
     #[serde(default)]
     priority: u32,
     /// How long a pod tolerates an unreachable node. Defaults to `5m`.
-    tolerates: Option<Duration>,
+    unreachable_toleration: Option<Duration>,
     /// Whether a pod tolerates an unreachable node indefinitely.
     #[serde(default)]
     tolerates_forever: bool,
@@ -462,14 +462,14 @@ impl PodTemplate {
             model::PodSpec::new(self.name.get(), self.claims.iter().map(Name::get).collect::<Vec<_>>());
         pod.namespace = self.namespace.get();
         pod.read_only = self.read_only.iter().map(Name::get).collect();
-        pod.selector = labels(&self.node_selector);
-        pod.apart = self.apart;
-        pod.room = self.room.unwrap_or(1);
+        pod.node_selector = labels(&self.node_selector);
+        pod.one_per_node = self.one_per_node;
+        pod.capacity_request = self.room.unwrap_or(1);
         pod.priority = self.priority.min(MAX_PRIORITY).cast_signed();
         if self.tolerates_forever {
-            pod.tolerates = Tolerates::Forever;
-        } else if let Some(Duration(duration)) = self.tolerates {
-            pod.tolerates = Tolerates::For(duration);
+            pod.unreachable_toleration = NoExecuteToleration::Forever;
+        } else if let Some(Duration(duration)) = self.unreachable_toleration {
+            pod.unreachable_toleration = NoExecuteToleration::For(duration);
         }
         pod
     }
@@ -487,10 +487,10 @@ impl PodTemplate {
             kind,
             replicas: replicas.map_or(1, |replicas| replicas.value),
             template: self.to_model(),
-            claims: Vec::new(),
-            when_scaled: Reclaim::Retain,
-            when_deleted: Reclaim::Retain,
-            stateful: Default::default(),
+            claim_templates: Vec::new(),
+            when_scaled: ReclaimPolicy::Retain,
+            when_deleted: ReclaimPolicy::Retain,
+            stateful_set_policy: Default::default(),
         })
     }
 }
@@ -544,8 +544,8 @@ pub(super) fn workload_kind(
     match strategy {
         Some(Strategy::Recreate) => WorkloadKind::Recreate,
         Some(Strategy::RollingUpdate) | None => WorkloadKind::RollingUpdate {
-            surge: max_surge.unwrap_or(1),
-            unavailable: max_unavailable.unwrap_or(0),
+            max_surge: max_surge.unwrap_or(1),
+            max_unavailable: max_unavailable.unwrap_or(0),
         },
     }
 }
@@ -576,18 +576,18 @@ pub(crate) struct StatefulSet {
 #[serde(rename_all = "camelCase")]
 struct RetentionPolicy {
     /// Defaults to `Retain`.
-    when_scaled: Option<Keyword<Reclaim>>,
+    when_scaled: Option<Keyword<ReclaimPolicy>>,
     /// Defaults to `Retain`.
-    when_deleted: Option<Keyword<Reclaim>>,
+    when_deleted: Option<Keyword<ReclaimPolicy>>,
 }
 
 impl StatefulSet {
     pub(super) fn to_model(&self) -> Result<model::WorkloadSpec> {
         let retention = &self.persistent_volume_claim_retention_policy;
         Ok(model::WorkloadSpec {
-            claims: self.volume_claim_templates.iter().map(Claim::to_model).collect(),
-            when_scaled: Keyword::or(retention.when_scaled, Reclaim::Retain),
-            when_deleted: Keyword::or(retention.when_deleted, Reclaim::Retain),
+            claim_templates: self.volume_claim_templates.iter().map(Claim::to_model).collect(),
+            when_scaled: Keyword::or(retention.when_scaled, ReclaimPolicy::Retain),
+            when_deleted: Keyword::or(retention.when_deleted, ReclaimPolicy::Retain),
             ..self.template.to_workload(WorkloadKind::StatefulSet, self.replicas.as_ref())?
         })
     }

@@ -5,7 +5,7 @@ use crate::format::{Keyword, Name, Set, vocabulary};
 use crate::runner::Aliases;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::quorum::{Domains, Kind, MemberId, Members, Role, Work, World, quorum};
+use tsunagu_model::quorum::{Domains, DomainKind, MemberId, Members, Role, ClusterFunction, World, quorum};
 use tsunagu_model::time::Millis;
 
 facts! {
@@ -33,7 +33,7 @@ facts! {
         /// The network latency of a write at the leader, or `never` without a leader.
         commit_latency: Time,
         /// The Kubernetes functions that keep working.
-        goes_on: Set<Is<Keyword<Work>>>,
+        goes_on: Set<Is<Keyword<ClusterFunction>>>,
         /// The smallest change that lets the cluster survive the loss of any one site, or `absent`
         /// if it already does.
         site_change: SiteChangeFacts,
@@ -113,33 +113,33 @@ enum MemberRole {
 }
 
 vocabulary! {
-    "KubernetesFunction" => Work,
+    "KubernetesFunction" => ClusterFunction,
 }
 
 pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
     let placement = world.placement();
-    let reach = world.reach();
+    let reach = world.reachability();
     let leader = world.leader();
     let voters = placement.voters();
-    let margin = leader.map(|leader| reach.of(leader).within(voters).len() - quorum(voters.len()));
+    let margin = leader.map(|leader| reach.reachable_from(leader).intersection(voters).len() - quorum(voters.len()));
     let latency = leader.and_then(|leader| placement.commit_latency(leader, world.failed()));
     let cuts = placement.minimal_cuts(world.failed(), 2);
     let cuts_of_size = |size: usize| cuts.iter().copied().filter(move |cut| cut.len() == size);
-    let working = Work::ALL.iter().filter(|work| world.goes_on(**work));
+    let working = ClusterFunction::ALL.iter().filter(|work| world.is_available(**work));
     Fact::record([
         ("leader", Fact::optional(leader.map(|id| member_name(world, id)))),
         ("pause", Fact::optional(leader.map(|_| world.pause().as_str()))),
         ("outage", observe_outage(world)),
         ("possibleLeaders", member_names(world, reach.possible_leaders())),
         ("margin", margin.map_or(Fact::Absent, Fact::count)),
-        ("singlePoints", domain_names(world, cuts_of_size(1).fold(Domains::EMPTY, Domains::and))),
+        ("singlePoints", domain_names(world, cuts_of_size(1).fold(Domains::EMPTY, Domains::union))),
         ("fatalPairs", Fact::List(cuts_of_size(2).map(|pair| domain_names(world, pair)).collect())),
-        ("confirmedWrites", Fact::count(world.confirmed_writes() as usize)),
+        ("confirmedWrites", Fact::count(world.committed_writes() as usize)),
         (
             "snapshotWrites",
             world.snapshot_writes().map_or(Fact::Absent, |writes| Fact::count(writes as usize)),
         ),
-        ("otherHistory", member_names(world, world.other_history())),
+        ("otherHistory", member_names(world, world.split_brain_leaders())),
         ("commitLatency", Fact::time(latency)),
         ("goesOn", Fact::texts(working.map(|work| work.as_str()))),
         ("siteChange", observe_site_change(world)),
@@ -150,29 +150,29 @@ pub(super) fn observe(world: &World, aliases: &Aliases<MemberId>) -> Fact {
 }
 
 fn observe_outage(world: &World) -> Fact {
-    let outage = world.pause().lasts(world.settings().timers);
+    let outage = world.pause().duration(world.settings().timers);
     let duration = |duration: Millis| Fact::time(world.leader().map(|_| duration));
     Fact::record([
         ("earliest", duration(outage.earliest)),
-        ("usual", duration(outage.usual)),
+        ("usual", duration(outage.typical)),
         ("latest", duration(outage.latest)),
     ])
 }
 
 fn observe_site_change(world: &World) -> Fact {
-    let Some(change) = world.placement().change_for(Kind::Site) else { return Fact::Absent };
+    let Some(change) = world.placement().recommend_change(DomainKind::Site) else { return Fact::Absent };
     Fact::record([
         ("moved", Fact::count(change.moved)),
         ("added", Fact::count(change.added)),
         ("removed", Fact::count(change.removed)),
         ("newDomains", Fact::count(change.new_domains)),
-        ("carrying", domain_names(world, change.carrying)),
+        ("carrying", domain_names(world, change.transit_domains)),
     ])
 }
 
 fn observe_members(world: &World, aliases: &Aliases<MemberId>) -> Fact {
     let named =
-        Members::first(world.placement().members().len()).iter().map(|id| (member_name(world, id), id));
+        Members::first_n(world.placement().members().len()).iter().map(|id| (member_name(world, id), id));
     let aliased = aliases.iter().map(|(alias, id)| (alias.as_str(), *id));
     Fact::record(named.chain(aliased).map(|(name, id)| (name, observe_member(world, id))))
 }
@@ -191,7 +191,7 @@ fn observe_member(world: &World, id: MemberId) -> Fact {
         ("linearizable", Fact::Bool(endpoint.linearizable)),
         ("serializable", Fact::Bool(endpoint.serializable)),
         ("stale", Fact::Bool(endpoint.stale)),
-        ("hasWrites", Fact::count(world.has_writes(id) as usize)),
+        ("hasWrites", Fact::count(world.committed_writes_on(id) as usize)),
     ])
 }
 
@@ -199,8 +199,8 @@ fn observe_domains(world: &World) -> Fact {
     let placement = world.placement();
     Fact::record(placement.domain_ids().iter().filter_map(|id| {
         let facts = Fact::record([
-            ("failed", Fact::Bool(world.failed().has(id))),
-            ("weight", Fact::count(placement.weight(world.failed(), id))),
+            ("failed", Fact::Bool(world.failed().contains(id))),
+            ("weight", Fact::count(placement.voters_lost_with(world.failed(), id))),
         ]);
         Some((&*placement.domain(id)?.name, facts))
     }))
@@ -208,8 +208,8 @@ fn observe_domains(world: &World) -> Fact {
 
 fn observe_api_servers(world: &World) -> Fact {
     Fact::record(world.api_servers().iter().enumerate().map(|(index, server)| {
-        let status = world.api(index);
-        (&*server.name, Fact::record([("up", Fact::Bool(status.up)), ("serves", Fact::Bool(status.serves))]))
+        let status = world.api_server_status(index);
+        (&*server.name, Fact::record([("up", Fact::Bool(status.up)), ("serves", Fact::Bool(status.serving))]))
     }))
 }
 

@@ -6,7 +6,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use std::collections::BTreeSet;
 use tsunagu_model::sandbox::{
-    Agent, Belongs, Claim, Containers, Cwd, HARMS, Life, Owner, PodId, Removal, Sandbox, Sight, Volume,
+    Agent, SandboxOwner, Claim, ContainerState, Cwd, HARM_SLUGS, SandboxPhase, FileOwner, PodId, EmptyDirRemoval, Sandbox, MountView, Volume,
     VolumeId, VolumePhase, Wiped, World,
 };
 
@@ -46,7 +46,7 @@ facts! {
 
     struct PodFacts {
         node: NodeName,
-        containers: Is<ContainerState>,
+        containers: Is<ContainerStateFact>,
         /// Whether the pod has failed and has not been deleted.
         failed: bool,
         terminating: bool,
@@ -76,7 +76,7 @@ facts! {
         /// The number of pre-existing files that remain.
         files: Count,
         /// The owner of the files.
-        files_of: Is<Keyword<Owner>>,
+        files_of: Is<Keyword<FileOwner>>,
         /// The pods whose data is on the volume.
         written_by: Set<Name>,
         /// The pods that can currently write to the volume.
@@ -112,7 +112,7 @@ enum OperatingMode {
 
 #[derive(Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-enum ContainerState {
+enum ContainerStateFact {
     Unscheduled,
     Starting,
     Running,
@@ -157,7 +157,7 @@ impl Vocabulary for Harm {
     const NAME: &'static str = "Harm";
 
     fn keywords() -> Vec<(&'static str, Harm)> {
-        HARMS.iter().map(|slug| (*slug, Harm)).collect()
+        HARM_SLUGS.iter().map(|slug| (*slug, Harm)).collect()
     }
 }
 
@@ -173,7 +173,7 @@ pub(super) fn observe(world: &World) -> Fact {
     let unclaimed = world
         .sandboxes()
         .iter()
-        .filter(|sandbox| sandbox.owner == Belongs::Pool && sandbox.life != Life::Gone);
+        .filter(|sandbox| sandbox.owner == SandboxOwner::Pool && sandbox.phase != SandboxPhase::Deleted);
     let harms: BTreeSet<&str> = world.harms().into_iter().map(|harm| harm.as_str()).collect();
     Fact::record([
         ("claims", Fact::by_name(claims)),
@@ -186,14 +186,14 @@ pub(super) fn observe(world: &World) -> Fact {
 }
 
 fn observe_claim(world: &World, claim: &Claim) -> Fact {
-    if claim.gone {
+    if claim.removed {
         return Fact::Absent;
     }
     let sandbox = claim.sandbox.map(|id| &world.sandboxes()[id.index()]);
-    let phase = match sandbox.map(|sandbox| sandbox.life) {
-        _ if claim.deleting.is_some() => "Terminating",
+    let phase = match sandbox.map(|sandbox| sandbox.phase) {
+        _ if claim.deletion.is_some() => "Terminating",
         _ if claim.expired => "Expired",
-        None | Some(Life::Gone) => "Claiming",
+        None | Some(SandboxPhase::Deleted) => "Claiming",
         Some(_) => "Assigned",
     };
     Fact::record([
@@ -205,15 +205,15 @@ fn observe_claim(world: &World, claim: &Claim) -> Fact {
 }
 
 fn observe_sandbox(world: &World, sandbox: &Sandbox) -> Fact {
-    let mode = match sandbox.life {
-        Life::Gone => return Fact::Absent,
-        Life::Running => "Running",
-        Life::Suspended => "Suspended",
-        Life::Expired => "Expired",
+    let mode = match sandbox.phase {
+        SandboxPhase::Deleted => return Fact::Absent,
+        SandboxPhase::Running => "Running",
+        SandboxPhase::Suspended => "Suspended",
+        SandboxPhase::Expired => "Expired",
     };
     let claim = match sandbox.owner {
-        Belongs::Pool => None,
-        Belongs::Claim(claim) => Some(&world.claims()[claim.index()].spec.name),
+        SandboxOwner::Pool => None,
+        SandboxOwner::Claim(claim) => Some(&world.claims()[claim.index()].spec.name),
     };
     Fact::record([
         ("claim", Fact::optional(claim)),
@@ -225,47 +225,47 @@ fn observe_sandbox(world: &World, sandbox: &Sandbox) -> Fact {
 
 fn observe_pod(world: &World, id: PodId) -> Fact {
     let pod = &world.pods()[id.index()];
-    if pod.gone {
+    if pod.removed {
         return Fact::Absent;
     }
     let same_name = world.pod_ids().filter(|other| world.pod_name(*other) == world.pod_name(id));
     let containers = match pod.containers {
-        Containers::Unscheduled => "unscheduled",
-        Containers::Starting => "starting",
-        Containers::Running => "running",
-        Containers::Stopped => "stopped",
+        ContainerState::Unscheduled => "unscheduled",
+        ContainerState::Starting => "starting",
+        ContainerState::Running => "running",
+        ContainerState::Stopped => "stopped",
     };
     let (agent, working_volume) = match pod.agent {
         Agent::Waiting => ("waiting", None),
-        Agent::Ended => ("ended", None),
+        Agent::Exited => ("ended", None),
         Agent::Working(Cwd::Directory) => ("working", None),
         Agent::Working(Cwd::Volume(volume, _)) => ("working", Some(volume)),
     };
     let empty_dir = match pod.removal {
-        Removal::None => "there",
-        Removal::Inside(_) => "being-removed",
-        Removal::Stuck => "stuck",
-        Removal::Done => "removed",
+        EmptyDirRemoval::NotStarted => "there",
+        EmptyDirRemoval::InProgress(_) => "being-removed",
+        EmptyDirRemoval::Stuck => "stuck",
+        EmptyDirRemoval::Done => "removed",
     };
-    let visible_volume = match world.sees(pod) {
-        Sight::Volume(mount) => Some(mount.volume),
-        Sight::Directory | Sight::Internal => None,
+    let visible_volume = match world.mount_view(pod) {
+        MountView::Volume(mount) => Some(mount.volume),
+        MountView::Directory | MountView::Internal => None,
     };
     let volume_name = |id: VolumeId| &world.volumes()[id.index()].spec.name;
     Fact::record([
         ("node", Fact::optional(pod.node.map(|node| &world.nodes()[node.index()].name))),
         ("containers", Fact::text(containers)),
         ("failed", Fact::Bool(pod.failed)),
-        ("terminating", Fact::Bool(pod.deleting)),
+        ("terminating", Fact::Bool(pod.terminating)),
         ("finalizer", Fact::Bool(pod.finalizer)),
         ("made", Fact::count(same_name.count())),
         ("mounts", Fact::texts(pod.mounts.iter().map(|mount| volume_name(mount.volume)))),
         ("sees", Fact::optional(visible_volume.map(volume_name))),
-        ("ready", Fact::Bool(pod.ready)),
+        ("ready", Fact::Bool(pod.has_ready_file)),
         ("agent", Fact::text(agent)),
         ("worksIn", Fact::optional(working_volume.map(volume_name))),
         ("emptyDir", Fact::text(empty_dir)),
-        ("localWork", Fact::Bool(pod.local)),
+        ("localWork", Fact::Bool(pod.has_local_work)),
     ])
 }
 
@@ -284,11 +284,11 @@ fn observe_volume(world: &World, id: VolumeId, volume: &Volume) -> Fact {
     Fact::record([
         ("phase", Fact::text(phase)),
         ("sandbox", Fact::optional(volume.owner.map(|id| &world.sandboxes()[id.index()].name))),
-        ("files", Fact::count(volume.old as usize)),
-        ("filesOf", Fact::text(volume.files_of.as_str())),
-        ("writtenBy", unique_pod_names(world, volume.written.iter().copied())),
+        ("files", Fact::count(volume.initial_files as usize)),
+        ("filesOf", Fact::text(volume.files_owner.as_str())),
+        ("writtenBy", unique_pod_names(world, volume.written_by.iter().copied())),
         ("writers", unique_pod_names(world, world.writers(id))),
-        ("ready", Fact::Bool(volume.ready)),
+        ("ready", Fact::Bool(volume.has_ready_file)),
         ("wiped", Fact::text(wiped)),
     ])
 }

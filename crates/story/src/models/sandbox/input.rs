@@ -5,22 +5,22 @@ use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
 use tsunagu_model::sandbox::{
-    Access, Cascade, Mark, Mode, Owner, Propagation, Rule, Runtime, Shutdown, Strategy, Tamper, Target,
+    MountMethod, Cascade, ReadyLocation, MountMode, FileOwner, MountPropagation, Rule, Runtime, ShutdownPolicy, UpdateStrategy, TamperAction, MountTarget,
 };
-use tsunagu_model::volume::{Binding, Reclaim};
+use tsunagu_model::volume::{VolumeBindingMode, ReclaimPolicy};
 
 vocabulary! {
     "Cascade" => Cascade,
-    "FileOwner" => Owner,
-    "MountMethod" => Access,
-    "MountMode" => Mode,
-    "MountPropagation" => Propagation,
-    "MountTarget" => Target,
-    "ReadyFileLocation" => Mark,
+    "FileOwner" => FileOwner,
+    "MountMethod" => MountMethod,
+    "MountMode" => MountMode,
+    "MountPropagation" => MountPropagation,
+    "MountTarget" => MountTarget,
+    "ReadyFileLocation" => ReadyLocation,
     "Runtime" => Runtime,
-    "ShutdownPolicy" => Shutdown,
-    "Tampering" => Tamper,
-    "UpdateStrategy" => Strategy,
+    "ShutdownPolicy" => ShutdownPolicy,
+    "Tampering" => TamperAction,
+    "UpdateStrategy" => UpdateStrategy,
 }
 
 /// Only guards can be named in `given` and in actions.
@@ -65,7 +65,7 @@ pub(crate) struct Pool {
     /// Defaults to 1.
     pub(super) replicas: Option<Spanned<u32>>,
     /// When sandboxes with an outdated template are replaced. Defaults to `OnReplenish`.
-    pub(super) update_strategy: Option<Keyword<Strategy>>,
+    pub(super) update_strategy: Option<Keyword<UpdateStrategy>>,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -74,7 +74,7 @@ pub(crate) struct Template {
     /// The container runtime. Defaults to `gvisor`.
     pub(super) runtime: Option<Keyword<Runtime>>,
     /// The mount propagation of the workspace. Defaults to `HostToContainer`.
-    pub(super) mount_propagation: Option<Keyword<Propagation>>,
+    pub(super) mount_propagation: Option<Keyword<MountPropagation>>,
     /// Whether the gVisor annotation that forces a shared mount is set. Defaults to `true`.
     pub(super) force_shared: Option<bool>,
     /// Whether gVisor gets a mount hint for the volume. Defaults to `true`.
@@ -84,7 +84,7 @@ pub(crate) struct Template {
     /// Whether the emptyDir has the sticky bit. Defaults to `false`.
     pub(super) sticky: Option<bool>,
     /// If set, each sandbox gets its own volume with this reclaim policy.
-    pub(super) volume_claim_template: Option<Keyword<Reclaim>>,
+    pub(super) volume_claim_template: Option<Keyword<ReclaimPolicy>>,
 }
 
 #[derive(Default, Deserialize, JsonSchema)]
@@ -94,7 +94,7 @@ pub(crate) struct Storage {
     #[serde(default)]
     pub(super) root_squash: bool,
     /// How the daemon mounts volumes. Defaults to `nfs`.
-    pub(super) mount: Option<Keyword<Access>>,
+    pub(super) mount: Option<Keyword<MountMethod>>,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -107,7 +107,7 @@ pub(crate) struct SandboxClaim {
     #[serde(default)]
     pub(super) env: bool,
     /// What happens when the claim expires. Defaults to `Retain`.
-    pub(super) shutdown_policy: Option<Keyword<Shutdown>>,
+    pub(super) shutdown_policy: Option<Keyword<ShutdownPolicy>>,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -115,13 +115,13 @@ pub(crate) struct SandboxClaim {
 pub(crate) struct Volume {
     pub(super) name: Name,
     /// Defaults to `Immediate`.
-    pub(super) volume_binding_mode: Option<Keyword<Binding>>,
+    pub(super) volume_binding_mode: Option<Keyword<VolumeBindingMode>>,
     /// Defaults to `Delete`.
-    pub(super) reclaim_policy: Option<Keyword<Reclaim>>,
+    pub(super) reclaim_policy: Option<Keyword<ReclaimPolicy>>,
     /// The number of existing files. Defaults to 0.
     pub(super) files: Option<Spanned<u32>>,
     /// The owner of the existing files. Defaults to `root`.
-    pub(super) files_of: Option<Keyword<Owner>>,
+    pub(super) files_of: Option<Keyword<FileOwner>>,
     /// Whether the existing files are in one subdirectory. Defaults to `true`.
     pub(super) nested: Option<bool>,
 }
@@ -138,7 +138,7 @@ pub(crate) enum Action {
     /// Updates the template. Omitted fields keep their values.
     EditTemplate(Template),
     /// Updates the warm pool. Omitted fields keep their values.
-    EditPool { replicas: Option<Spanned<u32>>, update_strategy: Option<Keyword<Strategy>> },
+    EditPool { replicas: Option<Spanned<u32>>, update_strategy: Option<Keyword<UpdateStrategy>> },
     /// Deletes the warm pool.
     DeletePool {},
 
@@ -155,15 +155,15 @@ pub(crate) enum Action {
         pod: NameRef,
         volume: NameRef,
         /// Defaults to `rw`.
-        mode: Option<Keyword<Mode>>,
+        mode: Option<Keyword<MountMode>>,
         /// Defaults to `subdirectory`.
-        target: Option<Keyword<Target>>,
+        target: Option<Keyword<MountTarget>>,
     },
     /// The orchestrator has the `.ready` file written.
     Signal {
         pod: NameRef,
         /// Defaults to `directory`.
-        into: Option<Keyword<Mark>>,
+        into: Option<Keyword<ReadyLocation>>,
     },
     /// The orchestrator checks from inside the container that the volume is mounted.
     Verify { pod: NameRef },
@@ -194,7 +194,7 @@ pub(crate) enum Action {
     /// The agent deletes all files that it can see.
     RemoveFiles { pod: NameRef },
     /// The agent modifies the mount point.
-    Tamper { pod: NameRef, how: Keyword<Tamper> },
+    Tamper { pod: NameRef, how: Keyword<TamperAction> },
     /// The agent unmounts the volume inside its container.
     UnmountInside { pod: NameRef },
 

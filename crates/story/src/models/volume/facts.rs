@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use tsunagu_model::place::{self, NodeId};
-use tsunagu_model::volume::{AccessMode, ClaimId, ClaimPhase, Reclaim, Volume, VolumePhase, World};
+use tsunagu_model::volume::{AccessMode, ClaimId, ClaimPhase, ReclaimPolicy, Volume, VolumePhase, World};
 
 facts! {
     pub(crate) struct Facts {
@@ -34,7 +34,7 @@ facts! {
         /// The capacity.
         storage: Number<Gibibytes>,
         access_modes: [Spanned<Is<Keyword<AccessMode>>>; 1],
-        reclaim_policy: Is<Keyword<Reclaim>>,
+        reclaim_policy: Is<Keyword<ReclaimPolicy>>,
         /// The zone in which the volume was provisioned.
         zone: Is<Zone>,
         /// The nodes that the volume is attached to.
@@ -122,6 +122,6 @@ fn observe_volume(world: &World, volume: &Volume) -> Fact {
         ("accessModes", Fact::texts([volume.mode.as_str()])),
         ("reclaimPolicy", Fact::text(volume.reclaim.as_str())),
         ("storageClassName", Fact::optional(world.class(volume.class).map(|class| &class.name))),
-        ("twoMayWrite", Fact::Bool(volume.two_may_write())),
+        ("twoMayWrite", Fact::Bool(volume.may_have_concurrent_writers())),
     ])
 }

@@ -6,7 +6,7 @@ use crate::unit::Unit;
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_model::volume::{AccessMode, Binding, Reclaim};
+use tsunagu_model::volume::{AccessMode, VolumeBindingMode, ReclaimPolicy};
 
 #[derive(Deserialize, JsonSchema)]
 pub(crate) struct Given {
@@ -22,9 +22,9 @@ pub(crate) struct Given {
 pub(crate) struct StorageClass {
     pub(super) name: NameRef,
     /// Defaults to `Immediate`.
-    pub(super) volume_binding_mode: Option<Keyword<Binding>>,
+    pub(super) volume_binding_mode: Option<Keyword<VolumeBindingMode>>,
     /// Defaults to `Delete`.
-    pub(super) reclaim_policy: Option<Keyword<Reclaim>>,
+    pub(super) reclaim_policy: Option<Keyword<ReclaimPolicy>>,
 }
 
 #[derive(Deserialize, JsonSchema)]

@@ -5,7 +5,7 @@
 //!
 //! Not modeled: node RPCs, which pass only the first listed access mode.
 
-use crate::cluster::api::access_modes::Modes;
+use crate::cluster::api::access_modes::AccessModes;
 use crate::cluster::api::rule::Rule;
 use crate::volume::AccessMode;
 use strum::IntoStaticStr;
@@ -13,7 +13,7 @@ use strum::IntoStaticStr;
 /// A CSI access mode. SINGLE_NODE_READER_ONLY and MULTI_NODE_SINGLE_WRITER are omitted, because
 /// Kubernetes never requests them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, IntoStaticStr)]
-pub enum Mode {
+pub enum CsiAccessMode {
     /// Read-write on one node. The specification allows one pod on that node, but Kubernetes allows
     /// any number.
     #[strum(serialize = "SINGLE_NODE_WRITER")]
@@ -32,7 +32,7 @@ pub enum Mode {
     SingleNodeMultiWriter = 7,
 }
 
-impl Mode {
+impl CsiAccessMode {
     /// Returns the name used in the CSI specification.
     #[must_use]
     pub fn as_str(self) -> &'static str {
@@ -42,30 +42,30 @@ impl Mode {
     /// Returns `true` if a strictly conforming driver publishes the volume to only one pod per
     /// node.
     #[must_use]
-    pub const fn one_target(self) -> bool {
-        matches!(self, Mode::SingleNodeWriter | Mode::SingleNodeSingleWriter)
+    pub const fn is_single_target(self) -> bool {
+        matches!(self, CsiAccessMode::SingleNodeWriter | CsiAccessMode::SingleNodeSingleWriter)
     }
 }
 
-impl Modes {
+impl AccessModes {
     /// Returns the CSI access mode that is passed to the driver on attach. `multi_writer` is the
     /// driver's SINGLE_NODE_MULTI_WRITER capability.
     ///
     /// # Errors
     /// Returns [`Rule::ModesConflict`] if CSI has no equivalent: ReadOnlyMany with ReadWriteOnce,
     /// ReadWriteOncePod with any other mode, or no mode at all.
-    pub fn csi(self, multi_writer: bool) -> Result<Mode, Rule> {
-        let is = |mode| self == Modes::from(mode);
-        if self.has(AccessMode::ReadWriteMany) && !self.has(AccessMode::ReadWriteOncePod) {
-            Ok(Mode::MultiNodeMultiWriter)
-        } else if is(AccessMode::ReadOnlyMany) {
-            Ok(Mode::MultiNodeReaderOnly)
-        } else if is(AccessMode::ReadWriteOnce) {
-            Ok(if multi_writer { Mode::SingleNodeMultiWriter } else { Mode::SingleNodeWriter })
-        } else if is(AccessMode::ReadWriteOncePod) {
-            Ok(if multi_writer { Mode::SingleNodeSingleWriter } else { Mode::SingleNodeWriter })
+    pub fn to_csi(self, multi_writer: bool) -> Result<CsiAccessMode, Rule> {
+        let is_only = |mode| self == AccessModes::from(mode);
+        if self.contains(AccessMode::ReadWriteMany) && !self.contains(AccessMode::ReadWriteOncePod) {
+            Ok(CsiAccessMode::MultiNodeMultiWriter)
+        } else if is_only(AccessMode::ReadOnlyMany) {
+            Ok(CsiAccessMode::MultiNodeReaderOnly)
+        } else if is_only(AccessMode::ReadWriteOnce) {
+            Ok(if multi_writer { CsiAccessMode::SingleNodeMultiWriter } else { CsiAccessMode::SingleNodeWriter })
+        } else if is_only(AccessMode::ReadWriteOncePod) {
+            Ok(if multi_writer { CsiAccessMode::SingleNodeSingleWriter } else { CsiAccessMode::SingleNodeWriter })
         } else {
-            Err(Rule::ModesConflict)
+            Err(Rule::AccessModesConflict)
         }
     }
 }

@@ -2,10 +2,10 @@
 //! writers that its access mode forbids, or if it is detached from a writer.
 
 use crate::cluster::api::command::Actor;
-use crate::cluster::api::event::{About, What};
+use crate::cluster::api::event::{ObjectRefs, EventKind};
 use crate::cluster::api::id::{PodId, VolumeId};
-use crate::cluster::api::object::{Session, Volume};
-use crate::cluster::state::world::{Log, World};
+use crate::cluster::api::object::{WriteSession, Volume};
+use crate::cluster::state::world::{EventLog, World};
 use crate::place::{Name, NodeId};
 use crate::volume::AccessMode;
 use strum::IntoStaticStr;
@@ -15,10 +15,10 @@ use strum::IntoStaticStr;
 pub enum Damage {
     /// The volume was detached while mounted, so unflushed writes are lost.
     #[strum(serialize = "cut")]
-    Cut,
+    DetachedWhileMounted,
     /// Two processes wrote at the same time, although the access mode forbids it.
     #[strum(serialize = "two-writers")]
-    TwoWriters,
+    ConcurrentWriters,
 }
 
 impl Damage {
@@ -29,9 +29,9 @@ impl Damage {
     }
 }
 
-impl Session {
-    pub(crate) fn meets(&self, other: &Session) -> bool {
-        self.to.is_none_or(|to| other.from < to) && other.to.is_none_or(|to| self.from < to)
+impl WriteSession {
+    pub(crate) fn overlaps(&self, other: &WriteSession) -> bool {
+        self.end.is_none_or(|to| other.start < to) && other.end.is_none_or(|to| self.start < to)
     }
 }
 
@@ -39,69 +39,69 @@ impl Volume {
     /// Returns the worst damage that the contents may have suffered so far.
     #[must_use]
     pub fn damage(&self) -> Option<Damage> {
-        let rivals = |at: usize| {
-            let one = &self.writes[at];
-            self.writes[..at].iter().any(|other| one.meets(other) && self.keeps_apart(one, other))
+        let has_conflict = |index: usize| {
+            let session = &self.writes[index];
+            self.writes[..index].iter().any(|other| session.overlaps(other) && self.forbids_sharing(session, other))
         };
-        if (0..self.writes.len()).any(rivals) {
-            Some(Damage::TwoWriters)
+        if (0..self.writes.len()).any(has_conflict) {
+            Some(Damage::ConcurrentWriters)
         } else {
-            self.writes.iter().any(|one| one.cut).then_some(Damage::Cut)
+            self.writes.iter().any(|session| session.interrupted).then_some(Damage::DetachedWhileMounted)
         }
     }
 
     /// Returns the maximum number of concurrent writers so far.
     #[must_use]
-    pub fn most_writers(&self) -> usize {
-        let beside = |one: &Session| {
-            self.writes.iter().filter(|other| one.from >= other.from && one.meets(other)).count()
+    pub fn max_concurrent_writers(&self) -> usize {
+        let concurrent_with = |session: &WriteSession| {
+            self.writes.iter().filter(|other| session.start >= other.start && session.overlaps(other)).count()
         };
-        self.writes.iter().map(beside).max().unwrap_or(0)
+        self.writes.iter().map(concurrent_with).max().unwrap_or(0)
     }
 
     /// Returns `true` if the access mode forbids these two writers, either because they are on
     /// different nodes or because it allows only one pod.
-    fn keeps_apart(&self, one: &Session, other: &Session) -> bool {
-        if self.spec.modes.many_nodes() {
+    fn forbids_sharing(&self, session: &WriteSession, other: &WriteSession) -> bool {
+        if self.spec.access_modes.is_multi_attach_allowed() {
             return false;
         }
-        one.node != other.node || self.spec.modes.has(AccessMode::ReadWriteOncePod)
+        session.node != other.node || self.spec.access_modes.contains(AccessMode::ReadWriteOncePod)
     }
 }
 
 impl World {
     /// Records that a pod's process starts writing to its volumes.
-    pub(crate) fn begin_writing(&mut self, id: PodId, log: &mut Log) {
-        let Some(node) = self.pods[id.index()].on() else { return };
-        let session = Session { pod: id, node, from: self.now, to: None, cut: false };
-        for at in self.pods[id.index()].volumes.clone().unwrap_or_default() {
-            if self.reads_only(id, at) {
+    pub(crate) fn begin_writing(&mut self, id: PodId, log: &mut EventLog) {
+        let Some(node) = self.pods[id.index()].node_id() else { return };
+        let session = WriteSession { pod: id, node, start: self.now, end: None, interrupted: false };
+        for volume_id in self.pods[id.index()].volumes.clone().unwrap_or_default() {
+            if self.is_read_only(id, volume_id) {
                 continue;
             }
-            let volume = &mut self.volumes[at.index()];
-            let rival =
-                volume.writes.iter().find(|other| other.to.is_none() && volume.keeps_apart(&session, other));
-            let rival = rival.map(|other| (other.node, other.pod));
+            let volume = &mut self.volumes[volume_id.index()];
+            let conflict =
+                volume.writes.iter().find(|other| other.end.is_none() && volume.forbids_sharing(&session, other));
+            let conflict = conflict.map(|other| (other.node, other.pod));
             volume.writes.push(session);
-            if let Some((holder, other)) = rival {
-                let about = About::pod(id).of(Some(at)).on(Some(node)).held(Some(holder), Some(other));
-                self.tell(log, Actor::Nature, What::TwoWriters, about);
+            if let Some((holder, other)) = conflict {
+                let refs = ObjectRefs::pod(id).with_volume(Some(volume_id)).with_node(Some(node)).with_holder(Some(holder), Some(other));
+                self.record_event(log, Actor::Environment, EventKind::ConcurrentWriters, refs);
             }
         }
     }
 
     /// Returns `true` if the pod mounts the volume read-only. The access mode alone never prevents
     /// writes.
-    pub(crate) fn reads_only(&self, pod: PodId, volume: VolumeId) -> bool {
+    pub(crate) fn is_read_only(&self, pod: PodId, volume: VolumeId) -> bool {
         let spec = &self.pods[pod.index()].spec;
-        let of = |name: &Name| self.claim_named(&spec.namespace, name);
-        let mut mounted = spec.read_only.iter().filter_map(of).map(|claim| &self.claims[claim.index()]);
-        let found = &self.volumes[volume.index()].spec;
-        let published = || {
-            let flag = self.driver_of(volume).is_some_and(|driver| driver.publish_read_only);
-            flag && found.modes == AccessMode::ReadOnlyMany.into()
+        let find_claim = |name: &Name| self.claim_named(&spec.namespace, name);
+        let mut mounted = spec.read_only.iter().filter_map(find_claim).map(|claim| &self.claims[claim.index()]);
+        let volume_spec = &self.volumes[volume.index()].spec;
+        let published_read_only = || {
+            let supported = self.driver_of(volume).is_some_and(|driver| driver.publish_read_only);
+            supported && volume_spec.access_modes == AccessMode::ReadOnlyMany.into()
         };
-        found.read_only || mounted.any(|claim| claim.volume == Some(volume)) || published()
+        volume_spec.read_only || mounted.any(|claim| claim.volume == Some(volume)) || published_read_only()
     }
 
     /// Records that a pod stops writing, because it exited and its writes were flushed, or because
@@ -110,21 +110,21 @@ impl World {
         let now = self.now;
         for volume in self.pods[id.index()].volumes.clone().unwrap_or_default() {
             let writes = &mut self.volumes[volume.index()].writes;
-            let open = writes.iter_mut().filter(|session| session.pod == id && session.to.is_none());
-            open.for_each(|session| session.to = Some(now));
+            let open = writes.iter_mut().filter(|session| session.pod == id && session.end.is_none());
+            open.for_each(|session| session.end = Some(now));
         }
     }
 
     /// Records that a volume was detached from a node. A pod that has it mounted there may or may
     /// not still be able to write, so its write session stays open until the process ends.
-    pub(crate) fn cut(&mut self, at: VolumeId, node: NodeId, log: &mut Log) {
-        self.lose_writes(at, node, log);
-        let writes = &mut self.volumes[at.index()].writes;
+    pub(crate) fn interrupt_writers(&mut self, volume_id: VolumeId, node: NodeId, log: &mut EventLog) {
+        self.discard_cached_writes(volume_id, node, log);
+        let writes = &mut self.volumes[volume_id.index()].writes;
         let open =
-            writes.iter_mut().find(|session| session.node == node && session.to.is_none() && !session.cut);
+            writes.iter_mut().find(|session| session.node == node && session.end.is_none() && !session.interrupted);
         let Some(session) = open else { return };
-        session.cut = true;
-        let about = About::pod(session.pod).of(Some(at)).on(Some(node));
-        self.tell(log, Actor::Nature, What::CutWhileWriting, about);
+        session.interrupted = true;
+        let refs = ObjectRefs::pod(session.pod).with_volume(Some(volume_id)).with_node(Some(node));
+        self.record_event(log, Actor::Environment, EventKind::DetachedWhileWriting, refs);
     }
 }

@@ -2,17 +2,17 @@
 //!
 //! Source: Kubernetes v1.36 `pkg/scheduler/framework/plugins/nodevolumelimits/csi.go`.
 
-use super::volume_zone::Named;
+use super::volume_zone::VolumeLookup;
 use crate::cluster::api::id::{ClaimId, PodId};
 use crate::cluster::api::object::{Claim, Pod};
 use crate::cluster::api::rule::Rule;
-use crate::cluster::sorted_set::add;
+use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::World;
 use crate::place::{Name, NodeId};
 use alloc::vec::Vec;
 
 /// Identifies a volume by its driver and handle, or by its PVC if it has not been provisioned yet.
-type Disk<'w> = (&'w Name, Result<&'w str, ClaimId>);
+type VolumeKey<'w> = (&'w Name, Result<&'w str, ClaimId>);
 
 impl World {
     /// Checks whether a node has room for the pod's volumes, ignoring the preemption victims in
@@ -24,41 +24,41 @@ impl World {
     ///
     /// # Errors
     /// Fails if a PVC of the pod does not exist, or if the node's limit would be exceeded.
-    pub fn volume_limits(&self, pod: &Pod, node: NodeId, without: &[PodId]) -> Result<(), Rule> {
-        let mut new: Vec<Disk> = Vec::new();
+    pub fn check_volume_limits(&self, pod: &Pod, node: NodeId, excluded: &[PodId]) -> Result<(), Rule> {
+        let mut new: Vec<VolumeKey> = Vec::new();
         for claim in self.claims_of(pod) {
             let id = claim.ok_or(Rule::ClaimMissing)?;
-            if let Some(disk) = self.claim(id).and_then(|claim| self.disk(id, claim)) {
-                add(&mut new, disk);
+            if let Some(volume_key) = self.claim(id).and_then(|claim| self.volume_key(id, claim)) {
+                insert_sorted(&mut new, volume_key);
             }
         }
-        let here = &self.nodes[node.index()];
-        if new.is_empty() || here.spec.limits.iter().all(|limit| limit.told.is_none()) {
+        let node_object = &self.nodes[node.index()];
+        if new.is_empty() || node_object.spec.limits.iter().all(|limit| limit.advertised.is_none()) {
             return Ok(());
         }
-        let mut used: Vec<Disk> = Vec::new();
-        for other in here.pods.iter().filter(|pod| !without.contains(pod)) {
+        let mut used: Vec<VolumeKey> = Vec::new();
+        for other in node_object.pods.iter().filter(|pod| !excluded.contains(pod)) {
             let other = &self.pods[other.index()];
-            if !other.ended() {
+            if !other.is_finished_or_removed() {
                 let claims = self.claims_of(other).flatten();
-                for disk in claims.filter_map(|id| self.disk(id, &self.claims[id.index()])) {
-                    add(&mut used, disk);
+                for volume_key in claims.filter_map(|id| self.volume_key(id, &self.claims[id.index()])) {
+                    insert_sorted(&mut used, volume_key);
                 }
             }
         }
-        new.retain(|disk| used.binary_search(disk).is_err());
-        let mut attached: Vec<Disk> = Vec::new();
-        for one in self.attachments.iter().filter(|one| one.node == node) {
-            let spec = &self.volumes[one.volume.index()].spec;
-            add(&mut attached, (&spec.driver, Ok(&*spec.handle)));
+        new.retain(|volume_key| used.binary_search(volume_key).is_err());
+        let mut attached: Vec<VolumeKey> = Vec::new();
+        for attachment in self.attachments.iter().filter(|attachment| attachment.node == node) {
+            let spec = &self.volumes[attachment.volume.index()].spec;
+            insert_sorted(&mut attached, (&spec.driver, Ok(&*spec.handle)));
         }
-        attached.retain(|disk| used.binary_search(disk).is_err());
-        for limit in &here.spec.limits {
-            let count = |disks: &[Disk]| disks.iter().filter(|disk| *disk.0 == limit.driver).count();
-            let more = count(&new);
-            let all = more + count(&used) + count(&attached);
-            if more > 0 && limit.told.is_some_and(|most| all > most as usize) {
-                return Err(Rule::TooManyVolumes);
+        attached.retain(|volume_key| used.binary_search(volume_key).is_err());
+        for limit in &node_object.spec.limits {
+            let count = |disks: &[VolumeKey]| disks.iter().filter(|volume_key| *volume_key.0 == limit.driver).count();
+            let added = count(&new);
+            let total = added + count(&used) + count(&attached);
+            if added > 0 && limit.advertised.is_some_and(|max| total > max as usize) {
+                return Err(Rule::MaxVolumeCount);
             }
         }
         Ok(())
@@ -66,13 +66,13 @@ impl World {
 
     /// Returns the key of a PVC's volume. A PVC without a PV counts as a distinct volume of its
     /// StorageClass's driver.
-    fn disk<'w>(&'w self, id: ClaimId, claim: &'w Claim) -> Option<Disk<'w>> {
-        match self.named_volume(claim) {
-            Named::Volume(volume) => {
+    fn volume_key<'w>(&'w self, id: ClaimId, claim: &'w Claim) -> Option<VolumeKey<'w>> {
+        match self.resolve_volume_name(claim) {
+            VolumeLookup::Found(volume) => {
                 let spec = &self.volumes[volume.index()].spec;
                 Some((&spec.driver, Ok(&*spec.handle)))
             }
-            Named::Gone | Named::None => self.class_of(claim).map(|class| (&class.driver, Err(id))),
+            VolumeLookup::NotFound | VolumeLookup::Unset => self.class_of(claim).map(|class| (&class.driver, Err(id))),
         }
     }
 }

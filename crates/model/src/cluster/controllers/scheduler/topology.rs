@@ -7,7 +7,7 @@ use crate::cluster::api::object::Node;
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::scheduling::{PodAffinityTerm, Scheduling, SpreadConstraint};
 use crate::cluster::api::spec::{Label, PodSpec};
-use crate::cluster::sorted_set::add;
+use crate::cluster::sorted_set::insert_sorted;
 use crate::cluster::state::world::World;
 use alloc::vec::Vec;
 
@@ -25,11 +25,11 @@ pub(crate) struct Resident<'w> {
 pub(crate) struct Topology<'w> {
     pod: &'w PodSpec,
     /// Sorted domains that hold a pod matching all affinity terms.
-    attracting: Vec<Domain<'w>>,
+    affinity_domains: Vec<Domain<'w>>,
     /// Sorted domains that anti-affinity rules out, in either direction.
-    repelling: Vec<Domain<'w>>,
+    anti_affinity_domains: Vec<Domain<'w>>,
     /// Sorted domains in which one more pod would exceed a `maxSkew`.
-    skewed: Vec<Domain<'w>>,
+    skewed_domains: Vec<Domain<'w>>,
 }
 
 fn domain<'w>(node: &'w Node, key: &'w str) -> Option<Domain<'w>> {
@@ -42,11 +42,11 @@ impl World {
     pub(crate) fn residents<'w>(
         &'w self,
         node: &'w Node,
-        without: &[PodId],
+        excluded: &[PodId],
     ) -> impl Iterator<Item = Resident<'w>> {
-        let simulated = self.pods_on(node, without).map(|pod| Resident {
+        let simulated = self.pods_on(node, excluded).map(|pod| Resident {
             namespace: pod.spec.namespace.as_str(),
-            terminating: pod.deleted.is_some(),
+            terminating: pod.deletion_timestamp.is_some(),
             scheduling: &pod.spec.scheduling,
         });
         simulated.chain(node.spec.background.pods.iter().map(|pod| Resident {
@@ -56,20 +56,20 @@ impl World {
         }))
     }
 
-    pub(crate) fn topology<'w>(&'w self, pod: &'w PodSpec, without: &[PodId]) -> Topology<'w> {
-        let own = &pod.scheduling;
-        let mut state = Topology { pod, attracting: Vec::new(), repelling: Vec::new(), skewed: Vec::new() };
-        for node in self.nodes.iter().filter(|node| node.gone.is_none()) {
-            self.residents(node, without).for_each(|other| state.add_resident(node, &other));
+    pub(crate) fn topology<'w>(&'w self, pod: &'w PodSpec, excluded: &[PodId]) -> Topology<'w> {
+        let scheduling = &pod.scheduling;
+        let mut state = Topology { pod, affinity_domains: Vec::new(), anti_affinity_domains: Vec::new(), skewed_domains: Vec::new() };
+        for node in self.nodes.iter().filter(|node| node.removed_at.is_none()) {
+            self.residents(node, excluded).for_each(|other| state.add_resident(node, &other));
         }
-        for constraint in &own.spread {
-            let counts = self.spread_counts(pod, constraint, without);
+        for constraint in &scheduling.spread {
+            let counts = self.spread_counts(pod, constraint, excluded);
             let minimum = counts.iter().map(|(_, count)| *count).min();
             let minimum = minimum.filter(|_| counts.len() >= constraint.min_domains as usize).unwrap_or(0);
-            let itself = usize::from(constraint.pods.matches(pod.namespace.as_str(), &own.labels));
+            let self_match = usize::from(constraint.pods.matches(pod.namespace.as_str(), &scheduling.labels));
             for (domain, count) in counts {
-                if count + itself - minimum > constraint.max_skew as usize {
-                    add(&mut state.skewed, domain);
+                if count + self_match - minimum > constraint.max_skew as usize {
+                    insert_sorted(&mut state.skewed_domains, domain);
                 }
             }
         }
@@ -81,11 +81,11 @@ impl World {
         &'w self,
         pod: &PodSpec,
         constraint: &'w SpreadConstraint,
-        without: &[PodId],
+        excluded: &[PodId],
     ) -> Vec<(Domain<'w>, usize)> {
         let eligible = |node: &&Node| {
-            node.gone.is_none()
-                && pod.scheduling.spread.iter().all(|one| domain(node, &one.topology_key).is_some())
+            node.removed_at.is_none()
+                && pod.scheduling.spread.iter().all(|spread| domain(node, &spread.topology_key).is_some())
                 && (!constraint.honor_node_affinity || pod.selects(node))
                 && (!constraint.honor_taints || pod.tolerates_taints(node))
         };
@@ -99,10 +99,10 @@ impl World {
         let mut counts: Vec<(Domain, usize)> = Vec::new();
         for node in self.nodes.iter().filter(eligible) {
             let Some(domain) = domain(node, &constraint.topology_key) else { continue };
-            let count = self.residents(node, without).filter(counted).count();
+            let count = self.residents(node, excluded).filter(counted).count();
             match counts.binary_search_by_key(&domain, |(domain, _)| *domain) {
-                Ok(at) => counts[at].1 += count,
-                Err(at) => counts.insert(at, (domain, count)),
+                Ok(index) => counts[index].1 += count,
+                Err(index) => counts.insert(index, (domain, count)),
             }
         }
         counts
@@ -111,37 +111,37 @@ impl World {
 
 impl<'w> Topology<'w> {
     fn add_resident(&mut self, node: &'w Node, other: &Resident<'w>) {
-        let (pod, own) = (self.pod, &self.pod.scheduling);
+        let (pod, scheduling) = (self.pod, &self.pod.scheduling);
         let selects_other =
             |term: &PodAffinityTerm| term.pods.matches(other.namespace, &other.scheduling.labels);
         let domain_of = |term: &'w PodAffinityTerm| domain(node, &term.topology_key);
-        if own.pod_affinity.iter().all(selects_other) {
-            for domain in own.pod_affinity.iter().filter_map(domain_of) {
-                add(&mut self.attracting, domain);
+        if scheduling.pod_affinity.iter().all(selects_other) {
+            for domain in scheduling.pod_affinity.iter().filter_map(domain_of) {
+                insert_sorted(&mut self.affinity_domains, domain);
             }
         }
-        let ours = own.pod_anti_affinity.iter().filter(|term| selects_other(term));
+        let ours = scheduling.pod_anti_affinity.iter().filter(|term| selects_other(term));
         let theirs = other.scheduling.pod_anti_affinity.iter().filter(|term| selects(term, pod));
         for domain in ours.chain(theirs).filter_map(domain_of) {
-            add(&mut self.repelling, domain);
+            insert_sorted(&mut self.anti_affinity_domains, domain);
         }
     }
 
     /// Runs both filters on a node.
     pub(crate) fn filter(&self, node: &Node) -> Result<(), Rule> {
-        let own = &self.pod.scheduling;
-        let mut spread = own.spread.iter().map(|constraint| domain(node, &constraint.topology_key));
-        if spread.any(|domain| domain.is_none_or(|domain| self.skewed.binary_search(&domain).is_ok())) {
+        let scheduling = &self.pod.scheduling;
+        let mut spread = scheduling.spread.iter().map(|constraint| domain(node, &constraint.topology_key));
+        if spread.any(|domain| domain.is_none_or(|domain| self.skewed_domains.binary_search(&domain).is_ok())) {
             return Err(Rule::TopologySpread);
         }
         // The first pod of a group that has affinity to itself may go to any domain.
-        let first = self.attracting.is_empty() && own.pod_affinity.iter().all(|term| selects(term, self.pod));
-        let attracts = |domain: Domain| first || self.attracting.binary_search(&domain).is_ok();
-        if !own.pod_affinity.iter().all(|term| domain(node, &term.topology_key).is_some_and(attracts)) {
+        let first = self.affinity_domains.is_empty() && scheduling.pod_affinity.iter().all(|term| selects(term, self.pod));
+        let satisfies_affinity = |domain: Domain| first || self.affinity_domains.binary_search(&domain).is_ok();
+        if !scheduling.pod_affinity.iter().all(|term| domain(node, &term.topology_key).is_some_and(satisfies_affinity)) {
             return Err(Rule::PodAffinity);
         }
-        if node.labels.iter().any(|label| self.repelling.binary_search(&(&label.key, &label.value)).is_ok()) {
-            return Err(Rule::PodsApart);
+        if node.labels.iter().any(|label| self.anti_affinity_domains.binary_search(&(&label.key, &label.value)).is_ok()) {
+            return Err(Rule::PodAntiAffinity);
         }
         Ok(())
     }

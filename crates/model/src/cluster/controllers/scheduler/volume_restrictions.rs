@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 
 /// The plugin's PreFilter state for a pod. It is the same for every node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct SinglePods<'w> {
+pub struct VolumeRestrictions<'w> {
     claims: Vec<&'w Name>,
     conflicts: i64,
 }
@@ -23,45 +23,45 @@ impl World {
     ///
     /// # Errors
     /// Fails if a PVC does not exist.
-    pub fn single_pods<'w>(&'w self, pod: &'w Pod) -> Result<SinglePods<'w>, Rule> {
-        let mut found = SinglePods::default();
+    pub fn volume_restrictions<'w>(&'w self, pod: &'w Pod) -> Result<VolumeRestrictions<'w>, Rule> {
+        let mut state = VolumeRestrictions::default();
         for (name, claim) in pod.spec.claims.iter().zip(self.claims_of(pod)) {
             let claim = claim.and_then(|id| self.claim(id)).ok_or(Rule::ClaimMissing)?;
-            if claim.spec.modes.has(AccessMode::ReadWriteOncePod) && !found.claims.contains(&name) {
-                found.claims.push(name);
-                found.conflicts += i64::from(self.claim_used(&pod.spec.namespace, name));
+            if claim.spec.access_modes.contains(AccessMode::ReadWriteOncePod) && !state.claims.contains(&name) {
+                state.claims.push(name);
+                state.conflicts += i64::from(self.is_claim_in_use(&pod.spec.namespace, name));
             }
         }
-        Ok(found)
+        Ok(state)
     }
 
     /// Returns `true` if a scheduled pod uses the PVC.
-    pub(crate) fn claim_used(&self, namespace: &Name, name: &Name) -> bool {
-        self.users_of(namespace, name).next().is_some()
+    pub(crate) fn is_claim_in_use(&self, namespace: &Name, name: &Name) -> bool {
+        self.pods_using_claim(namespace, name).next().is_some()
     }
 
     /// Returns the scheduled pods that use a PVC and have not finished.
-    pub(crate) fn users_of<'w>(
+    pub(crate) fn pods_using_claim<'w>(
         &'w self,
         namespace: &'w Name,
         name: &'w Name,
     ) -> impl Iterator<Item = PodId> + 'w {
-        self.live.iter().copied().filter(move |id| {
+        self.live_pods.iter().copied().filter(move |id| {
             let pod = &self.pods[id.index()];
-            let placed = (pod.node.is_some() || pod.chosen.is_some()) && !pod.ended();
-            placed && pod.spec.namespace == *namespace && pod.spec.claims.contains(name)
+            let scheduled = (pod.node.is_some() || pod.selected_node.is_some()) && !pod.is_finished_or_removed();
+            scheduled && pod.spec.namespace == *namespace && pod.spec.claims.contains(name)
         })
     }
 }
 
-impl SinglePods<'_> {
+impl VolumeRestrictions<'_> {
     /// Returns the state after preempting a pod. The upstream code compares only PVC names, not
     /// namespaces, and counts every reference. So preempting the user of a PVC with the same name
     /// in another namespace also helps.
     #[must_use]
-    pub fn without(mut self, pod: &Pod) -> Self {
-        let named = pod.spec.claims.iter().filter(|name| self.claims.contains(name));
-        self.conflicts -= named.count() as i64;
+    pub fn without_pod(mut self, pod: &Pod) -> Self {
+        let matching = pod.spec.claims.iter().filter(|name| self.claims.contains(name));
+        self.conflicts -= matching.count() as i64;
         self
     }
 
@@ -69,7 +69,7 @@ impl SinglePods<'_> {
     ///
     /// # Errors
     /// Fails if another pod uses one of the PVCs.
-    pub fn free(&self) -> Result<(), Rule> {
-        if self.conflicts > 0 { Err(Rule::SinglePodOnly) } else { Ok(()) }
+    pub fn check(&self) -> Result<(), Rule> {
+        if self.conflicts > 0 { Err(Rule::ReadWriteOncePodConflict) } else { Ok(()) }
     }
 }

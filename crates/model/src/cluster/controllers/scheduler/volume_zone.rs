@@ -6,12 +6,12 @@ use crate::cluster::api::object::{Claim, Pod};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::spec::{Label, ZONE};
 use crate::cluster::state::world::World;
-use crate::volume::Binding;
+use crate::volume::VolumeBindingMode;
 use alloc::vec::Vec;
 
 /// Each label key, with the key to fall back to on a node. Only the deprecated keys have a
 /// different fallback.
-const LABELS: [(&str, &str); 4] = [
+const TOPOLOGY_LABELS: [(&str, &str); 4] = [
     ("failure-domain.beta.kubernetes.io/zone", ZONE),
     ("failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region"),
     (ZONE, ZONE),
@@ -28,47 +28,47 @@ impl World {
     /// # Errors
     /// Fails if a PVC or its PV does not exist, or if a PVC with immediate binding is unbound.
     pub fn volume_zones(&self, pod: &Pod) -> Result<VolumeZones<'_>, Rule> {
-        let mut asked = VolumeZones::default();
+        let mut zones = VolumeZones::default();
         for claim in self.claims_of(pod) {
             let claim = claim.and_then(|id| self.claim(id)).ok_or(Rule::ClaimMissing)?;
-            match self.named_volume(claim) {
-                Named::Volume(volume) => {
+            match self.resolve_volume_name(claim) {
+                VolumeLookup::Found(volume) => {
                     let labels = &self.volumes[volume.index()].spec.labels;
-                    for both in LABELS {
-                        let value = Label::find(labels, both.0);
+                    for keys in TOPOLOGY_LABELS {
+                        let value = Label::find(labels, keys.0);
                         // A label with an empty element is not a valid set of zones.
-                        let good = |value: &&str| value.split("__").all(|part| !part.trim().is_empty());
-                        asked.0.extend(value.filter(good).map(|value| (both, value)));
+                        let is_valid = |value: &&str| value.split("__").all(|part| !part.trim().is_empty());
+                        zones.0.extend(value.filter(is_valid).map(|value| (keys, value)));
                     }
                 }
-                Named::Gone => return Err(Rule::VolumeLost),
-                Named::None if self.waits_for_consumer(claim) => {}
-                Named::None => return Err(Rule::UnboundImmediate),
+                VolumeLookup::NotFound => return Err(Rule::VolumeLost),
+                VolumeLookup::Unset if self.waits_for_consumer(claim) => {}
+                VolumeLookup::Unset => return Err(Rule::UnboundImmediateClaim),
             }
         }
-        Ok(asked)
+        Ok(zones)
     }
 
     pub(crate) fn waits_for_consumer(&self, claim: &Claim) -> bool {
-        self.class_of(claim).is_some_and(|class| class.binding == Binding::WaitForFirstConsumer)
+        self.class_of(claim).is_some_and(|class| class.binding_mode == VolumeBindingMode::WaitForFirstConsumer)
     }
 
     /// Looks up the PV that a PVC's `spec.volumeName` refers to.
-    pub(crate) fn named_volume(&self, claim: &Claim) -> Named {
-        match (claim.volume, &claim.spec.volume) {
-            (Some(volume), _) if self.volumes[volume.index()].exists() => Named::Volume(volume),
-            (Some(_), _) => Named::Gone,
-            (None, Some(name)) => self.volume_named(name).map_or(Named::Gone, Named::Volume),
-            (None, None) => Named::None,
+    pub(crate) fn resolve_volume_name(&self, claim: &Claim) -> VolumeLookup {
+        match (claim.volume, &claim.spec.volume_name) {
+            (Some(volume), _) if self.volumes[volume.index()].exists() => VolumeLookup::Found(volume),
+            (Some(_), _) => VolumeLookup::NotFound,
+            (None, Some(name)) => self.volume_named(name).map_or(VolumeLookup::NotFound, VolumeLookup::Found),
+            (None, None) => VolumeLookup::Unset,
         }
     }
 }
 
 /// The result of looking up a PVC's `spec.volumeName`.
-pub(crate) enum Named {
-    Volume(crate::cluster::VolumeId),
-    Gone,
-    None,
+pub(crate) enum VolumeLookup {
+    Found(crate::cluster::VolumeId),
+    NotFound,
+    Unset,
 }
 
 impl VolumeZones<'_> {
@@ -77,14 +77,14 @@ impl VolumeZones<'_> {
     ///
     /// # Errors
     /// Fails if the node is in a different zone or region.
-    pub fn fit(&self, node: &[Label]) -> Result<(), Rule> {
-        if LABELS.iter().all(|both| Label::find(node, both.0).is_none()) {
+    pub fn check(&self, node: &[Label]) -> Result<(), Rule> {
+        if TOPOLOGY_LABELS.iter().all(|keys| Label::find(node, keys.0).is_none()) {
             return Ok(());
         }
-        for ((key, instead), values) in &self.0 {
-            let here = Label::find(node, key).or_else(|| Label::find(node, instead));
-            if !here.is_some_and(|here| values.split("__").any(|value| value.trim() == here)) {
-                return Err(Rule::VolumeZone);
+        for ((key, fallback), values) in &self.0 {
+            let node_value = Label::find(node, key).or_else(|| Label::find(node, fallback));
+            if !node_value.is_some_and(|node_value| values.split("__").any(|value| value.trim() == node_value)) {
+                return Err(Rule::VolumeZoneConflict);
             }
         }
         Ok(())

@@ -10,96 +10,96 @@ use crate::cluster::api::id::ClaimId;
 use crate::cluster::api::object::Claim;
 use crate::cluster::api::quantity::Quantity;
 use crate::cluster::api::rule::Rule;
-use crate::cluster::api::selector::{Term, met};
+use crate::cluster::api::selector::{NodeSelectorTerm, matches_any_term};
 use crate::cluster::api::snapshot::Snapshot;
-use crate::cluster::api::spec::{Driver, Source};
+use crate::cluster::api::spec::{CsiDriver, Source};
 use crate::cluster::state::world::World;
 use crate::place::Name;
 
 /// The properties of a data source that constrain the copy.
-pub(crate) struct Origin<'w> {
+pub(crate) struct ResolvedSource<'w> {
     /// The minimum size of the copy.
     size: &'w Quantity,
     block: bool,
     driver: &'w Name,
     /// Where the copy can be provisioned.
-    pub(crate) places: Option<&'w [Term]>,
+    pub(crate) topology: Option<&'w [NodeSelectorTerm]>,
 }
 
 impl World {
     /// Returns the PVC's data source if it has one, or the reason why it cannot be used.
-    pub(crate) fn origin(&self, claim: &Claim) -> Result<Option<Origin<'_>>, Rule> {
+    pub(crate) fn resolve_data_source(&self, claim: &Claim) -> Result<Option<ResolvedSource<'_>>, Rule> {
         let namespace = &claim.spec.namespace;
-        match &claim.spec.source {
+        match &claim.spec.data_source {
             None => Ok(None),
             Some(Source::Snapshot(name)) => {
                 let id = self.snapshot_named(namespace, name).ok_or(Rule::SourceMissing)?;
-                self.of_snapshot(&self.snapshots[id.index()]).map(Some)
+                self.resolve_snapshot_source(&self.snapshots[id.index()]).map(Some)
             }
             Some(Source::Claim(name)) => {
                 let id = self.claim_named(namespace, name).ok_or(Rule::SourceMissing)?;
-                self.of_claim(&self.claims[id.index()]).map(Some)
+                self.resolve_clone_source(&self.claims[id.index()]).map(Some)
             }
         }
     }
 
-    fn of_snapshot<'w>(&'w self, snapshot: &'w Snapshot) -> Result<Origin<'w>, Rule> {
-        let usable = snapshot.ready && snapshot.deleted.is_none();
-        let taken = snapshot.taken.as_ref().filter(|_| usable).ok_or(Rule::SourceNotReady)?;
-        let travels = self.driver_named(&taken.driver).is_some_and(|driver| driver.snapshots_travel);
-        let places = taken.places.as_deref().filter(|_| !travels);
-        Ok(Origin { size: &taken.size, block: taken.block, driver: &taken.driver, places })
+    fn resolve_snapshot_source<'w>(&'w self, snapshot: &'w Snapshot) -> Result<ResolvedSource<'w>, Rule> {
+        let usable = snapshot.ready && snapshot.deletion_timestamp.is_none();
+        let content = snapshot.content.as_ref().filter(|_| usable).ok_or(Rule::SourceNotReady)?;
+        let cross_zone = self.driver_named(&content.driver).is_some_and(|driver| driver.cross_zone_restore);
+        let topology = content.topology.as_deref().filter(|_| !cross_zone);
+        Ok(ResolvedSource { size: &content.size, block: content.block, driver: &content.driver, topology })
     }
 
     /// The minimum size of a clone is the source PVC's request, not the capacity of its PV.
-    fn of_claim<'w>(&'w self, claim: &'w Claim) -> Result<Origin<'w>, Rule> {
-        let usable = claim.bound && claim.deleted.is_none();
+    fn resolve_clone_source<'w>(&'w self, claim: &'w Claim) -> Result<ResolvedSource<'w>, Rule> {
+        let usable = claim.bound && claim.deletion_timestamp.is_none();
         let volume = claim.volume.filter(|_| usable).ok_or(Rule::SourceNotReady)?;
-        let found = &self.volumes[volume.index()].spec;
-        let (driver, places) = (&found.driver, found.affinity.as_deref());
-        Ok(Origin { size: &claim.spec.size, block: found.block, driver, places })
+        let volume_spec = &self.volumes[volume.index()].spec;
+        let (driver, topology) = (&volume_spec.driver, volume_spec.node_affinity.as_deref());
+        Ok(ResolvedSource { size: &claim.spec.size, block: volume_spec.block, driver, topology })
     }
 
     /// Returns why a volume cannot be provisioned from the PVC's data source.
-    pub(crate) fn source_refused(&self, claim: &Claim, driver: &Driver) -> Option<Rule> {
-        let able = match claim.spec.source.as_ref()? {
+    pub(crate) fn data_source_error(&self, claim: &Claim, driver: &CsiDriver) -> Option<Rule> {
+        let supported = match claim.spec.data_source.as_ref()? {
             Source::Snapshot(_) => driver.snapshots,
             Source::Claim(_) => driver.clones,
         };
-        if !able {
+        if !supported {
             return Some(Rule::SourceUnsupported);
         }
-        let origin = match self.origin(claim) {
-            Ok(origin) => origin?,
+        let source = match self.resolve_data_source(claim) {
+            Ok(source) => source?,
             Err(rule) => return Some(rule),
         };
-        if *origin.driver != driver.name {
-            return Some(Rule::OtherDriver);
+        if *source.driver != driver.name {
+            return Some(Rule::SourceDriverMismatch);
         }
-        if claim.spec.size < *origin.size {
-            return Some(Rule::SourceLarger);
+        if claim.spec.size < *source.size {
+            return Some(Rule::SourceTooLarge);
         }
-        if claim.spec.block != origin.block {
-            return Some(Rule::SourceMode);
+        if claim.spec.block != source.block {
+            return Some(Rule::SourceVolumeModeMismatch);
         }
-        let here = self.place_for(claim);
-        (!here.is_none_or(|place| met(origin.places, &[place]))).then_some(Rule::SourceElsewhere)
+        let target = self.choose_topology(claim);
+        (!target.is_none_or(|label| matches_any_term(source.topology, &[label]))).then_some(Rule::SourceTopologyMismatch)
     }
 
     /// Returns `true` if the PVC is being cloned or snapshotted, which blocks its removal.
-    pub(crate) fn is_source(&self, id: ClaimId) -> bool {
-        let of = &self.claims[id.index()].spec;
-        let snapped = |one: &Snapshot| {
-            let under_way = one.work.is_some() && !one.ready && !one.gone;
-            under_way && one.spec.namespace == of.namespace && one.spec.claim == of.name
+    pub(crate) fn is_data_source(&self, id: ClaimId) -> bool {
+        let source = &self.claims[id.index()].spec;
+        let is_snapshotting = |snapshot: &Snapshot| {
+            let in_progress = snapshot.driver_call.is_some() && !snapshot.ready && !snapshot.removed;
+            in_progress && snapshot.spec.namespace == source.namespace && snapshot.spec.claim == source.name
         };
-        let cloned = |claim: &Claim| {
-            let from = matches!(&claim.spec.source, Some(Source::Claim(name)) if *name == of.name);
-            from && claim.spec.namespace == of.namespace
-                && !claim.gone
+        let is_cloning = |claim: &Claim| {
+            let is_clone = matches!(&claim.spec.data_source, Some(Source::Claim(name)) if *name == source.name);
+            is_clone && claim.spec.namespace == source.namespace
+                && !claim.removed
                 && !claim.bound
-                && claim.work.is_some()
+                && claim.driver_call.is_some()
         };
-        self.snapshots.iter().any(snapped) || self.claims.iter().any(cloned)
+        self.snapshots.iter().any(is_snapshotting) || self.claims.iter().any(is_cloning)
     }
 }

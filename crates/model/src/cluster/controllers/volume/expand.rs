@@ -9,32 +9,32 @@
 //! resource quotas; `allocatedResourceStatuses`, as opposed to the conditions. Failed calls are
 //! retried with the same backoff as provisioning.
 
-use crate::cluster::api::command::{Actor, Move};
-use crate::cluster::api::event::{About, What};
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{ObjectRefs, EventKind};
 use crate::cluster::api::id::{ClaimId, ClassId, PodId, VolumeId};
-use crate::cluster::api::object::{Claim, Volume, Work};
+use crate::cluster::api::object::{Claim, Volume, DriverCall};
 use crate::cluster::api::quantity::Quantity;
-use crate::cluster::api::rule::{Refusal, Rule};
-use crate::cluster::api::spec::{Driver, Expand};
-use crate::cluster::controllers::work_queue::Plans;
-use crate::cluster::state::world::{Log, World, refuse};
+use crate::cluster::api::rule::{Rejection, Rule};
+use crate::cluster::api::spec::{CsiDriver, ExpansionSupport};
+use crate::cluster::controllers::work_queue::Agenda;
+use crate::cluster::state::world::{EventLog, World, reject};
 use crate::time::Millis;
 
 impl World {
     /// Sets `allowVolumeExpansion`. It takes effect immediately for all volumes of the
     /// StorageClass.
-    pub(crate) fn allow_expansion(&mut self, id: ClassId, allow: bool, log: &mut Log) -> Result<(), Refusal> {
+    pub(crate) fn set_allow_volume_expansion(&mut self, id: ClassId, allow: bool, log: &mut EventLog) -> Result<(), Rejection> {
         let Some(class) = self.classes.get_mut(id.index()) else {
-            return refuse(Rule::UnknownClass, About::default());
+            return reject(Rule::StorageClassNotFound, ObjectRefs::default());
         };
-        let what = match (allow, class.expand == allow) {
-            (_, true) => What::NothingToDo,
-            (true, _) => What::ExpansionAllowed,
-            (false, _) => What::ExpansionForbidden,
+        let kind = match (allow, class.allow_volume_expansion == allow) {
+            (_, true) => EventKind::NothingToDo,
+            (true, _) => EventKind::ExpansionAllowed,
+            (false, _) => EventKind::ExpansionForbidden,
         };
-        class.expand = allow;
-        let about = About { name: Some(class.name.clone()), ..About::default() };
-        self.tell(log, Actor::Person, what, about);
+        class.allow_volume_expansion = allow;
+        let refs = ObjectRefs { name: Some(class.name.clone()), ..ObjectRefs::default() };
+        self.record_event(log, Actor::User, kind, refs);
         Ok(())
     }
 
@@ -43,161 +43,161 @@ impl World {
         &mut self,
         id: ClaimId,
         size: &Quantity,
-        log: &mut Log,
-    ) -> Result<(), Refusal> {
-        let Some(claim) = self.claim(id).filter(|claim| !claim.gone) else {
-            return refuse(Rule::UnknownClaim, About::claim(id));
+        log: &mut EventLog,
+    ) -> Result<(), Rejection> {
+        let Some(claim) = self.claim(id).filter(|claim| !claim.removed) else {
+            return reject(Rule::ClaimNotFound, ObjectRefs::claim(id));
         };
         let old = &claim.spec.size;
         if size == old {
-            self.tell(log, Actor::Person, What::NothingToDo, About::claim(id));
+            self.record_event(log, Actor::User, EventKind::NothingToDo, ObjectRefs::claim(id));
             return Ok(());
         }
         if !claim.bound {
-            return refuse(Rule::ClaimNotBound, About::claim(id));
+            return reject(Rule::ClaimNotBound, ObjectRefs::claim(id));
         }
         if size < old && claim.capacity.as_ref().is_none_or(|capacity| size <= capacity) {
-            return refuse(Rule::Shrinks, About::claim(id));
+            return reject(Rule::ShrinkForbidden, ObjectRefs::claim(id));
         }
-        if size > old && !self.class_of(claim).is_some_and(|class| class.expand) {
-            return refuse(Rule::NoExpansion, About::claim(id));
+        if size > old && !self.class_of(claim).is_some_and(|class| class.allow_volume_expansion) {
+            return reject(Rule::ExpansionNotAllowed, ObjectRefs::claim(id));
         }
         let claim = &mut self.claims[id.index()];
         claim.spec.size = size.clone();
-        (claim.work, claim.refused) = (None, None);
-        self.tell(log, Actor::Person, What::MoreAsked, About::claim(id));
+        (claim.driver_call, claim.last_error) = (None, None);
+        self.record_event(log, Actor::User, EventKind::ResizeRequested, ObjectRefs::claim(id));
         Ok(())
     }
 
-    pub(crate) fn plan_growth(&self, id: ClaimId, claim: &Claim, plans: &mut Plans) {
-        if claim.wants_more() {
-            plans.add(self.when_grow(id), Move::Grow(id));
+    pub(crate) fn plan_expansion(&self, id: ClaimId, claim: &Claim, plans: &mut Agenda) {
+        if claim.needs_expansion() {
+            plans.add(self.controller_expand_at(id), ControllerAction::ControllerExpand(id));
         }
-        if claim.node_resize.is_some() {
-            plans.add(self.when_expand(id), Move::Expand(id));
+        if claim.fs_resize_pending_since.is_some() {
+            plans.add(self.node_expand_at(id), ControllerAction::NodeExpand(id));
         }
     }
 
     /// Returns the PV and driver of a PVC that needs expansion.
-    pub(crate) fn growing(&self, claim: &Claim) -> Option<(VolumeId, &Volume, &Driver)> {
-        let id = claim.volume.filter(|_| claim.wants_more())?;
+    pub(crate) fn expansion_target(&self, claim: &Claim) -> Option<(VolumeId, &Volume, &CsiDriver)> {
+        let id = claim.volume.filter(|_| claim.needs_expansion())?;
         Some((id, self.volume(id)?, self.driver_of(id)?))
     }
 
     /// Returns when the external-resizer next acts. It has work while the PV is smaller than
     /// requested.
-    pub(crate) fn when_grow(&self, id: ClaimId) -> Option<Millis> {
+    pub(crate) fn controller_expand_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
-        let (_, volume, driver) = self.growing(claim)?;
-        let due = driver.expand != Expand::Never && volume.spec.size < claim.spec.size;
-        match claim.work.filter(|_| due) {
+        let (_, volume, driver) = self.expansion_target(claim)?;
+        let due = driver.expansion != ExpansionSupport::Never && volume.spec.size < claim.spec.size;
+        match claim.driver_call.filter(|_| due) {
             None => due.then_some(self.now),
-            Some(Work::Asked(at)) => Some(at),
+            Some(DriverCall::InFlight(time)) => Some(time),
             // An offline-only expansion is not retried while a pod uses the volume.
-            Some(Work::Again(at, _)) => (claim.refused != Some(Rule::OfflineOnly)
-                || !self.claim_used(&claim.spec.namespace, &claim.spec.name))
-            .then_some(at),
+            Some(DriverCall::Backoff(time, _)) => (claim.last_error != Some(Rule::OfflineExpansionOnly)
+                || !self.is_claim_in_use(&claim.spec.namespace, &claim.spec.name))
+            .then_some(time),
         }
     }
 
-    pub(crate) fn grow(&mut self, id: ClaimId, log: &mut Log) {
+    pub(crate) fn controller_expand(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &self.claims[id.index()];
-        let (size, work) = (claim.spec.size.clone(), claim.work);
-        let Some((at, _, driver)) = self.growing(claim) else { return };
+        let (size, call) = (claim.spec.size.clone(), claim.driver_call);
+        let Some((volume_id, _, driver)) = self.expansion_target(claim) else { return };
         let on_node_only = !driver.controller_expand;
-        let about = About::claim(id).of(Some(at));
-        if on_node_only || matches!(work, Some(Work::Asked(_))) {
-            self.grown(id, at, size, log);
+        let refs = ObjectRefs::claim(id).with_volume(Some(volume_id));
+        if on_node_only || matches!(call, Some(DriverCall::InFlight(_))) {
+            self.finish_controller_expand(id, volume_id, size, log);
             return;
         }
-        if let Some(rule) = self.refuses_to_grow(at, &size) {
-            let tries = if let Some(Work::Again(_, tries)) = work { tries } else { 0 };
-            let again = self.again(tries);
+        if let Some(rule) = self.expansion_error(volume_id, &size) {
+            let failures = if let Some(DriverCall::Backoff(_, failures)) = call { failures } else { 0 };
+            let retry = self.schedule_retry(failures);
             let claim = &mut self.claims[id.index()];
-            (claim.work, claim.refused) = (Some(again), Some(rule));
-            self.tell(log, Actor::Resizer, What::GrowthFailed, about.by(rule));
+            (claim.driver_call, claim.last_error) = (Some(retry), Some(rule));
+            self.record_event(log, Actor::Resizer, EventKind::VolumeResizeFailed, refs.with_rule(rule));
             return;
         }
-        let end = self.now + self.takes(|timings| timings.expand);
-        self.claims[id.index()].work = Some(Work::Asked(end));
-        self.tell(log, Actor::Resizer, What::Growing, about);
+        let end = self.now + self.duration_of(|timings| timings.controller_expand);
+        self.claims[id.index()].driver_call = Some(DriverCall::InFlight(end));
+        self.record_event(log, Actor::Resizer, EventKind::Resizing, refs);
     }
 
-    fn refuses_to_grow(&self, volume: VolumeId, size: &Quantity) -> Option<Rule> {
+    fn expansion_error(&self, volume: VolumeId, size: &Quantity) -> Option<Rule> {
         let driver = self.driver_of(volume)?;
-        if driver.largest.as_ref().is_some_and(|largest| largest < size) {
+        if driver.max_size.as_ref().is_some_and(|largest| largest < size) {
             return Some(Rule::SizeOutOfRange);
         }
-        (driver.expand == Expand::Offline && self.at_nodes(volume)).then_some(Rule::OfflineOnly)
+        (driver.expansion == ExpansionSupport::Offline && self.is_attached_or_mounted(volume)).then_some(Rule::OfflineExpansionOnly)
     }
 
     /// Returns `true` if the volume is attached to any node or mounted by any pod.
-    fn at_nodes(&self, volume: VolumeId) -> bool {
-        let seen = |(node, _)| self.published(volume, node, None);
-        self.attachments_of(volume).any(|one| one.landed) || self.nodes().any(seen)
+    fn is_attached_or_mounted(&self, volume: VolumeId) -> bool {
+        let is_mounted_on = |(node, _)| self.is_published(volume, node, None);
+        self.attachments_of(volume).any(|attachment| attachment.attached_in_backend) || self.nodes().any(is_mounted_on)
     }
 
     /// Records that the backing volume has the requested size. Its filesystem may not have it yet.
-    fn grown(&mut self, id: ClaimId, at: VolumeId, size: Quantity, log: &mut Log) {
-        let driver = self.driver_of(at);
-        let on_node = driver.is_some_and(|driver| driver.node_expand);
-        let called = driver.is_some_and(|driver| driver.controller_expand);
-        self.volumes[at.index()].spec.size = size.clone();
+    fn finish_controller_expand(&mut self, id: ClaimId, volume_id: VolumeId, size: Quantity, log: &mut EventLog) {
+        let driver = self.driver_of(volume_id);
+        let needs_node_expand = driver.is_some_and(|driver| driver.node_expand);
+        let driver_called = driver.is_some_and(|driver| driver.controller_expand);
+        self.volumes[volume_id.index()].spec.size = size.clone();
         let claim = &mut self.claims[id.index()];
-        (claim.work, claim.refused) = (None, None);
-        if on_node {
-            claim.node_resize.get_or_insert(self.now);
+        (claim.driver_call, claim.last_error) = (None, None);
+        if needs_node_expand {
+            claim.fs_resize_pending_since.get_or_insert(self.now);
         } else {
             claim.capacity = Some(size);
         }
-        let what = if called { What::Grown } else { What::GrownOnPaper };
-        self.tell(log, Actor::Resizer, what, About::claim(id).of(Some(at)));
+        let kind = if driver_called { EventKind::VolumeResized } else { EventKind::ControllerResizeSkipped };
+        self.record_event(log, Actor::Resizer, kind, ObjectRefs::claim(id).with_volume(Some(volume_id)));
     }
 
     /// Returns the pods through which a kubelet could expand the filesystem online, each with the
     /// time from which it could.
-    pub(crate) fn mounted_by<'w>(&'w self, claim: &'w Claim) -> impl Iterator<Item = (PodId, Millis)> + 'w {
-        let users = self.users_of(&claim.spec.namespace, &claim.spec.name);
+    pub(crate) fn expandable_mounts<'w>(&'w self, claim: &'w Claim) -> impl Iterator<Item = (PodId, Millis)> + 'w {
+        let users = self.pods_using_claim(&claim.spec.namespace, &claim.spec.name);
         users.filter_map(move |id| {
             let pod = &self.pods[id.index()];
-            let node = self.nodes.get(pod.on()?.index()).filter(|node| node.answering())?;
-            let writes = claim.volume.is_some_and(|volume| !self.reads_only(id, volume));
-            pod.mounted.filter(|_| writes).map(|since| (id, since.max(node.heard)))
+            let node = self.nodes.get(pod.node_id()?.index()).filter(|node| node.is_reachable())?;
+            let writable = claim.volume.is_some_and(|volume| !self.is_read_only(id, volume));
+            pod.mounted_at.filter(|_| writable).map(|since| (id, since.max(node.connected_since)))
         })
     }
 
     /// Returns when the filesystem of a mounted volume is expanded online. Otherwise it is expanded
     /// at the next mount.
-    pub(crate) fn when_expand(&self, id: ClaimId) -> Option<Millis> {
+    pub(crate) fn node_expand_at(&self, id: ClaimId) -> Option<Millis> {
         let claim = &self.claims[id.index()];
-        let (pending, volume) = (claim.node_resize?, claim.volume?);
-        let online = self.driver_of(volume).is_some_and(|driver| driver.expand == Expand::Online);
-        let since = self.mounted_by(claim).map(|(_, since)| since.max(pending)).min();
-        since.filter(|_| online).map(|since| since + self.takes(|timings| timings.node_expand))
+        let (pending, volume) = (claim.fs_resize_pending_since?, claim.volume?);
+        let online = self.driver_of(volume).is_some_and(|driver| driver.expansion == ExpansionSupport::Online);
+        let since = self.expandable_mounts(claim).map(|(_, since)| since.max(pending)).min();
+        since.filter(|_| online).map(|since| since + self.duration_of(|timings| timings.node_expand))
     }
 
-    pub(crate) fn expand(&mut self, id: ClaimId, log: &mut Log) {
-        let user = self.mounted_by(&self.claims[id.index()]).next().map(|(pod, _)| pod);
-        self.expanded(id, user, log);
+    pub(crate) fn node_expand(&mut self, id: ClaimId, log: &mut EventLog) {
+        let user = self.expandable_mounts(&self.claims[id.index()]).next().map(|(pod, _)| pod);
+        self.finish_node_expand(id, user, log);
     }
 
     /// Records that `NodeExpandVolume` succeeded.
-    fn expanded(&mut self, id: ClaimId, pod: Option<PodId>, log: &mut Log) {
+    fn finish_node_expand(&mut self, id: ClaimId, pod: Option<PodId>, log: &mut EventLog) {
         let claim = &mut self.claims[id.index()];
-        claim.node_resize = None;
+        claim.fs_resize_pending_since = None;
         let Some(volume) = claim.volume else { return };
         claim.capacity = Some(self.volumes[volume.index()].spec.size.clone());
-        let node = pod.and_then(|pod| self.pods[pod.index()].on());
-        self.tell(log, Actor::Kubelet, What::FileSystemGrown, About::claim(id).of(Some(volume)).on(node));
+        let node = pod.and_then(|pod| self.pods[pod.index()].node_id());
+        self.record_event(log, Actor::Kubelet, EventKind::FileSystemResized, ObjectRefs::claim(id).with_volume(Some(volume)).with_node(node));
     }
 
     /// Completes pending filesystem expansions while a pod's volumes are being mounted.
-    pub(crate) fn expand_at_mount(&mut self, pod: PodId, log: &mut Log) {
-        for at in self.pods[pod.index()].volumes.clone().unwrap_or_default() {
-            let claim = self.volumes[at.index()].claim;
-            let pending = |id: &ClaimId| self.claims[id.index()].node_resize.is_some();
-            if let Some(id) = claim.filter(pending).filter(|_| !self.reads_only(pod, at)) {
-                self.expanded(id, Some(pod), log);
+    pub(crate) fn expand_at_mount(&mut self, pod: PodId, log: &mut EventLog) {
+        for volume_id in self.pods[pod.index()].volumes.clone().unwrap_or_default() {
+            let claim = self.volumes[volume_id.index()].claim;
+            let pending = |id: &ClaimId| self.claims[id.index()].fs_resize_pending_since.is_some();
+            if let Some(id) = claim.filter(pending).filter(|_| !self.is_read_only(pod, volume_id)) {
+                self.finish_node_expand(id, Some(pod), log);
             }
         }
     }

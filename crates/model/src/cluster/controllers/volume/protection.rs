@@ -8,129 +8,129 @@
 //! Not modeled: finalizers as strings that users can remove; the Recycle reclaim policy.
 
 use crate::cluster::api::command::Actor;
-use crate::cluster::api::event::{About, What};
+use crate::cluster::api::event::{ObjectRefs, EventKind};
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
 use crate::cluster::api::object::{Volume, VolumePhase};
 use crate::cluster::api::rule::Rule;
 use crate::cluster::api::spec::HOSTNAME;
-use crate::cluster::state::world::{Log, World};
+use crate::cluster::state::world::{EventLog, World};
 use crate::place::Name;
 use crate::time::Millis;
-use crate::volume::Reclaim;
+use crate::volume::ReclaimPolicy;
 
 impl World {
     /// Returns the pods for which pvc-protection keeps a PVC: all scheduled pods that use it,
     /// including finished ones.
-    pub(crate) fn holders_of<'w>(
+    pub(crate) fn pods_protecting_claim<'w>(
         &'w self,
         namespace: &'w Name,
         name: &'w Name,
     ) -> impl Iterator<Item = PodId> + 'w {
-        self.live.iter().copied().filter(move |id| {
+        self.live_pods.iter().copied().filter(move |id| {
             let pod = &self.pods[id.index()];
-            let placed = pod.node.is_some() && !pod.gone;
-            placed && pod.spec.namespace == *namespace && pod.spec.claims.contains(name)
+            let scheduled = pod.node.is_some() && !pod.removed;
+            scheduled && pod.spec.namespace == *namespace && pod.spec.claims.contains(name)
         })
     }
 
     /// Returns `true` if the PVC is Lost, because its PV is gone or bound to another PVC. A PV that
     /// has only lost its `claimRef` is bound again instead.
     #[must_use]
-    pub fn lost(&self, id: ClaimId) -> bool {
-        self.claim(id).is_some_and(|claim| claim.astray && !claim.gone) && self.to_rebind(id).is_none()
+    pub fn is_claim_lost(&self, id: ClaimId) -> bool {
+        self.claim(id).is_some_and(|claim| claim.claim_ref_mismatch && !claim.removed) && self.volume_to_rebind(id).is_none()
     }
 
-    pub(crate) fn to_rebind(&self, id: ClaimId) -> Option<VolumeId> {
+    pub(crate) fn volume_to_rebind(&self, id: ClaimId) -> Option<VolumeId> {
         let claim = &self.claims[id.index()];
-        let volume = claim.volume.filter(|_| claim.astray)?;
-        let found = &self.volumes[volume.index()];
-        (found.exists() && found.free()).then_some(volume)
+        let volume = claim.volume.filter(|_| claim.claim_ref_mismatch)?;
+        let pv = &self.volumes[volume.index()];
+        (pv.exists() && pv.is_unclaimed()).then_some(volume)
     }
 
     /// Removes an unused PVC and releases its PV.
-    pub(crate) fn end_claim(&mut self, id: ClaimId, log: &mut Log) {
+    pub(crate) fn remove_claim(&mut self, id: ClaimId, log: &mut EventLog) {
         let claim = &mut self.claims[id.index()];
-        claim.gone = true;
+        claim.removed = true;
         let volume = claim.volume.filter(|_| claim.bound);
-        self.tell(log, Actor::Volumes, What::ClaimGone, About::claim(id));
-        self.miss_deletion(id);
+        self.record_event(log, Actor::PvController, EventKind::ClaimDeleted, ObjectRefs::claim(id));
+        self.record_missed_deletion(id);
         if let Some(volume) = volume
             && self.volumes[volume.index()].claim == Some(id)
         {
             self.volumes[volume.index()].phase = VolumePhase::Released;
-            self.tell(log, Actor::Volumes, What::Released, About::volume(volume));
+            self.record_event(log, Actor::PvController, EventKind::Released, ObjectRefs::volume(volume));
         }
-        self.changed();
+        self.bump_generation();
     }
 
     /// Returns when a PV that should be deleted is next processed: to delete it, or to report a new
     /// blocker once.
-    pub(crate) fn when_reclaim(&self, id: VolumeId) -> Option<Millis> {
+    pub(crate) fn reclaim_at(&self, id: VolumeId) -> Option<Millis> {
         let volume = &self.volumes[id.index()];
-        let due = volume.exists() && (volume.deleted.is_some() || volume.disk_goes());
-        let stays = self.volume_stays(id);
-        (due && (stays.is_none() || stays != volume.refused))
+        let due = volume.exists() && (volume.deletion_timestamp.is_some() || volume.should_delete_backing_volume());
+        let blocker = self.volume_delete_blocker(id);
+        (due && (blocker.is_none() || blocker != volume.delete_blocker))
             .then_some(volume.delete_retry.unwrap_or(self.now))
     }
 
     /// Returns what blocks the deletion of a PV.
-    pub(crate) fn volume_stays(&self, id: VolumeId) -> Option<Rule> {
+    pub(crate) fn volume_delete_blocker(&self, id: VolumeId) -> Option<Rule> {
         let volume = &self.volumes[id.index()];
         if volume.phase == VolumePhase::Bound {
             return Some(Rule::VolumeBound);
         }
-        if volume.disk_goes() && volume.deleted.is_none() && !self.provisions(id) {
+        if volume.should_delete_backing_volume() && volume.deletion_timestamp.is_none() && !self.has_provisioner(id) {
             return Some(Rule::NoDeleter);
         }
         if self.attachments_of(id).next().is_some() {
             return Some(Rule::StillAttached);
         }
-        if volume.disk_goes()
-            && self.driver_of(id).is_some_and(|driver| driver.snapshots_hold)
+        if volume.should_delete_backing_volume()
+            && self.driver_of(id).is_some_and(|driver| driver.snapshots_block_delete)
             && self.has_snapshots(id)
         {
             return Some(Rule::HasSnapshots);
         }
-        let local = volume.spec.requirements().any(|one| *one.key == *HOSTNAME);
-        let mut here = self.nodes.iter().filter(|node| node.gone.is_none());
-        let missing = local && volume.disk_goes() && !here.any(|node| volume.spec.reaches(&node.labels));
+        let local = volume.spec.requirements().any(|requirement| *requirement.key == *HOSTNAME);
+        let mut nodes = self.nodes.iter().filter(|node| node.removed_at.is_none());
+        let missing = local && volume.should_delete_backing_volume() && !nodes.any(|node| volume.spec.is_accessible_from(&node.labels));
         missing.then_some(Rule::NodeMissing)
     }
 
     /// Returns `true` if the volume's driver has a provisioner that creates and deletes volumes.
-    fn provisions(&self, id: VolumeId) -> bool {
-        self.driver_of(id).is_some_and(|driver| driver.provisions)
+    fn has_provisioner(&self, id: VolumeId) -> bool {
+        self.driver_of(id).is_some_and(|driver| driver.has_provisioner)
     }
 
-    pub(crate) fn reclaim(&mut self, id: VolumeId, log: &mut Log) {
-        let stays = self.volume_stays(id);
-        let disk_goes = self.volumes[id.index()].disk_goes() && self.provisions(id);
-        let failing_since = self.volumes[id.index()].delete_failing_since.filter(|_| disk_goes);
+    pub(crate) fn reclaim(&mut self, id: VolumeId, log: &mut EventLog) {
+        let blocker = self.volume_delete_blocker(id);
+        let deletes_disk = self.volumes[id.index()].should_delete_backing_volume() && self.has_provisioner(id);
+        let failing_since = self.volumes[id.index()].delete_failing_since.filter(|_| deletes_disk);
         // With exponential backoff, the current interval is about as long as all earlier ones
         // together.
-        let retry = failing_since.filter(|_| stays.is_none()).map(|since| self.next_retry(self.now - since));
+        let retry = failing_since.filter(|_| blocker.is_none()).map(|since| self.next_retry(self.now - since));
         let volume = &mut self.volumes[id.index()];
-        (volume.refused, volume.delete_retry) = (stays, retry);
+        (volume.delete_blocker, volume.delete_retry) = (blocker, retry);
         volume.delete_failing_since =
-            (disk_goes && stays.is_some()).then(|| failing_since.unwrap_or(self.now));
-        let actor = if disk_goes { Actor::Provisioner } else { Actor::Volumes };
-        let about = About::volume(id);
-        match stays {
+            (deletes_disk && blocker.is_some()).then(|| failing_since.unwrap_or(self.now));
+        let actor = if deletes_disk { Actor::Provisioner } else { Actor::PvController };
+        let refs = ObjectRefs::volume(id);
+        match blocker {
             Some(rule) => {
                 if rule == Rule::NoDeleter {
                     volume.phase = VolumePhase::Failed;
                 }
-                self.tell(log, actor, What::VolumeStays, about.by(rule));
+                self.record_event(log, actor, EventKind::VolumeNotDeleted, refs.with_rule(rule));
             }
-            None if retry.is_some_and(|at| at > self.now) => {}
+            None if retry.is_some_and(|time| time > self.now) => {}
             None => {
                 volume.phase = VolumePhase::Deleted;
-                if disk_goes {
-                    self.erase(id);
+                if deletes_disk {
+                    self.erase_disk(id);
                 }
-                let what = if disk_goes { What::VolumeDeleted } else { What::VolumeForgotten };
-                self.tell(log, actor, what, about);
-                self.changed();
+                let kind = if deletes_disk { EventKind::VolumeDeleted } else { EventKind::VolumeObjectDeleted };
+                self.record_event(log, actor, kind, refs);
+                self.bump_generation();
             }
         }
     }
@@ -153,7 +153,7 @@ impl Rule {
 
 impl Volume {
     /// Returns `true` if the PV is Released and its reclaim policy is Delete.
-    pub(crate) fn disk_goes(&self) -> bool {
-        self.phase == VolumePhase::Released && self.spec.reclaim == Reclaim::Delete
+    pub(crate) fn should_delete_backing_volume(&self) -> bool {
+        self.phase == VolumePhase::Released && self.spec.reclaim_policy == ReclaimPolicy::Delete
     }
 }

@@ -5,97 +5,97 @@
 //! Not modeled: VolumeSnapshotContents as separate objects, so a retained content
 //! (`deletionPolicy: Retain`) cannot be bound to another VolumeSnapshot manually; group snapshots.
 
-use crate::cluster::api::command::{Actor, Move};
-use crate::cluster::api::event::{About, What};
+use crate::cluster::api::command::{Actor, ControllerAction};
+use crate::cluster::api::event::{ObjectRefs, EventKind};
 use crate::cluster::api::id::{ClaimId, SnapshotId, VolumeId};
-use crate::cluster::api::object::Work;
-use crate::cluster::api::rule::{Refusal, Rule};
-use crate::cluster::api::snapshot::{Snapshot, SnapshotClass, SnapshotSpec, Taken};
+use crate::cluster::api::object::DriverCall;
+use crate::cluster::api::rule::{Rejection, Rule};
+use crate::cluster::api::snapshot::{Snapshot, SnapshotClass, SnapshotSpec, SnapshotContent};
 use crate::cluster::api::spec::{ClaimSpec, Source};
-use crate::cluster::controllers::work_queue::Plans;
-use crate::cluster::state::world::{Log, World, refuse};
+use crate::cluster::controllers::work_queue::Agenda;
+use crate::cluster::state::world::{EventLog, World, reject};
 use crate::place::Name;
 use crate::time::Millis;
-use crate::volume::Reclaim;
+use crate::volume::ReclaimPolicy;
 
 impl World {
-    pub(crate) fn create_snapshot(&mut self, spec: &SnapshotSpec, log: &mut Log) -> Result<(), Refusal> {
+    pub(crate) fn create_snapshot(&mut self, spec: &SnapshotSpec, log: &mut EventLog) -> Result<(), Rejection> {
         if let Some(old) = self.snapshot_named(&spec.namespace, &spec.name) {
-            return refuse(Rule::NameTaken, About { name: Some(spec.name.clone()), ..About::snapshot(old) });
+            return reject(Rule::AlreadyExists, ObjectRefs { name: Some(spec.name.clone()), ..ObjectRefs::snapshot(old) });
         }
         let id = SnapshotId(self.snapshots.len() as u32);
         self.snapshots.push(Snapshot {
             spec: spec.clone(),
-            taken: None,
+            content: None,
             ready: false,
-            work: None,
-            refused: None,
-            deleted: None,
-            gone: false,
-            erased: false,
+            driver_call: None,
+            last_error: None,
+            deletion_timestamp: None,
+            removed: false,
+            content_deleted: false,
         });
-        self.tell(log, Actor::Person, What::SnapshotCreated, About::snapshot(id));
+        self.record_event(log, Actor::User, EventKind::SnapshotCreated, ObjectRefs::snapshot(id));
         Ok(())
     }
 
-    pub(crate) fn delete_snapshot(&mut self, id: SnapshotId, log: &mut Log) -> Result<(), Refusal> {
+    pub(crate) fn delete_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) -> Result<(), Rejection> {
         let now = self.now;
-        let Some(snapshot) = self.snapshots.get_mut(id.index()).filter(|snapshot| !snapshot.gone) else {
-            return refuse(Rule::UnknownSnapshot, About::snapshot(id));
+        let Some(snapshot) = self.snapshots.get_mut(id.index()).filter(|snapshot| !snapshot.removed) else {
+            return reject(Rule::SnapshotNotFound, ObjectRefs::snapshot(id));
         };
-        snapshot.deleted.get_or_insert(now);
-        self.tell(log, Actor::Person, What::SnapshotTerminating, About::snapshot(id));
+        snapshot.deletion_timestamp.get_or_insert(now);
+        self.record_event(log, Actor::User, EventKind::SnapshotTerminating, ObjectRefs::snapshot(id));
         Ok(())
     }
 
-    pub(crate) fn plan_snapshots(&self, plans: &mut Plans) {
-        for (id, snapshot) in self.snapshots().filter(|(_, snapshot)| !snapshot.gone) {
-            let quiet = snapshot.ready && snapshot.deleted.is_none();
-            if !quiet {
-                plans.add(self.when_snap(id), Move::Snap(id));
+    pub(crate) fn plan_snapshots(&self, plans: &mut Agenda) {
+        for (id, snapshot) in self.snapshots().filter(|(_, snapshot)| !snapshot.removed) {
+            let is_steady = snapshot.ready && snapshot.deletion_timestamp.is_none();
+            if !is_steady {
+                plans.add(self.snapshot_sync_at(id), ControllerAction::SyncSnapshot(id));
             }
         }
     }
 
     /// Returns when a snapshot is next synced: to cut it, to mark it ready, or to remove it once no
     /// PVC is being restored from it.
-    pub(crate) fn when_snap(&self, id: SnapshotId) -> Option<Millis> {
-        let snapshot = self.snapshots.get(id.index()).filter(|snapshot| !snapshot.gone)?;
-        match snapshot.work {
-            Some(Work::Asked(at) | Work::Again(at, _)) => Some(at),
-            None if snapshot.deleted.is_some() => self.restored_from(id).is_none().then_some(self.now),
-            None if snapshot.taken.is_some() => None,
+    pub(crate) fn snapshot_sync_at(&self, id: SnapshotId) -> Option<Millis> {
+        let snapshot = self.snapshots.get(id.index()).filter(|snapshot| !snapshot.removed)?;
+        match snapshot.driver_call {
+            Some(DriverCall::InFlight(time) | DriverCall::Backoff(time, _)) => Some(time),
+            None if snapshot.deletion_timestamp.is_some() => self.claim_restoring_from(id).is_none().then_some(self.now),
+            None if snapshot.content.is_some() => None,
             None => {
-                let waits = self.snapshot_waits(id);
-                (waits.is_none() || waits != snapshot.refused).then_some(self.now)
+                let blocker = self.snapshot_blocker(id);
+                (blocker.is_none() || blocker != snapshot.last_error).then_some(self.now)
             }
         }
     }
 
-    pub(crate) fn snap(&mut self, id: SnapshotId, log: &mut Log) {
+    pub(crate) fn sync_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let snapshot = &self.snapshots[id.index()];
-        let (work, taken) = (snapshot.work, snapshot.taken.is_some());
-        let about = About::snapshot(id).of(snapshot.taken.as_ref().map(|taken| taken.volume));
-        match work {
-            Some(_) if taken => {
+        let (driver_call, has_content) = (snapshot.driver_call, snapshot.content.is_some());
+        let refs = ObjectRefs::snapshot(id).with_volume(snapshot.content.as_ref().map(|has_content| has_content.volume));
+        match driver_call {
+            Some(_) if has_content => {
                 let snapshot = &mut self.snapshots[id.index()];
-                (snapshot.work, snapshot.ready) = (None, true);
-                self.tell(log, Actor::Snapshotter, What::SnapshotReady, about);
+                (snapshot.driver_call, snapshot.ready) = (None, true);
+                self.record_event(log, Actor::Snapshotter, EventKind::SnapshotReady, refs);
             }
             Some(_) => self.take_snapshot(id, log),
-            None if snapshot.deleted.is_some() => self.end_snapshot(id, log),
+            None if snapshot.deletion_timestamp.is_some() => self.remove_snapshot(id, log),
             None => {
-                let waits = self.snapshot_waits(id);
-                let end = self.now + self.takes(|timings| timings.snapshot);
+                let blocker = self.snapshot_blocker(id);
+                let end = self.now + self.duration_of(|timings| timings.snapshot);
                 let snapshot = &mut self.snapshots[id.index()];
-                snapshot.refused = waits;
-                match waits {
+                snapshot.last_error = blocker;
+                match blocker {
                     Some(rule) => {
-                        self.tell(log, Actor::Snapshotter, What::SnapshotWaits, about.by(rule));
+                        self.record_event(log, Actor::Snapshotter, EventKind::SnapshotPending, refs.with_rule(rule));
                     }
                     None => {
-                        snapshot.work = Some(Work::Asked(end));
-                        self.tell(log, Actor::Snapshotter, What::Snapping, about);
+                        snapshot.driver_call = Some(DriverCall::InFlight(end));
+                        self.record_event(log, Actor::Snapshotter, EventKind::CreatingSnapshot, refs);
                     }
                 }
             }
@@ -103,7 +103,7 @@ impl World {
     }
 
     /// Returns the PV of the snapshot's source PVC, once that is bound.
-    fn snapped(&self, spec: &SnapshotSpec) -> Result<VolumeId, Rule> {
+    fn snapshot_source_volume(&self, spec: &SnapshotSpec) -> Result<VolumeId, Rule> {
         let claim = self.claim_named(&spec.namespace, &spec.claim).ok_or(Rule::SourceMissing)?;
         let claim = &self.claims[claim.index()];
         claim.volume.filter(|_| claim.bound).ok_or(Rule::SourceNotReady)
@@ -120,9 +120,9 @@ impl World {
     }
 
     /// Returns why a snapshot cannot be taken.
-    fn snapshot_waits(&self, id: SnapshotId) -> Option<Rule> {
+    fn snapshot_blocker(&self, id: SnapshotId) -> Option<Rule> {
         let spec = &self.snapshots[id.index()].spec;
-        let volume = match self.snapped(spec) {
+        let volume = match self.snapshot_source_volume(spec) {
             Ok(volume) => volume,
             Err(rule) => return Some(rule),
         };
@@ -131,59 +131,59 @@ impl World {
             return Some(Rule::NoSnapshotClass);
         };
         if class.driver != driver.name {
-            return Some(Rule::OtherDriver);
+            return Some(Rule::SourceDriverMismatch);
         }
         (!driver.snapshots).then_some(Rule::SnapshotUnsupported)
     }
 
-    fn take_snapshot(&mut self, id: SnapshotId, log: &mut Log) {
+    fn take_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let spec = &self.snapshots[id.index()].spec;
-        let Ok(at) = self.snapped(spec) else { return };
-        let found = &self.volumes[at.index()].spec;
-        let deletion = self.snapshot_class(spec, &found.driver).map(|class| class.deletion);
-        let taken = Taken {
-            at: self.now,
-            volume: at,
-            size: found.size.clone(),
-            driver: found.driver.clone(),
-            block: found.block,
-            places: found.affinity.clone(),
-            deletion: deletion.unwrap_or(Reclaim::Delete),
-            words: self.contents(at).to_vec(),
+        let Ok(volume_id) = self.snapshot_source_volume(spec) else { return };
+        let volume_spec = &self.volumes[volume_id.index()].spec;
+        let policy = self.snapshot_class(spec, &volume_spec.driver).map(|class| class.deletion_policy);
+        let content = SnapshotContent {
+            creation_time: self.now,
+            volume: volume_id,
+            size: volume_spec.size.clone(),
+            driver: volume_spec.driver.clone(),
+            block: volume_spec.block,
+            topology: volume_spec.node_affinity.clone(),
+            deletion_policy: policy.unwrap_or(ReclaimPolicy::Delete),
+            records: self.contents(volume_id).to_vec(),
         };
-        let end = self.now + self.takes(|timings| timings.snapshot_ready);
+        let end = self.now + self.duration_of(|timings| timings.snapshot_ready);
         let snapshot = &mut self.snapshots[id.index()];
-        (snapshot.taken, snapshot.work) = (Some(taken), Some(Work::Asked(end)));
-        self.tell(log, Actor::Snapshotter, What::SnapshotTaken, About::snapshot(id).of(Some(at)));
+        (snapshot.content, snapshot.driver_call) = (Some(content), Some(DriverCall::InFlight(end)));
+        self.record_event(log, Actor::Snapshotter, EventKind::SnapshotTaken, ObjectRefs::snapshot(id).with_volume(Some(volume_id)));
     }
 
-    fn end_snapshot(&mut self, id: SnapshotId, log: &mut Log) {
+    fn remove_snapshot(&mut self, id: SnapshotId, log: &mut EventLog) {
         let snapshot = &mut self.snapshots[id.index()];
-        (snapshot.gone, snapshot.ready) = (true, false);
-        let deletion = snapshot.taken.as_ref().map(|taken| taken.deletion);
-        snapshot.erased = deletion == Some(Reclaim::Delete);
-        let what = match deletion {
-            Some(Reclaim::Delete) => What::SnapshotErased,
-            Some(Reclaim::Retain) => What::SnapshotKept,
-            None => What::SnapshotGone,
+        (snapshot.removed, snapshot.ready) = (true, false);
+        let policy = snapshot.content.as_ref().map(|content| content.deletion_policy);
+        snapshot.content_deleted = policy == Some(ReclaimPolicy::Delete);
+        let kind = match policy {
+            Some(ReclaimPolicy::Delete) => EventKind::SnapshotContentDeleted,
+            Some(ReclaimPolicy::Retain) => EventKind::SnapshotContentRetained,
+            None => EventKind::SnapshotDeleted,
         };
-        self.tell(log, Actor::Snapshotter, what, About::snapshot(id));
+        self.record_event(log, Actor::Snapshotter, kind, ObjectRefs::snapshot(id));
     }
 
     /// Returns a PVC that is still waiting to be restored from the snapshot.
-    pub(crate) fn restored_from(&self, id: SnapshotId) -> Option<ClaimId> {
+    pub(crate) fn claim_restoring_from(&self, id: SnapshotId) -> Option<ClaimId> {
         let spec = &self.snapshots[id.index()].spec;
-        let takes = |claim: &ClaimSpec| {
-            let from = matches!(&claim.source, Some(Source::Snapshot(name)) if *name == spec.name);
-            from && claim.namespace == spec.namespace
+        let uses_snapshot = |claim: &ClaimSpec| {
+            let is_source = matches!(&claim.data_source, Some(Source::Snapshot(name)) if *name == spec.name);
+            is_source && claim.namespace == spec.namespace
         };
-        let mut waiting = self.claims().filter(|(_, claim)| !claim.gone && !claim.bound);
-        waiting.find(|(_, claim)| takes(&claim.spec)).map(|(id, _)| id)
+        let mut waiting = self.claims().filter(|(_, claim)| !claim.removed && !claim.bound);
+        waiting.find(|(_, claim)| uses_snapshot(&claim.spec)).map(|(id, _)| id)
     }
 
     /// Returns `true` if the driver still has a snapshot of the volume.
     pub(crate) fn has_snapshots(&self, volume: VolumeId) -> bool {
-        let of = |taken: &Taken| taken.volume == volume;
-        self.snapshots.iter().any(|snapshot| !snapshot.erased && snapshot.taken.as_ref().is_some_and(of))
+        let is_of_volume = |content: &SnapshotContent| content.volume == volume;
+        self.snapshots.iter().any(|snapshot| !snapshot.content_deleted && snapshot.content.as_ref().is_some_and(is_of_volume))
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use tsunagu_model::place::{Name, NodeId, Zone};
 use tsunagu_model::volume::{
-    AccessMode, Binding, ClaimPhase, ClaimSpec, Class, Command, Node, Reclaim, Volume, VolumeId, VolumePhase,
+    AccessMode, VolumeBindingMode, ClaimPhase, ClaimSpec, StorageClass, Command, Node, ReclaimPolicy, Volume, VolumeId, VolumePhase,
     World,
 };
 
@@ -18,16 +18,16 @@ const PODS: [(usize, &str); 3] = [(0, "web-1"), (0, "web-2"), (1, "web-3")];
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Setting {
     pub(crate) mode: AccessMode,
-    pub(crate) binding: Binding,
-    pub(crate) reclaim: Reclaim,
+    pub(crate) binding: VolumeBindingMode,
+    pub(crate) reclaim: ReclaimPolicy,
     pub(crate) zones: bool,
 }
 
 impl Setting {
     pub(crate) fn all(mode: AccessMode) -> Vec<Setting> {
         let mut all = Vec::new();
-        for binding in Binding::ALL {
-            for reclaim in Reclaim::ALL {
+        for binding in VolumeBindingMode::ALL {
+            for reclaim in ReclaimPolicy::ALL {
                 all.extend([false, true].map(|zones| Setting { mode, binding, reclaim, zones }));
             }
         }
@@ -37,7 +37,7 @@ impl Setting {
     pub(crate) fn start(self) -> World {
         let zone = |text| self.zones.then(|| Zone::new(text).unwrap());
         let node = |text, zone| Node { name: name(text), zone };
-        let class = Class { name: name("disk"), binding: self.binding, reclaim: self.reclaim };
+        let class = StorageClass { name: name("disk"), binding_mode: self.binding, reclaim_policy: self.reclaim };
         World::new([class], [node("node-a", zone("zone-a")), node("node-b", zone("zone-b"))]).unwrap()
     }
 
@@ -50,20 +50,20 @@ impl Setting {
 
     /// Returns whether a volume can exist that both nodes can attach.
     fn reaches_both(self) -> bool {
-        !self.zones || self.binding == Binding::Immediate
+        !self.zones || self.binding == VolumeBindingMode::Immediate
     }
 
     /// Returns exactly the conditions that the search must cover; no others may occur.
     pub(crate) fn expected(self, force: bool) -> BTreeSet<&'static str> {
-        let many = self.mode.many_nodes();
+        let many = self.mode.is_multi_attach_allowed();
         let pod = self.mode == AccessMode::ReadWriteOncePod;
-        let retain = self.reclaim == Reclaim::Retain;
+        let retain = self.reclaim == ReclaimPolicy::Retain;
         let rows = [
             // Rejections.
             ("claim-exists", true),
             ("unknown-claim", retain),
             ("claim-terminating", true),
-            ("not-provisioned", self.binding == Binding::WaitForFirstConsumer),
+            ("not-provisioned", self.binding == VolumeBindingMode::WaitForFirstConsumer),
             ("zone-mismatch", self.zones),
             ("attached-elsewhere", !many && self.reaches_both()),
             ("not-attached-here", true),
@@ -104,10 +104,10 @@ pub(crate) fn name(text: &str) -> Name {
 /// Returns every command, in an order that does not depend on deleted objects.
 pub(crate) fn moves(setting: Setting, world: &World) -> Vec<Command> {
     let nodes: Vec<NodeId> = world.node_ids().collect();
-    let each = || [None, Some(nodes[0]), Some(nodes[1])];
+    let targets = || [None, Some(nodes[0]), Some(nodes[1])];
     let mut moves = Vec::new();
     for text in CLAIMS {
-        moves.push(Command::Request(setting.spec(text)));
+        moves.push(Command::CreateClaim(setting.spec(text)));
         let Ok(claim) = world.claim_named(&name(text)) else { continue };
         moves.extend(nodes.iter().map(|&node| Command::Attach { claim, node }));
         for (node, pod) in PODS {
@@ -115,14 +115,14 @@ pub(crate) fn moves(setting: Setting, world: &World) -> Vec<Command> {
             moves.push(Command::Unmount { claim, node: nodes[node], pod: name(pod) });
         }
         moves.extend([Command::UnmountAll { claim }, Command::DeleteClaim { claim }]);
-        moves.extend(each().map(|node| Command::Detach { claim, node }));
-        moves.extend(each().map(|node| Command::ForceDetach { claim, node }));
+        moves.extend(targets().map(|node| Command::Detach { claim, node }));
+        moves.extend(targets().map(|node| Command::ForceDetach { claim, node }));
     }
     for (id, volume) in existing(world) {
         moves.push(Command::ClearClaimRef { volume: id });
         if let VolumePhase::Released { from: claim } | VolumePhase::Available { from: claim } = volume.phase {
-            moves.extend(each().map(|node| Command::Detach { claim, node }));
-            moves.extend(each().map(|node| Command::ForceDetach { claim, node }));
+            moves.extend(targets().map(|node| Command::Detach { claim, node }));
+            moves.extend(targets().map(|node| Command::ForceDetach { claim, node }));
         }
     }
     moves
@@ -162,14 +162,14 @@ pub(crate) fn key(world: &World) -> u64 {
             3,
         );
         let zone = volume.zone.as_ref().map(Zone::as_str);
-        digit([None, Some("zone-a"), Some("zone-b")].iter().position(|one| *one == zone).unwrap() as u64, 3);
+        digit([None, Some("zone-a"), Some("zone-b")].iter().position(|candidate| *candidate == zone).unwrap() as u64, 3);
         for node in world.node_ids() {
-            digit(u64::from(volume.at(node).is_some()), 2);
+            digit(u64::from(volume.attachment_on(node).is_some()), 2);
             for (_, pod) in PODS.iter().filter(|pod| pod.0 == node.index()) {
-                let seen =
-                    volume.at(node).is_some_and(|held| held.pods.iter().any(|other| other.as_str() == *pod));
-                let lost = volume.unconfirmed.iter().any(|at| at.node == node && at.pod.as_str() == *pod);
-                digit(u64::from(seen) + 2 * u64::from(lost), 3);
+                let mounted =
+                    volume.attachment_on(node).is_some_and(|attachment| attachment.pods.iter().any(|other| other.as_str() == *pod));
+                let unconfirmed = volume.unconfirmed.iter().any(|writer| writer.node == node && writer.pod.as_str() == *pod);
+                digit(u64::from(mounted) + 2 * u64::from(unconfirmed), 3);
             }
         }
     }
