@@ -15,7 +15,7 @@ use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::{Story, cluster};
 use tsunagu_tests::fix_search;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// The stories or steps whose outcome depends on something that `kubectl` does not print, and what
 /// that is.

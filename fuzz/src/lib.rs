@@ -8,7 +8,7 @@ use tsunagu_lessons::volumes::script::Script;
 use tsunagu_lessons::volumes::{LESSON, UserAction, Settings};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, volume};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// Checks the input both as a complete permalink and as the body of a permalink with a valid
 /// checksum.

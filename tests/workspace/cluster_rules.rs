@@ -6,14 +6,14 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 use tsunagu_model::Model;
-use tsunagu_model::cluster::small::{self, Failure, Outage, Fix, Workload};
+use tsunagu_model::cluster::examples::{self, Failure, Outage, Fix, Workload};
 use tsunagu_model::cluster::{
     Actor, Command, Event, HostPort, Operation, PodAffinityTerm, PodId, PodSelector, ResourceQuota, Rule,
     Scheduling, SpreadConstraint, EventKind, World,
 };
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_story::Story;
-use tsunagu_words::{Lang, cluster as words};
+use tsunagu_i18n::{Lang, cluster as messages};
 
 /// Returns the rule slugs that the stories in `tests/stories/cluster` expect. Their `because` lines
 /// are not expectations and are skipped.
@@ -57,7 +57,7 @@ fn constrained_worlds() -> Vec<World> {
         Scheduling { host_ports: vec![port], ..Scheduling::default() },
     ];
     let build = |scheduling: Scheduling| {
-        let mut state = small::unsettled_world(Workload::Deployment, Pace::Typical, false).observe();
+        let mut state = examples::unsettled_world(Workload::Deployment, Pace::Typical, false).observe();
         let spec = &mut state.workloads[0].spec;
         spec.replicas = 9;
         spec.template.scheduling = scheduling.into();
@@ -81,11 +81,11 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
         advance_and_observe(&mut world, Millis::secs(20), &mut observe);
     }
     for workload in Workload::ALL {
-        let mut world = small::unsettled_world(workload, Pace::Typical, false);
+        let mut world = examples::unsettled_world(workload, Pace::Typical, false);
         advance_and_observe(&mut world, Millis::secs(20), &mut observe);
         for failure in Failure::ALL {
             for fix in Fix::ALL {
-                let mut world = small::world(workload, Pace::Typical);
+                let mut world = examples::world(workload, Pace::Typical);
                 for command in Outage::new(workload, failure, fix).commands(&world) {
                     let events = world.apply(&command).unwrap();
                     observe(&world, &events);
@@ -94,7 +94,7 @@ fn visit_scenarios(mut observe: impl FnMut(&World, &[Event])) {
             }
         }
     }
-    let mut world = small::unsettled_world(Workload::Pod, Pace::Typical, false);
+    let mut world = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
     let mut stalled = world.clone();
     let mount = Operation::Mount(PodId::from_index(0));
     for command in [Command::Stall(mount), Command::Advance(Millis::minutes(1)), Command::Repair(mount)] {
@@ -153,17 +153,17 @@ fn events_and_blockers_render_with_names() {
     visit_scenarios(|world, events| {
         kinds.extend(events.iter().map(|event| event.kind));
         for lang in Lang::ALL {
-            events.iter().for_each(|event| assert_well_formed(&words::event(world, event, lang), lang));
+            events.iter().for_each(|event| assert_well_formed(&messages::event(world, event, lang), lang));
             for (id, _) in world.pods() {
-                world.pod_blockers(id).iter().for_each(|blocker| assert_well_formed(&words::blocker(world, blocker, lang), lang));
+                world.pod_blockers(id).iter().for_each(|blocker| assert_well_formed(&messages::blocker(world, blocker, lang), lang));
             }
         }
     });
     println!("{} of {} event kinds rendered", kinds.len(), EventKind::ALL.len());
     assert!(kinds.len() > 35);
     for lang in Lang::ALL {
-        Rule::ALL.iter().for_each(|&rule| assert_well_formed(words::rule(rule, lang), lang));
-        Actor::ALL.iter().for_each(|&actor| assert!(!words::actor(actor, lang).is_empty()));
+        Rule::ALL.iter().for_each(|&rule| assert_well_formed(messages::rule(rule, lang), lang));
+        Actor::ALL.iter().for_each(|&actor| assert!(!messages::actor(actor, lang).is_empty()));
     }
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 use tsunagu_model::Model;
-use tsunagu_model::cluster::seen::{self, InvalidSnapshot, Claim, Node, Pod, ClusterSnapshot, SnapshotProblem};
+use tsunagu_model::cluster::observed::{self, InvalidSnapshot, Claim, Node, Pod, ClusterSnapshot, SnapshotProblem};
 use tsunagu_model::cluster::{VolumeAttachment, Command, CsiDriver, InFlightCall, Blocker, PodSpec, Volume, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
@@ -134,11 +134,11 @@ fn invalid_snapshot_is_rejected_with_the_reason() {
         let mut snapshot = ClusterSnapshot::empty_at(Millis::hours(1));
         snapshot.drivers = vec![CsiDriver::disk(name("disk"))];
         snapshot.nodes = vec![Node::ready(name("node-a")), Node::ready(name("node-b"))];
-        snapshot.volumes = vec![seen::Volume::bound(name("pv"), name("disk"), name("default"), name("data"))];
+        snapshot.volumes = vec![observed::Volume::bound(name("pv"), name("disk"), name("default"), name("data"))];
         snapshot.claims = vec![Claim::bound(name("default"), name("data"), name("pv"))];
         let spec = PodSpec::new(name("web"), vec![name("data")]);
         snapshot.pods = vec![Pod::running(spec, name("node-a"), Millis::ZERO)];
-        snapshot.attachments = vec![seen::Attachment::attached(name("pv"), name("node-a"))];
+        snapshot.attachments = vec![observed::Attachment::attached(name("pv"), name("node-a"))];
         snapshot
     };
     assert!(World::from_snapshot(valid()).is_ok());
@@ -154,7 +154,7 @@ fn invalid_snapshot_is_rejected_with_the_reason() {
         (
             |snapshot| {
                 let second =
-                    seen::Attachment { node: Name::new("node-b").unwrap(), ..snapshot.attachments[0].clone() };
+                    observed::Attachment { node: Name::new("node-b").unwrap(), ..snapshot.attachments[0].clone() };
                 snapshot.attachments.push(second);
             },
             "volumeattachment",

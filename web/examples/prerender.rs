@@ -9,8 +9,8 @@ use tsunagu_ui::style::PAGE_STYLE;
 use tsunagu_web::lessons::{LESSONS, LessonView, LessonViewProps};
 use tsunagu_web::page::{Page, PageProps};
 use tsunagu_web::style::stylesheet;
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use yew::{AttrValue, BaseComponent, Callback, ServerRenderer};
 
 fn main() -> Result<(), Box<dyn Error>> {

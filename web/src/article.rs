@@ -3,7 +3,7 @@
 
 use crate::lesson::Lesson;
 use tsunagu_model::Source;
-use tsunagu_words::{Lang, Listing};
+use tsunagu_i18n::{Lang, Listing};
 use yew::prelude::*;
 
 /// The parts of a lesson that only the full page shows. They are kept out of [`Lesson`] so that the

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 use tsunagu_lessons::permalink::LinkError;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
 /// An entry in the lesson list.

@@ -13,7 +13,7 @@ pub mod volumes;
 use crate::article::Article;
 use crate::lesson::{Lesson, LessonEvent, LessonProps};
 use tsunagu_lessons::permalink::{self, LinkError};
-use tsunagu_words::{Lang, invalid_link, unknown_lesson};
+use tsunagu_i18n::{Lang, invalid_link, unknown_lesson};
 use yew::prelude::*;
 
 /// All lessons, in reading order.

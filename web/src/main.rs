@@ -2,7 +2,7 @@
 
 use gloo::utils::{document, document_element};
 use tsunagu_web::page::{Page, PageProps, Route, THEMES};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 use yew::Renderer;
 
 fn main() {

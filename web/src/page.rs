@@ -7,7 +7,7 @@ use crate::why::{Why, text_from_fragment, preload};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
 use tsunagu_ui::components::{Brand, Terminal};
-use tsunagu_words::{Lang, Listing, invalid_link, why};
+use tsunagu_i18n::{Lang, Listing, invalid_link, why};
 use yew::prelude::*;
 
 /// Properties for [`Page`].

@@ -1,7 +1,7 @@
 //! An input for `kubectl` or `etcdctl` output, next to its diagnosis: what is stuck, why, and for
 //! how long.
 
-mod answer;
+mod diagnosis;
 mod etcd_members;
 mod evidence;
 mod examples;
@@ -15,7 +15,7 @@ mod quorum;
 mod virtualized_text;
 mod worker;
 
-pub(crate) use answer::DiagnosisView;
+pub(crate) use diagnosis::DiagnosisView;
 pub(crate) use link::text_from_fragment;
 pub use query::respond;
 pub(crate) use worker::preload;
@@ -29,8 +29,8 @@ use input::Input;
 use link::Share;
 use query::{Analysis, WorkerRequest};
 use std::rc::Rc;
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use web_sys::HtmlElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;

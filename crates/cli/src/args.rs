@@ -5,7 +5,7 @@ use clap::{Args, Parser, Subcommand};
 use clap_complete::Shell;
 use std::path::PathBuf;
 use tsunagu_model::place::Name;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// Diagnose stuck Kubernetes volumes and predict the effect of a drain or deletion
 #[derive(Debug, Parser)]

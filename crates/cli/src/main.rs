@@ -4,7 +4,7 @@
 
 mod args;
 mod files;
-mod live;
+mod source;
 mod output;
 mod style;
 mod watch;
@@ -21,7 +21,7 @@ use std::process::ExitCode;
 fn main() -> ExitCode {
     let result = match Cli::parse_from(command_line()).command {
         Command::Why(args) => why::why(&args),
-        Command::Watch(args) => live::block_on(watch::watch(&args)),
+        Command::Watch(args) => source::block_on(watch::watch(&args)),
         Command::WhatIf(args) => what_if::what_if(&args),
         Command::Completions { shell } => Ok(completions(shell)),
     };

@@ -2,7 +2,7 @@
 
 use crate::args::Watch;
 use crate::files::{self, InputError};
-use crate::live;
+use crate::source;
 use crate::output::Output;
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fs;
@@ -12,8 +12,8 @@ use std::path::Path;
 use std::time::Duration;
 use tsunagu_live::{Connection, Recording, Session, TransitionKind, Transition};
 use tsunagu_watch::{Server, format_time};
-use tsunagu_words::Lang;
-use tsunagu_words::watch::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::watch::{self as messages, Label};
 
 pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
     let lang = args.spoken.lang();
@@ -24,9 +24,9 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
         ));
     }
     let (cluster, recording) = match &args.file {
-        Some(file) => (None, live::recording(file, &files::text(file)?)?),
+        Some(file) => (None, source::recording(file, &files::text(file)?)?),
         None => {
-            let (cluster, recording) = live::read(&args.cluster, args.all_namespaces).await?;
+            let (cluster, recording) = source::read(&args.cluster, args.all_namespaces).await?;
             (Some(cluster), recording)
         }
     };
@@ -35,7 +35,7 @@ pub(crate) async fn watch(args: &Watch) -> Result<Output, InputError> {
             recording.transitions().iter().map(|transition| format_transition(transition, lang)).collect::<String>(),
         ));
     }
-    anstream::eprint!("{}", live::forbidden(&recording, lang));
+    anstream::eprint!("{}", source::forbidden(&recording, lang));
     let session = Session::new(recording, lang);
     let stdout_closed = tokio::sync::Notify::new();
     let print = |transition: &Transition| {
@@ -115,7 +115,7 @@ async fn report_connection(session: &Session) {
         let current = status.borrow_and_update();
         match (&current.connection, lost) {
             (Connection::Lost(reason), false) => {
-                anstream::eprintln!("{}", words::disconnected(&format_time(current.snapshot.at), reason, session.lang))
+                anstream::eprintln!("{}", messages::disconnected(&format_time(current.snapshot.at), reason, session.lang))
             }
             (Connection::Live, true) => anstream::eprintln!("{}", Label::Connected.text(session.lang)),
             _ => continue,

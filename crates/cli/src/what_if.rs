@@ -2,25 +2,25 @@
 
 use crate::args::{Verb, WhatIf};
 use crate::files::InputError;
-use crate::live;
+use crate::source;
 use crate::output::{CANNOT_TELL, FAILED, Output};
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
 use tsunagu_diagnose::{Action, DrainOptions, PodOutcome, Runs, Verdict};
 use tsunagu_kubectl::observed::Kind;
-use tsunagu_words::Lang;
-use tsunagu_words::watch::{Label, namespaces_in_input};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::watch::{Label, namespaces_in_input};
 
 pub(crate) fn what_if(args: &WhatIf) -> Result<Output, InputError> {
     let lang = args.spoken.lang();
     // Report usage errors before contacting the cluster.
     action(&args.verb, "")?;
     let (state, namespace, err) = match &args.from {
-        Some(file) => (live::from_files(std::slice::from_ref(file))?.0, String::new(), String::new()),
+        Some(file) => (source::from_files(std::slice::from_ref(file))?.0, String::new(), String::new()),
         None => {
             // Read all namespaces, because pods in any of them consume node resources.
-            let (cluster, recording) = live::block_on(live::read(&args.cluster, true))?;
-            (recording.latest(), cluster.namespace().into(), live::forbidden(&recording, lang))
+            let (cluster, recording) = source::block_on(source::read(&args.cluster, true))?;
+            (recording.latest(), cluster.namespace().into(), source::forbidden(&recording, lang))
         }
     };
     let action = action(&args.verb, args.cluster.namespace.as_ref().unwrap_or(&namespace))?;

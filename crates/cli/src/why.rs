@@ -2,7 +2,7 @@
 
 use crate::args::Why;
 use crate::files::InputError;
-use crate::live;
+use crate::source;
 use crate::output::{FAILED, Output};
 use crate::style::{BAD, BOLD, DIM, GOOD};
 use std::fmt::Write;
@@ -11,8 +11,8 @@ use std::path::Path;
 use tsunagu_diagnose::{Diagnostics, Resolution, LocalizedDiagnostic, diagnose_all, diagnose_objects};
 use tsunagu_kubectl::observed::Kind;
 use tsunagu_kubectl::{Lines, ObservedState};
-use tsunagu_words::Lang;
-use tsunagu_words::why::{Label, within};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::{Label, within};
 
 pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
     let lang = args.spoken.lang();
@@ -34,9 +34,9 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
     }
     let mut inputs = Vec::new();
     let (diagnoses, err) = if files.is_empty() {
-        let (_, recording) = live::block_on(live::read(cluster, args.all_namespaces))?;
+        let (_, recording) = source::block_on(source::read(cluster, args.all_namespaces))?;
         let namespace = recording.source().namespace.as_deref();
-        let mut err = live::forbidden(&recording, lang);
+        let mut err = source::forbidden(&recording, lang);
         let scope = format!("namespace {}\n{err}", namespace.unwrap_or_default());
         let mut diagnoses = diagnose(&recording.latest(), &objects, scope.trim_end(), lang)?;
         // If every diagnosis is conclusive, only logs can add to what was read from the API server.
@@ -44,12 +44,12 @@ pub(crate) fn why(args: &Why) -> Result<Output, InputError> {
             diagnoses.ask.retain(|ask| ask.command.starts_with("kubectl logs"));
         }
         if diagnoses.answers.is_empty() && !args.json {
-            err += &tsunagu_words::watch::empty(namespace, lang);
+            err += &tsunagu_i18n::watch::empty(namespace, lang);
             return Ok(Output { out: String::new(), err: err + "\n", code: 0 });
         }
         (diagnoses, err)
     } else {
-        let (state, lengths) = live::from_files(&files)?;
+        let (state, lengths) = source::from_files(&files)?;
         inputs.extend(files.iter().map(|file| file.as_path()).zip(lengths));
         (diagnose(&state, &objects, "the input", lang)?, String::new())
     };

@@ -1,14 +1,14 @@
 //! Measures how long it takes to diagnose 10 MB of input in each format, made by copying recorded
 //! cases into many namespaces.
 
-#[path = "../tests/it/support.rs"]
+#[path = "../tests/integration/support.rs"]
 #[allow(dead_code, clippy::unwrap_used, reason = "shared with the tests")]
 mod support;
 
 use std::time::Instant;
 use tsunagu_diagnose::diagnose_all;
 use tsunagu_kubectl::read;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 fn main() {
     // A failed node has the most fixes to simulate.

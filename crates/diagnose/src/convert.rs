@@ -16,7 +16,7 @@ pub(crate) use workloads::{key as workload_key, ordinal};
 
 use objects::{NOW, model_time, driver_name};
 use tsunagu_kubectl::observed::{self, NO_PROVISIONER, ObservedState, text};
-use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimOwner, Node, Pod, ClusterSnapshot};
+use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimOwner, Node, Pod, ClusterSnapshot};
 use tsunagu_model::cluster::{ClaimRef, CsiDriver, Forecast, MultiNodeSupport, PodId, PodPhase, VolumePhase};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;

@@ -7,10 +7,10 @@ mod failure;
 mod question;
 mod scheduling;
 
-use crate::answer::{Diagnostic, Reason, Cause};
+use crate::diagnostic::{Diagnostic, Reason, Cause};
 use crate::evidence::{ClaimState, Evidence, PodLifecycle, Subject};
 use crate::hypothesis::{PERSISTENT_ERROR_SECS, Question};
-use crate::remedy;
+use crate::fix;
 use crate::simulation::{Diagnosis, Resolution, Outcome, consensus};
 use crate::text::{Text, localized, format_time_range};
 use question::next_step;
@@ -21,7 +21,7 @@ use tsunagu_kubectl::print::age;
 use tsunagu_kubectl::{Lines, placeholder};
 use tsunagu_model::cluster::{Blocker, Rule};
 use tsunagu_model::time::Millis;
-use tsunagu_words::{Lang, cluster as words};
+use tsunagu_i18n::{Lang, cluster as messages};
 
 /// Builds the diagnostic for a blocked object.
 pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagnostic {
@@ -72,7 +72,7 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
             if let Some([from, to]) = within.filter(|_| diagnostic.outlook == Diagnostic::default_outlook(resolution)) {
                 diagnostic = diagnostic.within(from, to);
             }
-            diagnostic.fixes = remedy::fixes(&evidence.index, first);
+            diagnostic.fixes = fix::fixes(&evidence.index, first);
             // The resolution is certain, but the right fix may not be.
             let headline = |candidate: &Outcome| match candidate.chain.iter().any(|blocker| candidate.is_unobserved(blocker)) {
                 true => diagnostic.sentence.clone(),
@@ -98,9 +98,9 @@ pub(crate) fn diagnostic(evidence: &Evidence<'_>, subject: Subject<'_>) -> Diagn
         }
     };
     if let Some(most_likely) = diagnosis.outcomes.first() {
-        remedy::qualify_recovery(&evidence.index, most_likely, &mut diagnostic);
-        remedy::note_released_volume(&evidence.index, most_likely, &mut diagnostic);
-        remedy::announce_data_loss(&evidence.index, most_likely, &mut diagnostic);
+        fix::qualify_recovery(&evidence.index, most_likely, &mut diagnostic);
+        fix::note_released_volume(&evidence.index, most_likely, &mut diagnostic);
+        fix::announce_data_loss(&evidence.index, most_likely, &mut diagnostic);
     }
     if let Some(ask) = next_step(&questions, &subject.meta().namespace) {
         diagnostic.ask = vec![ask];
@@ -259,7 +259,7 @@ impl DiagnosticBuilder<'_> {
                 DiagnosticBuilder::quota,
             ];
             if !explainers.into_iter().any(|explain| explain(&mut builder, blocker, &objects)) {
-                let [ja, en] = [Lang::Ja, Lang::En].map(|lang| words::rule(blocker.rule, lang).into());
+                let [ja, en] = [Lang::Ja, Lang::En].map(|lang| messages::rule(blocker.rule, lang).into());
                 builder.add_reason(Text { ja, en }, &[], &[objects.pod.lines(), lines(&objects.claim.status)]);
             }
         }
@@ -364,7 +364,7 @@ impl DiagnosticBuilder<'_> {
 
     /// Sets a command that shows more detail about a known cause.
     fn set_next_step(&mut self, command: String, shows: Text) {
-        self.diagnostic.ask = Vec::from_iter(crate::answer::NextStep::new(&command, shows));
+        self.diagnostic.ask = Vec::from_iter(crate::diagnostic::NextStep::new(&command, shows));
     }
 
     /// Returns the lines of the message from which the state of an object was derived.

@@ -11,12 +11,12 @@
 //!
 //! [`what_if()`] uses the same conversion and model to check a drain, deletion or rollout beforehand.
 
-mod answer;
+mod diagnostic;
 mod convert;
 mod evidence;
 mod explain;
 mod hypothesis;
-mod remedy;
+mod fix;
 mod report;
 mod shell;
 mod simulation;
@@ -24,7 +24,7 @@ mod text;
 mod triage;
 mod what_if;
 
-pub use answer::{
+pub use diagnostic::{
     Diagnostics, Cause, LocalizedDiagnostic, LocalizedNextStep, LocalizedReason, LocalizedFix, ManualStep,
 };
 pub use report::{

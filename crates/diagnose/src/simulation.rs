@@ -64,7 +64,7 @@ impl Outcome {
         Outcome::simulate(hypothesis, snapshot, self.goal).filter(|observed| observed.resolution == self.resolution)
     }
 
-    fn simulate(hypothesis: Hypothesis, mut snapshot: cluster::seen::ClusterSnapshot, goal: Goal) -> Option<Outcome> {
+    fn simulate(hypothesis: Hypothesis, mut snapshot: cluster::observed::ClusterSnapshot, goal: Goal) -> Option<Outcome> {
         snapshot.timings = hypothesis.timings.clone();
         let mut forecast = Forecast::from_snapshot(&snapshot).ok()?;
         for failure in &hypothesis.failures {

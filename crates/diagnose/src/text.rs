@@ -4,7 +4,7 @@ use tsunagu_kubectl::placeholder::{
     self, CLAIM, CLASS, CORDONED_NODE, DRIVER, LOST_NODE, NEXT_POD, NODE, OTHER_CLAIM, OTHER_NODE, OTHER_POD,
     POD, SPARE_NODE, VOLUME,
 };
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// A message in both Japanese and English.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -5,7 +5,7 @@ mod healthy;
 mod inconclusive;
 mod rejected;
 
-use crate::answer::{Diagnostic, Cause};
+use crate::diagnostic::{Diagnostic, Cause};
 use crate::evidence::{Evidence, PodLifecycle, Subject};
 use crate::explain;
 use crate::simulation::Resolution;

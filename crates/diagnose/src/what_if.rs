@@ -17,8 +17,8 @@ use simulation::Simulation;
 use std::collections::BTreeSet;
 use target::Target;
 use tsunagu_kubectl::observed::{Kind, ObservedState};
-use tsunagu_words::Lang;
-use tsunagu_words::watch::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::watch::Label;
 
 /// An operation on a cluster, or a failure in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -150,7 +150,7 @@ impl PodOutcome {
     #[must_use]
     pub fn when(&self, lang: Lang) -> String {
         let label = match (self.runs, self.within) {
-            (Runs::Yes, Some([_, latest])) => return tsunagu_words::why::within(latest, lang),
+            (Runs::Yes, Some([_, latest])) => return tsunagu_i18n::why::within(latest, lang),
             (Runs::Yes, None) => Label::RunsEventually,
             (Runs::Unknown, _) => Label::RunsUnknown,
             (Runs::Perhaps, _) => Label::RunsMaybe,

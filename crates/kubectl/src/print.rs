@@ -14,7 +14,7 @@ mod yaml;
 pub use format::{age, table};
 
 use events::{EventRow, to_event_rows};
-use tsunagu_model::cluster::seen::{Node, Pod, ClusterSnapshot};
+use tsunagu_model::cluster::observed::{Node, Pod, ClusterSnapshot};
 use tsunagu_model::cluster::{EVENT_TTL, Event, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;
@@ -64,7 +64,7 @@ impl Kubectl {
 
     fn owner(&self, pod: &Pod) -> Option<(&'static str, String)> {
         let owner = pod.owner.as_ref()?;
-        let is_owner = |item: &&tsunagu_model::cluster::seen::Workload| {
+        let is_owner = |item: &&tsunagu_model::cluster::observed::Workload| {
             item.spec.template.name == owner.workload && item.spec.template.namespace == pod.spec.namespace
         };
         let stateful = tsunagu_model::cluster::WorkloadKind::StatefulSet;

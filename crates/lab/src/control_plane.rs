@@ -1,7 +1,7 @@
 //! Runs the real control plane processes in a temporary directory. Only the API server listens on a
 //! TCP port, on loopback.
 
-use crate::programs::Binaries;
+use crate::binaries::Binaries;
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::json;
 use std::collections::BTreeMap;

@@ -16,7 +16,7 @@ mod why;
 
 pub use report::{Finding, Report};
 
-use crate::player::locked;
+use crate::fake::locked;
 use crate::{Lab, Binaries};
 use anyhow::{Context, Result, ensure};
 use std::ops::Range;

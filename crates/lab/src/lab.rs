@@ -2,8 +2,8 @@
 
 use crate::api::{Api, JsonExt, Kind};
 use crate::control_plane::{API_SERVER, CONTROLLER_MANAGER, ControlPlane, ETCD, Flags, SCHEDULER, Speed};
-use crate::player::{Call, Fakes, Power, locked};
-use crate::programs::Binaries;
+use crate::fake::{Call, Fakes, Power, locked};
+use crate::binaries::Binaries;
 use anyhow::{Context, Result, anyhow, ensure};
 use kube::api::DeleteParams;
 use kube::config::{KubeConfigOptions, Kubeconfig};

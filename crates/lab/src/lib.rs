@@ -26,10 +26,10 @@ mod cache;
 mod control_plane;
 pub mod differential;
 mod lab;
-mod player;
-mod programs;
+mod fake;
+mod binaries;
 pub mod stories;
 
 pub use lab::Lab;
-pub use player::{Call, Power};
-pub use programs::{MissingBinaries, Binaries, VERSIONS};
+pub use fake::{Call, Power};
+pub use binaries::{MissingBinaries, Binaries, VERSIONS};

@@ -7,12 +7,12 @@
 
 mod compare;
 mod manifest;
-mod moves;
+mod actions;
 mod names;
 mod observe;
 mod recording;
 mod script;
-mod stage;
+mod runner;
 
 pub use compare::{Comparison, Discrepancy, Timing};
 pub use recording::Recording;
@@ -52,7 +52,7 @@ pub fn run<'s>(
                 // The control plane shuts down when its last story finishes.
                 let lab = lab.clone();
                 scope.spawn(move || match &*lab {
-                    Ok(lab) => on_done(script, stage::run(lab, number, script)),
+                    Ok(lab) => on_done(script, runner::run(lab, number, script)),
                     Err(error) => on_done(script, Err(anyhow!("{error:#}"))),
                 });
                 thread::sleep(START_INTERVAL);

@@ -32,7 +32,7 @@
 //! lead where they can write: that a lost one led, and another takes over 17 s later, is not told.
 
 mod advice;
-mod answer;
+mod report;
 mod example;
 mod layout;
 mod nesting;
@@ -44,7 +44,7 @@ pub mod state;
 mod world;
 
 pub use advice::RunbookStep;
-pub use answer::{OutageReport, WorkloadReport, Recovery, LoadBalancerReport, ModelEvent, TimedEvent, Checkpoint, Risk, SessionReport, AtCheckpoints, VolumeReport};
+pub use report::{OutageReport, WorkloadReport, Recovery, LoadBalancerReport, ModelEvent, TimedEvent, Checkpoint, Risk, SessionReport, AtCheckpoints, VolumeReport};
 pub use example::Example;
 pub use layout::{InvalidLayout, Layout, Machine, MachineRole, AppSpec};
 pub use rule::{Rejection, Rule};

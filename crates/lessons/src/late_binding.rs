@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use strum::{IntoStaticStr, VariantArray};
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
-use tsunagu_model::sandbox::board::{self, POD, SESSION, VOLUME};
+use tsunagu_model::sandbox::presets::{self, POD, SESSION, VOLUME};
 use tsunagu_model::sandbox::{
     Agent, Cascade, ClaimId, ClaimSpec, Command, Event, Harm, ReadyLocation, MountMode, PodId, Rule, MountTarget, VolumeSpec,
     World,
@@ -176,7 +176,7 @@ impl GuideRun {
     /// Simulates a run.
     #[must_use]
     pub fn new(variation: Variation) -> GuideRun {
-        let mut runner = Runner { world: board::warm_world(), events: Vec::new() };
+        let mut runner = Runner { world: presets::warm_world(), events: Vec::new() };
         // An orchestrator that skips a step does not check the guards either.
         for &guard in Rule::GUARDS {
             let _ = runner.world.apply(&Command::BypassGuard { guard, bypass: true });

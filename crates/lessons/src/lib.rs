@@ -1,7 +1,7 @@
 //! The scenarios of the interactive lessons, built on the simulators in [`tsunagu_model`].
 //!
 //! Each module is named after a lesson. It defines the starting state, the actions that a reader
-//! can take, and how both are stored in a [`permalink`]. Text lives in `tsunagu-words` and
+//! can take, and how both are stored in a [`permalink`]. Text lives in `tsunagu-i18n` and
 //! rendering in `web`.
 //!
 //! ```

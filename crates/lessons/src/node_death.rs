@@ -5,7 +5,7 @@ pub mod history;
 use crate::permalink::{self, LinkError};
 use alloc::string::String;
 use serde::{Deserialize, Serialize};
-use tsunagu_model::cluster::small::{Failure, Outage, Fix, Workload};
+use tsunagu_model::cluster::examples::{Failure, Outage, Fix, Workload};
 use tsunagu_model::time::Millis;
 
 /// The lesson's name in links.

@@ -235,7 +235,7 @@ impl Recording {
 mod tests {
     use super::*;
     use serde_json::json;
-    use tsunagu_words::Lang;
+    use tsunagu_i18n::Lang;
 
     fn pod(name: &str, version: usize) -> Object {
         let container = json!({"env": [{"name": "PASSWORD", "value": "hunter2"}], "args": ["hunter2"]});

@@ -11,7 +11,7 @@ use tokio::task::spawn_blocking;
 use tokio::time::{Instant, sleep, timeout};
 use tsunagu_diagnose::{LocalizedDiagnostic, NodeOverview};
 use tsunagu_kubectl::ObservedState;
-use tsunagu_words::{Lang, watch as words};
+use tsunagu_i18n::{Lang, watch as messages};
 
 /// The refresh interval. A diagnosis can change through the passage of time alone.
 const TICK: Duration = Duration::from_secs(2);
@@ -39,8 +39,8 @@ impl Snapshot {
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
         match self.state.pods.is_empty() && self.diagnoses.is_empty() {
-            true => words::empty(self.state.scope.as_deref(), lang),
-            false => words::waiting(self.diagnoses.len(), lang),
+            true => messages::empty(self.state.scope.as_deref(), lang),
+            false => messages::waiting(self.diagnoses.len(), lang),
         }
     }
 

@@ -85,7 +85,7 @@ mod tests {
 
     #[test]
     fn reports_a_lasting_wait_once_and_ignores_a_transient_one() {
-        let diagnoses = diagnose_all(&read("web-0   0/1   Pending   0   5m\n"), tsunagu_words::Lang::En).answers;
+        let diagnoses = diagnose_all(&read("web-0   0/1   Pending   0   5m\n"), tsunagu_i18n::Lang::En).answers;
         let mut tracker = Tracker::default();
         let samples = [(0, 1), (1000, 0), (2000, 1), (5000, 1), (9000, 1), (9500, 0)];
         let reported = samples.into_iter().flat_map(|(at, count)| tracker.observe(at, &diagnoses[..count]));

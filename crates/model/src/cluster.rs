@@ -12,7 +12,7 @@
 //! use tsunagu_model::time::Millis;
 //!
 //! // The node of a single-replica Deployment with a ReadWriteOnce volume loses power.
-//! let mut world = small::world(small::Workload::Deployment, Default::default());
+//! let mut world = examples::world(examples::Workload::Deployment, Default::default());
 //! let node = world.pods().next().and_then(|(_, pod)| pod.on()).expect("the pod is scheduled");
 //! world.apply(&Command::PowerOff(node)).expect("the node exists");
 //! world.apply(&Command::Advance(Millis::hours(24))).expect("time can always advance");
@@ -32,7 +32,7 @@ mod analysis;
 mod api;
 mod controllers;
 mod simulation;
-pub mod small;
+pub mod examples;
 mod sorted_set;
 mod state;
 
@@ -58,7 +58,7 @@ pub use api::scheduling::{
     Background, BackgroundPod, HostPort, NAMESPACE_NAME_LABEL, NODE_NAME_FIELD, POD_INDEX_LABEL,
     POD_NAME_LABEL, PodAffinityTerm, PodSelector, Scheduling, SpreadConstraint, Taint, Toleration,
 };
-pub use api::seen;
+pub use api::observed;
 pub use api::selector::{Operator, Requirement, NodeSelectorTerm, terms_for_any_label};
 pub use api::snapshot::{Snapshot, SnapshotClass, SnapshotSpec, SnapshotContent};
 pub use api::spec::{

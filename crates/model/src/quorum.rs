@@ -37,7 +37,7 @@ mod election;
 mod event;
 mod evolve;
 #[cfg(feature = "testing")]
-mod offers;
+mod candidates;
 mod placement;
 mod reach;
 mod rule;

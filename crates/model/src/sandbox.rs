@@ -10,12 +10,12 @@
 //! use tsunagu_model::sandbox::{Cascade, Command, Harm, Rule, board};
 //!
 //! // A session at work, as a careful orchestrator sets it up.
-//! let mut world = board::board();
-//! for command in [board::claim(1), board::volume(1)] {
+//! let mut world = presets::board();
+//! for command in [presets::claim(1), presets::volume(1)] {
 //!     world.apply(&command).expect("nothing is in its way");
 //! }
 //! world.settled();
-//! let (claim, volume, pod) = (board::SESSION, board::VOLUME, board::POD);
+//! let (claim, volume, pod) = (presets::SESSION, presets::VOLUME, presets::POD);
 //! while let Some(next) = world.next_to_use(claim, volume) {
 //!     world.apply(&next).expect("each step is allowed in its turn");
 //!     world.settled();
@@ -47,7 +47,7 @@
 //! as well. Conditions are not spelled out: what they say is in the fields.
 
 mod api;
-pub mod board;
+pub mod presets;
 mod simulation;
 mod state;
 

@@ -42,7 +42,7 @@ mod evolve;
 mod initial_state;
 mod invariants;
 #[cfg(feature = "testing")]
-mod offers;
+mod candidates;
 mod persistent;
 mod rule;
 mod spec;

@@ -4,7 +4,7 @@ use clap::builder::{PossibleValuesParser, TypedValueParser};
 use clap::{Args, Parser, Subcommand};
 use std::path::PathBuf;
 use tsunagu_story::MODELS;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// Work with stories: simulator scenarios written in YAML (see docs/story-format.md)
 #[derive(Debug, Parser)]

@@ -5,8 +5,8 @@ use crate::output::{BOLD, CYAN, DIM, GREEN, Output, RED};
 use anstyle::Style;
 use std::path::Path;
 use tsunagu_story::{Line, LineKind};
-use tsunagu_words::Lang;
-use tsunagu_words::explain::LinePrefix;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::explain::LinePrefix;
 
 /// Failed expectations are shown, but unlike in `run` they do not affect the exit code.
 pub(crate) fn explain(file: &Path, lang: Lang, show_time: bool) -> Result<Output, InputError> {

@@ -10,7 +10,7 @@ use std::sync::mpsc;
 use std::time::Duration;
 use tsunagu_lab::Binaries;
 use tsunagu_lab::stories::{self, Comparison, Script};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 type ByFile<T> = BTreeMap<String, T>;
 

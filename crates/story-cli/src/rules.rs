@@ -4,7 +4,7 @@ use crate::output::{BOLD, CYAN, DIM, Output};
 use serde_json::{Value, json};
 use std::fmt::Write;
 use tsunagu_story::{MODELS, ModelInfo};
-use tsunagu_words::{Lang, Listing};
+use tsunagu_i18n::{Lang, Listing};
 
 /// Lists the rules of `model`, or of all models.
 pub(crate) fn list(model: Option<&str>, lang: Lang, as_json: bool) -> Output {

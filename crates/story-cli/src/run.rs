@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use std::fmt::Write;
 use std::path::PathBuf;
 use tsunagu_story::Report;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 pub(crate) fn run(paths: &[PathBuf], as_json: bool) -> Output {
     let mut reports = Vec::new();

@@ -4,7 +4,7 @@
 //!
 //! ```
 //! use tsunagu_story::Story;
-//! use tsunagu_words::Lang;
+//! use tsunagu_i18n::Lang;
 //!
 //! let text = "
 //! title: A ReadWriteOnce volume cannot be attached to a second node

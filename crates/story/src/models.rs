@@ -12,7 +12,7 @@ use crate::runner::{ModelAdapter, RuleInfo, Runnable, Scenario, model_schema};
 use crate::yaml::Node;
 use serde_json::{Map, Value, json};
 use std::sync::Arc;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// The models that stories can run on.
 pub static MODELS: &[ModelInfo] = &[

@@ -9,7 +9,7 @@ use serde::de::IgnoredAny;
 use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// A story that has been parsed and is ready to run.
 #[derive(Clone)]

@@ -3,7 +3,7 @@
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 use tsunagu_web::lessons::{LessonView, LessonViewProps};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 use yew::{BaseComponent, Callback, LocalServerRenderer};
 
 /// Renders a component. Server-side rendering has no I/O to wait for here, so polling in a loop is

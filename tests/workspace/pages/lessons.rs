@@ -6,7 +6,7 @@ use tsunagu_ui::style::PAGE_STYLE;
 use tsunagu_web::lessons::LESSONS;
 use tsunagu_web::page::{Page, PageProps, Route};
 use tsunagu_web::style::stylesheet;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 #[test]
 fn every_lesson_shows_its_title_in_both_languages() {

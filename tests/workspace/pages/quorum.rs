@@ -5,7 +5,7 @@ use tsunagu_lessons::quorum::{Plan, Preset};
 use tsunagu_model::quorum::{
     Command, Domain, DomainId, Domains, DomainKind, Member, MemberId, Dependencies, Numbered, Placement, ProcessState, Settings,
 };
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// Renders the lesson in English after these domains of a placement have failed.
 fn render_without(text: Preset, names: &[&str]) -> String {

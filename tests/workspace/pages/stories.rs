@@ -5,7 +5,7 @@ use std::path::Path;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::Timeline;
 use tsunagu_story::{Story, files};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 fn stories() -> Vec<(String, Script)> {
     let found = files(Path::new("stories")).expect("the stories can be read");

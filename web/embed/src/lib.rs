@@ -5,7 +5,7 @@ use js_sys::Function;
 use serde::Deserialize;
 use tsunagu_web::lesson::LessonEvent;
 use tsunagu_web::lessons::{LessonView, LessonViewProps};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 use wasm_bindgen::prelude::*;
 use web_sys::{CustomEvent, CustomEventInit, Element};
 use yew::{AppHandle, Renderer, prelude::*};

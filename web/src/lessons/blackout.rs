@@ -19,8 +19,8 @@ use reducer::{Action, Demo};
 use tsunagu_lessons::blackout::state::{self, Lasts, Press, Saved};
 use tsunagu_lessons::blackout::{Example, Rule};
 use tsunagu_ui::components::{Choice, ChoiceOption, Tools, Verdict};
-use tsunagu_words::blackout::{self as words, Label};
-use tsunagu_words::{Listing, Tone};
+use tsunagu_i18n::blackout::{self as messages, Label};
+use tsunagu_i18n::{Listing, Tone};
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
@@ -36,7 +36,7 @@ pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("blackout/thumbnail.svg"),
     question: Listing::AskBlackout,
-    rules: rules!(Rule::ALL, words::rule),
+    rules: rules!(Rule::ALL, messages::rule),
     more: |lang| html! { <Losses {lang} /> },
 };
 
@@ -68,9 +68,9 @@ pub fn Blackout(props: &LessonProps) -> Html {
     let durations = [Label::Minute, Label::Quarter, Label::Permanent].into_iter().zip(Lasts::ALL);
     let durations = durations
         .map(|(label, option)| ChoiceOption { value: option.as_str().into(), label: label.text(lang).into() });
-    let words::Verdict { tone, sentence, reason } = match demo.answer() {
-        Some(answer) => words::verdict(demo.layout(), answer, lang),
-        None => words::healthy(suggested_domain.unwrap_or("site-a"), lang),
+    let messages::Verdict { tone, sentence, reason } = match demo.answer() {
+        Some(answer) => messages::verdict(demo.layout(), answer, lang),
+        None => messages::healthy(suggested_domain.unwrap_or("site-a"), lang),
     };
     html! {
         <section class="lesson blackout" aria-label={Label::Title.text(lang)} data-lesson={LESSON.slug} data-outcome={demo.outcome()}>

@@ -15,8 +15,8 @@ use std::rc::Rc;
 use tsunagu_lessons::late_binding::{self, Variation, Outcome, GuideStep};
 use tsunagu_model::sandbox::Rule;
 use tsunagu_ui::components::{Button, Icon, Shape, Tools, Verdict};
-use tsunagu_words::Listing;
-use tsunagu_words::sandbox::{self as words, Label};
+use tsunagu_i18n::Listing;
+use tsunagu_i18n::sandbox::{self as messages, Label};
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
@@ -32,7 +32,7 @@ pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("late_binding/thumbnail.svg"),
     question: Listing::AskLateBinding,
-    rules: rules!(Rule::ALL, words::rule),
+    rules: rules!(Rule::ALL, messages::rule),
     more: |lang| html! { <Notes {lang} /> },
 };
 
@@ -62,12 +62,12 @@ pub fn LateBinding(props: &LessonProps) -> Html {
                 onclick={dispatch(Action::Change(change))}
             >
                 <Icon shape={if enabled { Shape::Check } else { Shape::Cross }} />
-                { words::step(step, lang) }
+                { messages::step(step, lang) }
             </Button>
         }
     });
     let after = html! { <span class="after">{ Label::Next.text(lang) }</span> };
-    let tsunagu_words::volume::Verdict { tone, sentence, reason } = words::outcome(&run, next, lang);
+    let tsunagu_i18n::volume::Verdict { tone, sentence, reason } = messages::outcome(&run, next, lang);
     html! {
         <section
             class="lesson late-binding"
@@ -87,7 +87,7 @@ pub fn LateBinding(props: &LessonProps) -> Html {
                 />
             </header>
             // The events, as a diagram and as text. Screen readers announce only the verdict.
-            <div class="story" data-role="log" role="log" aria-live="off" aria-label={tsunagu_words::Label::Log.text(lang)}>
+            <div class="story" data-role="log" role="log" aria-live="off" aria-label={tsunagu_i18n::Label::Log.text(lang)}>
                 <ol class="frames" aria-label={Label::Steps.text(lang)}>
                     { for steps.into_iter().chain([after]).enumerate().map(|(index, step)| html! {
                         <Frame key={index} {lang} run={run.clone()} {index}>{ step }</Frame>

@@ -4,23 +4,23 @@
 mod combinations;
 mod picture;
 mod reducer;
-mod remedies;
+mod fixes;
 
 use crate::article::{Article, rules};
 use crate::lesson::{Lesson, LessonEvent, LessonProps, use_change};
 use combinations::Combinations;
 use picture::Picture;
 use reducer::{Action, Simulation, Demo};
-use remedies::Fixes;
+use fixes::Fixes;
 use std::rc::Rc;
 use tsunagu_lessons::node_death::history::WAIT_RULES;
 use tsunagu_lessons::node_death::{self, GUESSES, LATEST, Saved};
-use tsunagu_model::cluster::small::{Failure, Outage, Workload};
+use tsunagu_model::cluster::examples::{Failure, Outage, Workload};
 use tsunagu_model::time::Millis;
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Choice, ChoiceOption, Command, Tools, Verdict};
-use tsunagu_words::node_death::{self as words, Label};
-use tsunagu_words::{Lang, Listing, cluster};
+use tsunagu_i18n::node_death::{self as messages, Label};
+use tsunagu_i18n::{Lang, Listing, cluster};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -80,7 +80,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
         >
             <header class="top">
                 // A non-breaking hyphen keeps names on one line.
-                <h2>{ words::with_pod(question, recovering_pod, lang).replace('-', "\u{2011}") }</h2>
+                <h2>{ messages::with_pod(question, recovering_pod, lang).replace('-', "\u{2011}") }</h2>
                 <Tools
                     {lang}
                     {full}
@@ -101,7 +101,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
                         max={LATEST.to_string()}
                         value={saved.minute().to_string()}
                         aria-label={Label::ActionTime.text(lang)}
-                        aria-valuetext={words::action_time(saved.outage.fix_delay, lang)}
+                        aria-valuetext={messages::action_time(saved.outage.fix_delay, lang)}
                         oninput={onmove}
                     />
                 }
@@ -115,7 +115,7 @@ pub fn NodeDeath(props: &LessonProps) -> Html {
                     next={next.map(|next| next.outage.fix).filter(|&remedy| remedy != saved.outage.fix)}
                     onact={onset.clone()}
                 />
-                <Command {lang} line={words::command(saved.outage.fix, pod)} />
+                <Command {lang} line={messages::command(saved.outage.fix, pod)} />
                 { settings(&saved, next, &onset, lang) }
             }
         </section>
@@ -139,7 +139,7 @@ fn guesses(saved: &Saved, correct: bool, onset: &Callback<Saved>, lang: Lang) ->
         };
         ChoiceOption {
             value: VALUES[index].into(),
-            label: format!("{mark}{}", words::guess(minutes, lang)).into(),
+            label: format!("{mark}{}", messages::guess(minutes, lang)).into(),
         }
     };
     html! {
@@ -158,8 +158,8 @@ fn verdict(saved: &Saved, answer: &Rc<Simulation>, lang: Lang) -> Html {
     let runs = |course: &Vec<(Millis, bool)>| course.last().is_some_and(|last| last.1);
     let node = if answer.scenes.running.get(1).is_some_and(runs) { "node-b" } else { "node-a" };
     let outcome = answer.outcome(saved);
-    let words::Verdict { tone, sentence, reason } =
-        words::verdict(saved, outcome, &answer.scenes, [&answer.names[1], node], lang);
+    let messages::Verdict { tone, sentence, reason } =
+        messages::verdict(saved, outcome, &answer.scenes, [&answer.names[1], node], lang);
     html! { <Verdict rejected={saved.guess.is_some() && (outcome.recovery.is_none() || outcome.damage.is_some())} {tone} {sentence} {reason} /> }
 }
 
@@ -189,7 +189,7 @@ fn settings(saved: &Saved, next: Option<Saved>, onset: &Callback<Saved>, lang: L
     let workloads = Workload::ALL.map(|workload| (workload.as_str(), workload.as_str()));
     let volumes =
         [AccessMode::ReadWriteOnce, AccessMode::ReadWriteMany].map(|mode| (mode.as_str(), mode.as_str()));
-    let failures = Failure::ALL.map(|failure| (failure.as_str(), words::failure(failure).text(lang)));
+    let failures = Failure::ALL.map(|failure| (failure.as_str(), messages::failure(failure).text(lang)));
     html! {
         <div class="settings">
             { choice("workload", Label::Workload, &workloads, |outage| outage.workload as usize, |outage, selected| Outage { workload: Workload::ALL[selected], ..outage }) }

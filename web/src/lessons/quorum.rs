@@ -20,8 +20,8 @@ use std::rc::Rc;
 use tsunagu_lessons::quorum::{LESSON as SLUG, Plan, Preset};
 use tsunagu_model::quorum::{Rule, World};
 use tsunagu_ui::components::{Choice, ChoiceOption, Log, LogLine, Tools, Verdict};
-use tsunagu_words::quorum::{self as words, Label};
-use tsunagu_words::{Lang, Listing, volume};
+use tsunagu_i18n::quorum::{self as messages, Label};
+use tsunagu_i18n::{Lang, Listing, volume};
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
@@ -37,7 +37,7 @@ pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("quorum/thumbnail.svg"),
     question: Listing::AskQuorum,
-    rules: rules!(Rule::ALL, words::rule),
+    rules: rules!(Rule::ALL, messages::rule),
     more: |lang| html! { <Background {lang} /> },
 };
 
@@ -65,9 +65,9 @@ pub fn Quorum(props: &LessonProps) -> Html {
     let position = |text| PLACEMENTS.iter().position(|&candidate| candidate == text);
     let options = PLACEMENTS
         .iter()
-        .map(|&text| ChoiceOption { value: text.as_str().into(), label: words::placement_name(text, lang).into() });
+        .map(|&text| ChoiceOption { value: text.as_str().into(), label: messages::placement_name(text, lang).into() });
     let notes = PLACEMENTS.iter().map(|text| match demo.tried.contains(text) {
-        true => AttrValue::from(words::weakness(&text.world(), lang)),
+        true => AttrValue::from(messages::weakness(&text.world(), lang)),
         false => Label::Unknown.text(lang).into(),
     });
     let leader = world.leader().and_then(|id| world.placement().member(id));
@@ -123,17 +123,17 @@ fn write_availability(world: &World) -> &'static str {
 fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
     let world = demo.world();
     if let Some(rejection) = demo.timeline.last().and_then(|step| step.rejection()) {
-        let sentence = words::rejection(world, rejection, lang);
+        let sentence = messages::rejection(world, rejection, lang);
         return volume::Verdict {
-            tone: tsunagu_words::Tone::Plain,
+            tone: tsunagu_i18n::Tone::Plain,
             sentence,
-            reason: words::rule(rejection.rule(), lang).into(),
+            reason: messages::rule(rejection.rule(), lang).into(),
         };
     }
     if let Some((text, before)) = &demo.before {
-        return words::changed((*text, before), world, lang);
+        return messages::changed((*text, before), world, lang);
     }
-    let mut verdict = words::verdict(world, lang);
+    let mut verdict = messages::verdict(world, lang);
     if demo.tried.is_empty() && demo.picture() == Some(Preset::TwoSites) {
         Label::Question.text(lang).clone_into(&mut verdict.reason);
     }
@@ -142,11 +142,11 @@ fn verdict(demo: &Demo, lang: Lang) -> volume::Verdict {
 
 /// Returns the log lines, newest first. The last line introduces the members.
 fn log(demo: &Demo, lang: Lang) -> Vec<LogLine> {
-    let mut lines = vec![LogLine { step: 0, text: words::intro(&demo.initial_world(), lang).into(), outcome: "ok" }];
+    let mut lines = vec![LogLine { step: 0, text: messages::intro(&demo.initial_world(), lang).into(), outcome: "ok" }];
     for (index, step) in demo.timeline.past().iter().enumerate() {
         let text = match &step.outcome {
-            Ok(events) => words::events(demo.world(), &Demo::events_to_log(events), lang),
-            Err(rejection) => words::rejection(demo.world(), rejection, lang),
+            Ok(events) => messages::events(demo.world(), &Demo::events_to_log(events), lang),
+            Err(rejection) => messages::rejection(demo.world(), rejection, lang),
         };
         lines.push(LogLine { step: index + 1, text: text.into(), outcome: step.slug() });
     }

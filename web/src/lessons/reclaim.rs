@@ -11,8 +11,8 @@ use tsunagu_lessons::reclaim::{self as link, ORIGINAL_VOLUME, UserAction};
 use tsunagu_model::cluster::{PodPhase, Rule, VolumePhase};
 use tsunagu_model::volume::ReclaimPolicy;
 use tsunagu_ui::components::{Button, Choice, ChoiceOption, Icon, Shape, Tools, Verdict};
-use tsunagu_words::reclaim::{self as words, Label};
-use tsunagu_words::{Listing, Tone};
+use tsunagu_i18n::reclaim::{self as messages, Label};
+use tsunagu_i18n::{Listing, Tone};
 use volume::VolumeCard;
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("reclaim/thumbnail.svg"),
     question: Listing::AskReclaim,
-    rules: rules!(&[Rule::ClaimInUse, Rule::VolumeBound, Rule::VolumeAlreadyBound], tsunagu_words::cluster::rule),
+    rules: rules!(&[Rule::ClaimInUse, Rule::VolumeBound, Rule::VolumeAlreadyBound], tsunagu_i18n::cluster::rule),
     more: |_| Html::default(),
 };
 
@@ -91,7 +91,7 @@ pub fn ReclaimLesson(props: &LessonProps) -> Html {
     let volumes = world.volumes().next().into_iter().chain(last);
     let options =
         ReclaimPolicy::ALL.map(|policy| ChoiceOption { value: policy.as_str().into(), label: policy.as_str().into() });
-    let words::Verdict { tone, sentence, reason } = words::verdict(world, lang);
+    let messages::Verdict { tone, sentence, reason } = messages::verdict(world, lang);
     html! {
         <section class="lesson reclaim" aria-label={Label::Title.text(lang)} data-lesson={LESSON.slug} data-outcome={demo.outcome()}>
             <header class="top">

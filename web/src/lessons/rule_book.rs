@@ -12,8 +12,8 @@ use reducer::{Action, Demo};
 use tsunagu_lessons::rule_book::static_provisioning::{Preference, RULES};
 use tsunagu_lessons::rule_book::{self as link, UserAction};
 use tsunagu_ui::components::{Tools, Verdict};
-use tsunagu_words::rule_book::{self as words, Label, Later};
-use tsunagu_words::{Lang, Listing, cluster};
+use tsunagu_i18n::rule_book::{self as messages, Label, Later};
+use tsunagu_i18n::{Lang, Listing, cluster};
 use volumes::VolumeList;
 use yew::prelude::*;
 
@@ -42,7 +42,7 @@ fn rules(lang: Lang) -> Vec<RuleRow> {
     });
     let preferences = Preference::ALL.iter().map(|&preference| RuleRow {
         slug: preference.as_str(),
-        meaning: words::preference(preference, lang),
+        meaning: messages::preference(preference, lang),
         source: preference.source(),
     });
     rules.chain(preferences).collect()
@@ -70,8 +70,8 @@ pub fn RuleBook(props: &LessonProps) -> Html {
         Some(&UserAction::Guess(index)) => Some(index),
         _ => None,
     };
-    let words::Verdict { tone, sentence, reason } =
-        words::verdict(&request, &answer, demo.clicks().last(), lang);
+    let messages::Verdict { tone, sentence, reason } =
+        messages::verdict(&request, &answer, demo.clicks().last(), lang);
     html! {
         <section
             class="lesson rule-book"

@@ -9,12 +9,12 @@ use tsunagu_lessons::permalink::{self, LinkError};
 use tsunagu_lessons::rule_book::static_provisioning::Request;
 use tsunagu_lessons::volumes::{self, LinkState, UserAction, to_cluster};
 use tsunagu_lessons::{blackout, late_binding, node_death, quorum, reclaim, rule_book};
-use tsunagu_model::cluster::small::{Outage, Fix};
+use tsunagu_model::cluster::examples::{Outage, Fix};
 use tsunagu_model::cluster::{Command, Event, World};
 use tsunagu_model::sandbox::{self, ContainerState};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::{Model, Timeline};
-use tsunagu_words::why::Label;
+use tsunagu_i18n::why::Label;
 
 /// Returns the terminal output for the state in a permalink code.
 ///
@@ -208,7 +208,7 @@ fn etcdctl(world: &tsunagu_model::quorum::World) -> String {
 #[cfg(test)]
 pub(crate) fn cause(code: &str) -> Option<tsunagu_diagnose::Cause> {
     let state = tsunagu_kubectl::read(&output(code).expect("the permalink should be valid")?);
-    let answers = tsunagu_diagnose::diagnose_all(&state, tsunagu_words::Lang::En);
+    let answers = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
     assert_eq!(answers.unread, [], "{code}");
     answers.answers.first().map(|answer| answer.cause)
 }
@@ -275,7 +275,7 @@ mod tests {
         let code =
             Settings::default().permalink([UserAction::Attach(NODE_A), UserAction::Mount(NODE_A), UserAction::Attach(NODE_B)]);
         let state = tsunagu_kubectl::read(&output(&code).expect("the permalink should be valid").expect("there should be output"));
-        let answers = tsunagu_diagnose::diagnose_all(&state, tsunagu_words::Lang::En);
+        let answers = tsunagu_diagnose::diagnose_all(&state, tsunagu_i18n::Lang::En);
         assert!(answers.answers[0].ways[1].commands[0].contains("kubectl delete pod web-1 "));
     }
 

@@ -20,8 +20,8 @@ use tsunagu_lessons::volumes;
 use tsunagu_lessons::volumes::script::Script;
 use tsunagu_model::volume::Rule;
 use tsunagu_ui::components::{Log, Tools, Verdict};
-use tsunagu_words::Listing;
-use tsunagu_words::volume::{self as words, Discrepancy, Label};
+use tsunagu_i18n::Listing;
+use tsunagu_i18n::volume::{self as messages, Discrepancy, Label};
 use yew::prelude::*;
 
 /// The entry for this lesson in the lesson list.
@@ -37,7 +37,7 @@ pub const ARTICLE: Article = Article {
     lesson: LESSON,
     thumbnail: include_str!("volumes/thumbnail.svg"),
     question: Listing::AskVolumes,
-    rules: rules!(Rule::ALL, words::rule),
+    rules: rules!(Rule::ALL, messages::rule),
     more: |lang| list(Listing::Differs.text(lang), Discrepancy::ALL.iter().map(|item| item.text(lang))),
 };
 
@@ -69,7 +69,7 @@ pub fn Volumes(props: &LessonProps) -> Html {
     let next = demo.next();
     let picture = Picture { timeline: &demo.timeline, claim: demo.claim(), next, on_click, lang };
     let volume = demo.volume();
-    let (rejected, words::Verdict { tone, sentence, reason }) = verdict::verdict(&demo, lang);
+    let (rejected, messages::Verdict { tone, sentence, reason }) = verdict::verdict(&demo, lang);
     html! {
         <section
             class="lesson volumes"
@@ -96,7 +96,7 @@ pub fn Volumes(props: &LessonProps) -> Html {
                 settings={demo.settings}
                 next={match next { Some(Suggestion::Choose(settings)) => Some(settings), _ => None }}
                 claim={demo.world().claim(demo.claim()).map(|claim| claim.spec.name.to_string()).unwrap_or_default()}
-                badge={words::badge(demo.world(), demo.claim(), lang)}
+                badge={messages::badge(demo.world(), demo.claim(), lang)}
                 {onchoose}
             />
             { picture.render() }

@@ -4,8 +4,8 @@ use std::rc::Rc;
 use tsunagu_diagnose::Resolution;
 use tsunagu_lessons::permalink;
 use tsunagu_lessons::quorum::Plan;
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use yew::prelude::*;
 
 /// Properties for [`Members`].

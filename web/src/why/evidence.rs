@@ -1,5 +1,5 @@
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use yew::prelude::*;
 
 /// Properties for [`Evidence`].

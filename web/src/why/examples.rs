@@ -2,8 +2,8 @@
 
 use tsunagu_lessons::blackout::Example;
 use tsunagu_lessons::blackout::state::{Press, Saved};
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use yew::prelude::*;
 
 pub(super) const EXAMPLES: [(Label, &str); 7] = [

@@ -1,7 +1,7 @@
 //! Shareable links to a diagnosis. A link contains a reduced state that reproduces the same
 //! diagnosis.
 
-use super::answer::CopyButton;
+use super::diagnosis::CopyButton;
 use super::input::Input;
 use super::query::WorkerRequest;
 use super::worker;
@@ -10,8 +10,8 @@ use std::rc::Rc;
 use tsunagu_lessons::permalink;
 use tsunagu_ui::clipboard;
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_words::Lang;
-use tsunagu_words::why::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::Label;
 use web_sys::UrlSearchParams;
 use yew::platform::spawn_local;
 use yew::prelude::*;

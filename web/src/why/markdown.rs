@@ -2,8 +2,8 @@
 
 use std::fmt::Write;
 use tsunagu_diagnose::{LocalizedDiagnostic, LocalizedNextStep};
-use tsunagu_words::Lang;
-use tsunagu_words::why::{Label, within};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::{Label, within};
 
 pub(super) fn markdown(answer: &LocalizedDiagnostic, ask: &[LocalizedNextStep], lang: Lang) -> String {
     let mut text = format!("**{}** {}\n\n", answer.sentence, answer.outlook);

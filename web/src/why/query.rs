@@ -3,7 +3,7 @@
 use super::quorum::quorum_link;
 use serde::{Deserialize, Serialize};
 use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, Names, Pictures};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// The maximum number of lines quoted per cause, and of characters per line.
 const MAX_QUOTE_SIZE: (usize, usize) = (3, 400);

@@ -74,7 +74,7 @@ mod tests {
     use super::quorum_link;
     use tsunagu_diagnose::diagnose_all;
     use tsunagu_kubectl::read;
-    use tsunagu_words::Lang;
+    use tsunagu_i18n::Lang;
 
     #[test]
     fn etcd_members_are_drawn_only_if_they_match_the_diagnostic() {

@@ -7,7 +7,7 @@ use super::highlights::{LINE_HEIGHT, Marks, PADDING, use_scroll};
 use super::input::{Chunk, Input, lines};
 use js_sys::JsString;
 use std::rc::Rc;
-use tsunagu_words::{Lang, why as words};
+use tsunagu_i18n::{Lang, why as messages};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
@@ -94,7 +94,7 @@ fn ChunkField(props: &ChunkFieldProps) -> Html {
     html! {
         <textarea
             style={format!("top: {}px; height: {}px; width: {width}ch", PADDING + before * LINE_HEIGHT, chunk.lines * LINE_HEIGHT)}
-            aria-label={words::from_line(before + 1, lang)}
+            aria-label={messages::from_line(before + 1, lang)}
             wrap="off"
             spellcheck="false"
             readonly={chunk.text.length() > MAX_CHUNK_CHARS}

@@ -6,8 +6,8 @@ pub use playback::TimelineView;
 
 use crate::components::{Command, Icon, Shape};
 use tsunagu_diagnose::{Resolution, LocalizedDiagnostic, LocalizedFix};
-use tsunagu_words::Lang;
-use tsunagu_words::why::{Label, within};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::why::{Label, within};
 use yew::prelude::*;
 
 /// Returns the icon for how a wait resolves.

@@ -12,7 +12,7 @@ mod page;
 mod route;
 mod server;
 mod timeline;
-mod waits;
+mod diagnostics;
 
 pub use server::Server;
 pub use timeline::format_time;

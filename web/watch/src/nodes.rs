@@ -6,8 +6,8 @@ use crate::route::WhatIfAction;
 use std::collections::BTreeMap;
 use tsunagu_diagnose::{Action, VolumeOverview, NodeOverview, NodeState, PodOutcome, Runs};
 use tsunagu_ui::components::{Disk, Icon, Pods, Shape};
-use tsunagu_words::watch::{self as words, Label};
-use tsunagu_words::{Lang, why};
+use tsunagu_i18n::watch::{self as messages, Label};
+use tsunagu_i18n::{Lang, why};
 use yew::prelude::*;
 
 /// The largest cluster in which every node is drawn. The next two constants limit the nodes drawn
@@ -47,7 +47,7 @@ fn attached_count(node: &NodeOverview) -> usize {
 }
 
 fn counts<'n>(nodes: impl ExactSizeIterator<Item = &'n NodeOverview>, lang: Lang) -> String {
-    words::counts(nodes.len(), nodes.map(attached_count).sum(), lang)
+    messages::counts(nodes.len(), nodes.map(attached_count).sum(), lang)
 }
 
 /// Renders a zone with one tile per node, showing its number of disks.
@@ -97,7 +97,7 @@ fn card(view: &View, node: &NodeOverview, open: bool) -> Html {
                     { for [(WhatIfAction::Drain, Label::IfDrained), (WhatIfAction::Lose, Label::IfLost)].into_iter().chain(zone).map(trial) }
                 }
                 if open || shown < node.volumes.len() {
-                    <a class="pill toggle" href={toggle}>{ if open { Label::Close.text(lang).into() } else { words::more(node.volumes.len() - shown, lang) } }</a>
+                    <a class="pill toggle" href={toggle}>{ if open { Label::Close.text(lang).into() } else { messages::more(node.volumes.len() - shown, lang) } }</a>
                 }
             </div>
             { view.route.what_if.filter(|_| open).map(|trial| what_if(view, node, trial)) }
@@ -110,7 +110,7 @@ fn disk_slot(disk: &VolumeOverview, lang: Lang) -> Html {
         <div class="dock" title={format!("{}/{}", disk.namespace, disk.claim)} data-claim={disk.claim.clone()} data-attached={disk.attached_here.to_string()}>
             <Disk volume={disk.attached_here.then(|| AttrValue::from(disk.claim.clone()))} empty={Label::NoDisk.text(lang)} />
             if let Some(holder) = &disk.held_by {
-                <p class="refused"><Icon shape={Shape::Cross} /><span>{ words::held_by(holder, lang) }</span></p>
+                <p class="refused"><Icon shape={Shape::Cross} /><span>{ messages::held_by(holder, lang) }</span></p>
             }
             <Pods {lang} pods={disk.pods.clone()} wired={disk.attached_here} />
         </div>
@@ -159,7 +159,7 @@ fn what_if(view: &View, node: &NodeOverview, trial: WhatIfAction) -> Html {
                 { finding("unknown", Label::RunsUnknown, &report.unknown) }
             </ul>
             if report.pods.len() > MAX_LISTED_PODS {
-                <p>{ words::more(report.pods.len() - MAX_LISTED_PODS, lang) }</p>
+                <p>{ messages::more(report.pods.len() - MAX_LISTED_PODS, lang) }</p>
             }
             if !report.protect.is_empty() {
                 <p>{ Label::Protect.text(lang) }</p>

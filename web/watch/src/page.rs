@@ -3,13 +3,13 @@
 use crate::nodes::Nodes;
 use crate::route::Route;
 use crate::timeline::{History, Slider, format_time};
-use crate::waits::Waits;
+use crate::diagnostics::Waits;
 use std::rc::Rc;
 use std::sync::Arc;
 use tsunagu_live::{Connection, Session, Snapshot, Source, Status, Time, Transition};
 use tsunagu_ui::components::Brand;
-use tsunagu_words::Lang;
-use tsunagu_words::watch::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::watch::{self as messages, Label};
 use yew::LocalServerRenderer;
 use yew::prelude::*;
 
@@ -78,7 +78,7 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                 <script type="module" src="watch.js"></script>
             </head>
             <body>
-                <div class="page wide watch" data-version={status.version.to_string()} data-follows={view.route.follows_cluster().to_string()} data-live={view.live().to_string()} data-copied={tsunagu_words::Label::Copied.text(lang)}>
+                <div class="page wide watch" data-version={status.version.to_string()} data-follows={view.route.follows_cluster().to_string()} data-live={view.live().to_string()} data-copied={tsunagu_i18n::Label::Copied.text(lang)}>
                     <header class="banner">
                         <Brand href="?" />
                         <span class="source"><b>{ &source.context }</b>{ " · " }{ scope }</span>
@@ -89,10 +89,10 @@ fn Page(ViewProps { view }: &ViewProps) -> Html {
                         <div role="status">
                             <p class="notice" id="stopped" hidden=true>{ Label::Stopped.text(lang) }</p>
                             if let Connection::Lost(reason) = &status.connection {
-                                <p class="notice" id="lost">{ words::disconnected(&format_time(status.snapshot.at), reason, lang) }</p>
+                                <p class="notice" id="lost">{ messages::disconnected(&format_time(status.snapshot.at), reason, lang) }</p>
                             }
                             if !source.forbidden.is_empty() {
-                                <p class="notice" id="forbidden">{ words::forbidden(&source.forbidden, lang) }</p>
+                                <p class="notice" id="forbidden">{ messages::forbidden(&source.forbidden, lang) }</p>
                             }
                             <h1 id="headline">{ headline }</h1>
                         </div>

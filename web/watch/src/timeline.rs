@@ -6,7 +6,7 @@ use jiff::{Timestamp, ZonedDateTime, tz::TimeZone};
 use std::collections::BTreeSet;
 use tsunagu_live::{Connection, TransitionKind, Time, Transition};
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_words::watch::Label;
+use tsunagu_i18n::watch::Label;
 use yew::prelude::*;
 
 /// The maximum number of transitions listed.

@@ -5,7 +5,7 @@ use tsunagu_kubectl::observed::{
     self, AccessModeList, ClaimStatus, Fact, Kind, NOT_READY, OUT_OF_SERVICE, Object, Observation, Owner,
     Parsed, PodStatus, Size, ObservedEffect, UNREACHABLE, VolumeMode, VolumeStatus, text,
 };
-use tsunagu_model::cluster::seen::{Claim, ClaimOwner, ClaimPhase, Node, Pod, Volume};
+use tsunagu_model::cluster::observed::{Claim, ClaimOwner, ClaimPhase, Node, Pod, Volume};
 use tsunagu_model::cluster::{
     ClaimRef, StorageClass, ResizeCondition, TaintEffect, Label, AccessModes, Operator, PodPhase, PodSpec, Requirement, NodeSelectorTerm,
     VolumePhase, ZONE,

@@ -4,7 +4,7 @@ use super::objects::{self, driver_name, name, namespace};
 use super::{Index, Slice};
 use std::sync::Arc;
 use tsunagu_kubectl::observed::{Node, Pod, text};
-use tsunagu_model::cluster::seen::{self, ClusterSnapshot};
+use tsunagu_model::cluster::observed::{self, ClusterSnapshot};
 use tsunagu_model::cluster::{
     Background, BackgroundPod, Label, VolumeLimit, PodPhase, PodSelector, PodSpec, ResourceQuota, Scheduling,
 };
@@ -64,7 +64,7 @@ impl<'s> Index<'s> {
     }
 
     /// Converts the nodes of a slice whose pods and workloads are already in `world`.
-    pub(super) fn nodes(&self, slice: &Slice<'s>, world: &ClusterSnapshot) -> Vec<seen::Node> {
+    pub(super) fn nodes(&self, slice: &Slice<'s>, world: &ClusterSnapshot) -> Vec<observed::Node> {
         let templates = world.workloads.iter().map(|workload| &workload.spec.template);
         let specs = world.pods.iter().map(|pod| &pod.spec).chain(templates);
         let neighbourhood =

@@ -5,7 +5,7 @@ use super::{Index, Slice};
 use std::cmp::Reverse;
 use std::collections::HashMap;
 use tsunagu_kubectl::observed::{self, Kind, Observation, Pod, WorkloadKey};
-use tsunagu_model::cluster::seen::{Claim, Owner, Workload};
+use tsunagu_model::cluster::observed::{Claim, Owner, Workload};
 use tsunagu_model::cluster::{ClaimSpec, PodSpec, WorkloadKind, WorkloadSpec};
 use tsunagu_model::place::Name;
 use tsunagu_model::volume::ReclaimPolicy;

@@ -1,7 +1,7 @@
 //! Explains blockers that involve a pod's node, or the node that a volume is attached to.
 
 use super::DiagnosticBuilder;
-use crate::answer::Cause;
+use crate::diagnostic::Cause;
 use crate::convert::workload_key;
 use crate::simulation::{Resolution, Objects};
 use crate::text::localized;

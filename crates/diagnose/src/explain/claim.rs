@@ -1,7 +1,7 @@
 //! Explains why a PVC is not bound, not expanded or not deleted.
 
 use super::{DiagnosticBuilder, displayed};
-use crate::answer::Cause;
+use crate::diagnostic::Cause;
 use crate::simulation::{Resolution, Objects};
 use crate::text::{Text, format_list, localized};
 use tsunagu_kubectl::observed::{

@@ -2,7 +2,7 @@
 //! the message that reported it.
 
 use super::DiagnosticBuilder;
-use crate::answer::Cause;
+use crate::diagnostic::Cause;
 use crate::hypothesis::Symptom;
 use crate::simulation::Objects;
 use crate::text::{Text, localized};

@@ -1,6 +1,6 @@
 //! The questions that the input can leave open, and the commands that answer them.
 
-use crate::answer::NextStep;
+use crate::diagnostic::NextStep;
 use crate::hypothesis::Question;
 use crate::shell::{in_namespace, is_safe};
 use crate::text::{Text, localized};

@@ -1,7 +1,7 @@
 //! Explains why a pod cannot be scheduled.
 
 use super::DiagnosticBuilder;
-use crate::answer::Cause;
+use crate::diagnostic::Cause;
 use crate::simulation::Objects;
 use crate::text::localized;
 use tsunagu_kubectl::message::reasons;

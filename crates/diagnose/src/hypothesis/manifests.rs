@@ -10,7 +10,7 @@ use tsunagu_kubectl::observed::{
     non_empty, text,
 };
 use tsunagu_kubectl::placeholder;
-use tsunagu_model::cluster::seen::ClusterSnapshot;
+use tsunagu_model::cluster::observed::ClusterSnapshot;
 use tsunagu_model::cluster::{Operation, PodId};
 
 /// Larger workloads are too slow to simulate for every fix of every pod.

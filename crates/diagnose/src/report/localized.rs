@@ -1,11 +1,11 @@
 //! The entry points that diagnose the observed state and return the answers in one language.
 
 use super::next_step::next_steps;
-use crate::answer::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
+use crate::diagnostic::{Diagnostic, Diagnostics, LocalizedDiagnostic, LocalizedNextStep};
 use crate::shell::cluster_options;
 use crate::triage;
 use tsunagu_kubectl::observed::ObservedState;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// Diagnoses every blocked object, in one language.
 #[must_use]

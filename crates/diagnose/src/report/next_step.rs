@@ -1,6 +1,6 @@
 //! Prevents a diagnostic from asking for output that the input already contains.
 
-use crate::answer::{Diagnostic, NextStep};
+use crate::diagnostic::{Diagnostic, NextStep};
 use crate::shell::in_namespace;
 use crate::simulation::Resolution;
 use crate::text::localized;

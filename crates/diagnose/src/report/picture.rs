@@ -4,9 +4,9 @@
 
 mod sketch;
 
-use crate::answer::{Cause, LocalizedDiagnostic, LocalizedFix};
+use crate::diagnostic::{Cause, LocalizedDiagnostic, LocalizedFix};
 use crate::evidence::{Evidence, Subject};
-use crate::remedy;
+use crate::fix;
 use crate::simulation::{Diagnosis, Resolution, Outcome};
 use serde::{Deserialize, Serialize};
 use tsunagu_kubectl::observed::{Kind, Observation, PodStatus, ObservedState, text};
@@ -132,10 +132,10 @@ fn simulated(observed: &ObservedState, diagnostic: &LocalizedDiagnostic) -> Opti
         }
         return Some(Pictures { now, itself: Vec::new(), ways: Vec::new() });
     }
-    let fixes = remedy::fixes(&evidence.index, outcome);
+    let fixes = fix::fixes(&evidence.index, outcome);
     let frames = |localized_fix: &LocalizedFix| {
         let fix = fixes.iter().find(|fix| [&fix.sentence.ja, &fix.sentence.en].contains(&&localized_fix.sentence))?;
-        scene.frames(&remedy::Simulation::run(world, &fix.actions)?.commands)
+        scene.frames(&fix::Simulation::run(world, &fix.actions)?.commands)
     };
     let ways = diagnostic.ways.iter().map(|localized_fix| frames(localized_fix).unwrap_or_default()).collect();
     Some(Pictures { now, itself: scene.frames(&[]).unwrap_or_default(), ways })

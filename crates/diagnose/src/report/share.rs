@@ -5,12 +5,12 @@ mod anonymize;
 mod print;
 
 use super::localized;
-use crate::answer::LocalizedDiagnostic;
+use crate::diagnostic::LocalizedDiagnostic;
 pub use anonymize::Names;
 use print::{Item, items, print};
 use tsunagu_kubectl::observed::ObservedState;
 use tsunagu_kubectl::read;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// Returns the part of the observed state that a diagnostic depends on, as `kubectl` and `etcdctl`
 /// print it.

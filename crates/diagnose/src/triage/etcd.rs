@@ -1,7 +1,7 @@
 //! Diagnoses etcd members that are unreachable or have inconsistent membership. The quorum
 //! arithmetic comes from the model.
 
-use crate::answer::{Diagnostic, Cause};
+use crate::diagnostic::{Diagnostic, Cause};
 use crate::evidence::{Evidence, NodeHealth};
 use crate::simulation::Resolution;
 use crate::text::localized;

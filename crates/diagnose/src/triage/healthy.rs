@@ -1,7 +1,7 @@
 //! Reports objects that the input shows to be healthy. There is nothing for the model to simulate.
 
 use super::{MAX_DIAGNOSTICS, with_namespace};
-use crate::answer::{Diagnostic, NextStep, Cause};
+use crate::diagnostic::{Diagnostic, NextStep, Cause};
 use crate::evidence::{Evidence, PodLifecycle};
 use crate::shell::in_namespace;
 use crate::simulation::Resolution;

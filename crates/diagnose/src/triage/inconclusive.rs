@@ -1,7 +1,7 @@
 //! Objects that are not visibly waiting, but that the evidence does not show to be healthy either.
 
 use super::{MAX_DIAGNOSTICS, with_namespace};
-use crate::answer::{Diagnostic, Cause};
+use crate::diagnostic::{Diagnostic, Cause};
 use crate::evidence::{Evidence, PodLifecycle, Subject, workload_of};
 use crate::hypothesis::SLOW_CALL_SECS;
 use crate::shell::in_namespace;

@@ -1,7 +1,7 @@
 //! Diagnoses requests that the API server rejected. They created no object, so there is nothing for
 //! the model to simulate.
 
-use crate::answer::{Diagnostic, Cause, ManualStep, Fix};
+use crate::diagnostic::{Diagnostic, Cause, ManualStep, Fix};
 use crate::evidence::{Evidence, newest, workload_of};
 use crate::shell::in_namespace;
 use crate::simulation::Resolution;

@@ -4,7 +4,7 @@ use super::simulation::Simulation;
 use super::target::{Target, belongs_to_node};
 use super::{Action, PodOutcome, Runs, Verdict, WhatIf, gaps};
 use crate::convert::Index;
-use crate::remedy;
+use crate::fix;
 use crate::simulation::coverage::Gap;
 use crate::simulation::data_loss::Loss;
 use crate::text::{Text, format_list, localized, format_time_range};
@@ -14,7 +14,7 @@ use tsunagu_model::cluster::{
     DrainBlocker, Resolution, Impact, Blocker, LossKind, Operator, PodImpact, Rule, Eta, WorkloadKind, World,
 };
 use tsunagu_model::time::Millis;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 pub(super) struct Report<'a, 's> {
     pub(super) index: &'a Index<'s>,
@@ -62,7 +62,7 @@ impl Report<'_, '_> {
             sentence: self.localize(&sentence),
             deletes: Vec::from_iter(losses.iter().filter_map(Loss::deletes).collect::<BTreeSet<_>>()),
             data_loss: losses.iter().map(|loss| self.localize(&loss.sentence())).collect(),
-            protect: losses.iter().filter_map(|loss| remedy::retain_command(self.index.observed, loss)).collect(),
+            protect: losses.iter().filter_map(|loss| fix::retain_command(self.index.observed, loss)).collect(),
             rebind: self.rebinding(&losses).map(|text| self.localize(&text)),
             blockers: blockers.iter().map(|text| self.localize(text)).collect(),
             unknown: gaps.iter().map(|gap| self.localize(&gap.sentence())).collect(),
@@ -111,14 +111,14 @@ impl Report<'_, '_> {
             return losses
                 .iter()
                 .any(|loss| loss.kind != LossKind::ConcurrentWriters)
-                .then(remedy::rebinding);
+                .then(fix::rebinding);
         }
         let volumes = format_list(&released);
         let kept = localized!(
             "次の PV はデータを残したまま Released になり、その PVC は削除されます: {volumes}。同じ名前の新しい PVC は空のボリュームになります。",
             "These PVs keep their data but become Released, because their PVCs are deleted: {volumes}. A new PVC of the same name gets an empty volume."
         );
-        Some(kept.and(&remedy::rebinding()))
+        Some(kept.and(&fix::rebinding()))
     }
 
     /// Combines the likely and the arbitrary placement for one pod, and adds its gaps to `all_gaps`.
@@ -419,6 +419,6 @@ fn qualified(pod: &Pod) -> String {
 /// Returns the model's sentence for a blocker, without its timing.
 fn generic_sentence(world: &World, blocker: &Blocker) -> Text {
     let untimed = Blocker { resolution: Resolution::WithNext, ..blocker.clone() };
-    let [ja, en] = [Lang::Ja, Lang::En].map(|lang| tsunagu_words::cluster::blocker(world, &untimed, lang));
+    let [ja, en] = [Lang::Ja, Lang::En].map(|lang| tsunagu_i18n::cluster::blocker(world, &untimed, lang));
     Text { ja, en }
 }

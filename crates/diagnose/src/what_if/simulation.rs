@@ -6,7 +6,7 @@ use crate::convert::{self, Index, Slice};
 use crate::simulation::coverage::{Coverage, Gap};
 use std::ptr;
 use tsunagu_kubectl::observed::{self, Kind, Pod};
-use tsunagu_model::cluster::seen::{ClaimOwner, ClusterSnapshot};
+use tsunagu_model::cluster::observed::{ClaimOwner, ClusterSnapshot};
 use tsunagu_model::cluster::{
     Command, Disruption, DisruptionBudget, Forecast, Impact, Operation, PodId, PodPhase, PodSelector,
 };

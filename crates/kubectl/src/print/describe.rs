@@ -6,7 +6,7 @@ use super::fields::{GRACE, claim_phase, condition, phase, running, short_modes};
 use super::format::{age, table};
 use std::fmt::Write;
 use tsunagu_model::cluster::PodPhase;
-use tsunagu_model::cluster::seen::{ClaimPhase, Pod};
+use tsunagu_model::cluster::observed::{ClaimPhase, Pod};
 use tsunagu_model::place::Name;
 
 impl Kubectl {

@@ -1,7 +1,7 @@
 //! The field values that several output formats share.
 
 use crate::observed::AccessModeList;
-use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Pod, Volume};
+use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Pod, Volume};
 use tsunagu_model::cluster::{ResizeCondition, AccessModes, PodPhase, VolumePhase};
 use tsunagu_model::time::Millis;
 

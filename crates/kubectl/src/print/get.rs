@@ -3,7 +3,7 @@
 use super::Kubectl;
 use super::fields::{attachment_name, claim_status, running, short_modes, status, volume_phase};
 use super::format::{age, table};
-use tsunagu_model::cluster::seen::ClaimPhase;
+use tsunagu_model::cluster::observed::ClaimPhase;
 use tsunagu_model::time::Millis;
 
 impl Kubectl {

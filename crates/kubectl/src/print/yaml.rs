@@ -5,7 +5,7 @@ use super::events::{self, EventRow};
 use super::fields::{GRACE, attachment_name, claim_phase, condition, phase, running, volume_phase};
 use super::format::date;
 use std::fmt::Write;
-use tsunagu_model::cluster::seen::{Attachment, Claim, ClaimPhase, Node, Pod, ClusterSnapshot, Volume};
+use tsunagu_model::cluster::observed::{Attachment, Claim, ClaimPhase, Node, Pod, ClusterSnapshot, Volume};
 use tsunagu_model::cluster::{StorageClass, TaintEffect, HOSTNAME, Label, AccessModes, PodPhase, NoExecuteToleration, VolumePhase, ZONE};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::Millis;

@@ -3,7 +3,7 @@
 use crate::Call;
 use crate::api::{JsonExt, Kind};
 use crate::cache::{Cache, Object};
-use crate::player::SELECTED_NODE;
+use crate::fake::SELECTED_NODE;
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::sync::Arc;

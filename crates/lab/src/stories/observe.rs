@@ -4,7 +4,7 @@ use super::names::{Names, WORKLOAD_LABEL};
 use super::recording::Facts;
 use crate::api::{JsonExt, Kind};
 use crate::cache::{Cache, Object};
-use crate::player::SELECTED_NODE;
+use crate::fake::SELECTED_NODE;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;

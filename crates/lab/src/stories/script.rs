@@ -9,7 +9,7 @@ use tsunagu_model::cluster::{Command, Source, World};
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::{Model, Timeline};
 use tsunagu_story::{Story, cluster};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// How long a settled cluster is observed: longer than the sync periods of the volume binder (15 s)
 /// and the pod garbage collector (20 s).

@@ -1,6 +1,6 @@
 //! Recommends what to do during an outage. Each fix is first simulated on a copy of the state.
 
-use super::answer::{OutageReport, Risk};
+use super::report::{OutageReport, Risk};
 use super::layout::{Connectivity, Layout, MachineRole};
 use super::sessions::SessionStatus;
 use alloc::vec::Vec;

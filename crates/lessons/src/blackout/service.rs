@@ -1,6 +1,6 @@
 //! Request availability. A load balancer forwards requests to the endpoints listed in the API.
 
-use super::answer::{OutageReport, LoadBalancerReport, value_at};
+use super::report::{OutageReport, LoadBalancerReport, value_at};
 use super::rule::Rule;
 use super::simulation::Endpoint;
 use strum::{IntoStaticStr, VariantArray};

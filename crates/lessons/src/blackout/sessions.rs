@@ -5,7 +5,7 @@ use strum::IntoStaticStr;
 use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::{
-    Agent, ClaimId, Command, ContainerState, Cwd, NodeHealth, Rule, Setup, VolumeId, World, board,
+    Agent, ClaimId, Command, ContainerState, Cwd, NodeHealth, Rule, Setup, VolumeId, World, presets,
 };
 
 /// The status of a session.
@@ -58,14 +58,14 @@ const MAX_STEPS: usize = 16;
 /// Returns a sandbox model with the layout's number of active sessions. Each uses the volume with
 /// the same index.
 pub(super) fn with_active_sessions(layout: &Layout) -> World {
-    let defaults = board::setup();
+    let defaults = presets::setup();
     let node = |index: usize| tsunagu_model::sandbox::Node::new(layout.machines()[index].name.clone());
     let mut pool = defaults.pool.clone();
     pool.replicas = layout.sessions() as u32;
     let mut world = World::new(Setup { nodes: layout.machines_with_role(MachineRole::Node).map(node).collect(), pool, ..defaults });
     world.run_until_stable();
     for session in 1..=layout.sessions() {
-        for command in [board::claim(session), board::volume(session)] {
+        for command in [presets::claim(session), presets::volume(session)] {
             let _ = world.apply(&command);
         }
         world.run_until_stable();

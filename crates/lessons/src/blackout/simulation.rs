@@ -1,7 +1,7 @@
 //! Simulates one outage with one timing. Failures are applied to each model, and the state is
 //! sampled after every change.
 
-use super::answer::{ModelEvent, TimedEvent, Checkpoint};
+use super::report::{ModelEvent, TimedEvent, Checkpoint};
 use super::layout::{Connectivity, Layout, MachineRole};
 use super::service::Availability;
 use super::sessions;
@@ -10,7 +10,7 @@ use alloc::string::String;
 use alloc::vec;
 use alloc::vec::Vec;
 use tsunagu_model::cluster::{
-    self, Command, InitialState, NodeSpec, PodSpec, EventKind, WorkloadKind, WorkloadSpec, small,
+    self, Command, InitialState, NodeSpec, PodSpec, EventKind, WorkloadKind, WorkloadSpec, examples,
 };
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::quorum::{self, Domains, Event, Settings};
@@ -349,7 +349,7 @@ fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
     };
     let initial_state = InitialState {
         drivers: [cluster::CsiDriver::disk(Name::new_unchecked("disk"))].into(),
-        classes: [small::storage_class()].into(),
+        classes: [examples::storage_class()].into(),
         nodes: layout.machines_with_role(MachineRole::Node).map(node).collect(),
         pace,
         ..InitialState::default()
@@ -357,7 +357,7 @@ fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
     // Machine names are unique.
     let mut world = cluster::World::new(initial_state).unwrap_or_else(|_| unreachable!());
     for workload in layout.workloads() {
-        let claim = small::claim(&(String::from("data-") + workload.name.as_str()));
+        let claim = examples::claim(&(String::from("data-") + workload.name.as_str()));
         let mounted = if workload.has_volume && !workload.stateful { vec![claim.name.clone()] } else { Vec::new() };
         if !mounted.is_empty() {
             let _ = world.apply(&Command::CreateClaim(claim));
@@ -367,7 +367,7 @@ fn steady_state(layout: &Layout, pace: Pace) -> cluster::World {
             kind: if workload.stateful { WorkloadKind::StatefulSet } else { rolling },
             replicas: workload.replicas,
             template: PodSpec::new(workload.name.clone(), mounted),
-            claim_templates: if workload.stateful && workload.has_volume { vec![small::claim("data")] } else { Vec::new() },
+            claim_templates: if workload.stateful && workload.has_volume { vec![examples::claim("data")] } else { Vec::new() },
             when_deleted: ReclaimPolicy::Retain,
             stateful_set_policy: Default::default(),
             when_scaled: ReclaimPolicy::Retain,

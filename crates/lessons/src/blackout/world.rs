@@ -1,6 +1,6 @@
 //! The state of the model: a layout and the report of the last simulated outage.
 
-use super::answer::{OutageReport, TimedEvent, Checkpoint, build_report};
+use super::report::{OutageReport, TimedEvent, Checkpoint, build_report};
 use super::layout::Layout;
 use super::rule::Rejection;
 use super::simulation::Simulation;

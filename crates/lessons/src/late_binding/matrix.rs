@@ -6,7 +6,7 @@ use tsunagu_model::Model;
 use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::sandbox::{
     SandboxOwner, Cascade, ClaimId, ClaimSpec, Command, ContainerState, ReadyLocation, MountMode, PodId, Rule, ShutdownPolicy, MountTarget,
-    VolumeId, VolumeSpec, Wiped, World, board,
+    VolumeId, VolumeSpec, Wiped, World, presets,
 };
 use tsunagu_model::variants;
 
@@ -110,7 +110,7 @@ impl TerminationPath {
 
     /// Starts a session on a volume with three files, and then follows this path.
     fn simulate(self, claim_finalizer: bool, pod_finalizer: bool, unmounted: bool) -> SessionState {
-        let mut world = board::warm_world();
+        let mut world = presets::warm_world();
         for guard in Rule::GUARDS {
             let _ = world.apply(&Command::BypassGuard { guard: *guard, bypass: true });
         }

@@ -3,7 +3,7 @@
 
 use alloc::vec::Vec;
 use tsunagu_model::Model;
-use tsunagu_model::cluster::small::Outage;
+use tsunagu_model::cluster::examples::Outage;
 use tsunagu_model::cluster::{Command, PodId, Rule, VolumeId, WorkloadId, World};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};

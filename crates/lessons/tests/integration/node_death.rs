@@ -3,7 +3,7 @@
 use tsunagu_lessons::node_death::LATEST;
 use tsunagu_lessons::node_death::history::{DURATION, WAIT_RULES, WaitReason, trace_outage};
 use tsunagu_model::cluster::Rule;
-use tsunagu_model::cluster::small::{Failure, Outage, Fix, Workload};
+use tsunagu_model::cluster::examples::{Failure, Outage, Fix, Workload};
 use tsunagu_model::time::Millis;
 
 /// Returns every configuration that a reader can select.

@@ -2,8 +2,8 @@
 
 use tsunagu_lessons::reclaim;
 use tsunagu_model::Model;
-use tsunagu_model::cluster::seen::ClaimPhase;
-use tsunagu_model::cluster::small::{self, Workload};
+use tsunagu_model::cluster::observed::ClaimPhase;
+use tsunagu_model::cluster::examples::{self, Workload};
 use tsunagu_model::cluster::{
     ClaimId, ClassId, Command, Forecast, Goal, Operation, PodId, Quantity, Rule, VolumeId, Eta, World,
 };
@@ -18,7 +18,7 @@ const VOLUME: VolumeId = VolumeId::from_index(0);
 #[test]
 fn stalled_operation_blocks_its_goal_until_repaired() {
     let running = reclaim::world(ReclaimPolicy::Delete);
-    let written = small::unsettled_world(Workload::Pod, Pace::Typical, false);
+    let written = examples::unsettled_world(Workload::Pod, Pace::Typical, false);
     let (delete_pod, delete_claim) = (Command::DeletePod(POD), Command::DeleteClaim(CLAIM));
     let recreate_pod = Command::CreatePod((*running.pod(POD).unwrap().spec).clone());
     let expand = vec![

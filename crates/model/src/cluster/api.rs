@@ -14,7 +14,7 @@ pub(crate) mod quota;
 pub(crate) mod resources;
 pub(crate) mod rule;
 pub(crate) mod scheduling;
-pub mod seen;
+pub mod observed;
 pub(crate) mod selector;
 pub(crate) mod snapshot;
 pub(crate) mod spec;

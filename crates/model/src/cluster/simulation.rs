@@ -8,5 +8,5 @@ pub(crate) mod import;
 pub(crate) mod initial_state;
 pub(crate) mod invariants;
 #[cfg(feature = "testing")]
-mod offers;
+mod candidates;
 pub(crate) mod storage_api;

@@ -7,5 +7,5 @@ mod faults;
 mod kubelet;
 mod lifecycle;
 #[cfg(feature = "testing")]
-mod offers;
+mod candidates;
 mod session;

@@ -3,7 +3,7 @@
 use crate::support::run;
 use serde_json::json;
 use tsunagu_model::volume::Rule;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 #[test]
 fn every_rule_is_listed_with_its_source() {
@@ -20,7 +20,7 @@ fn every_rule_is_listed_with_its_source() {
             "model": "volume",
             "slug": rule.as_str(),
             "precedence": precedence,
-            "sentence": tsunagu_words::volume::rule(*rule, Lang::Ja),
+            "sentence": tsunagu_i18n::volume::rule(*rule, Lang::Ja),
             "source": { "document": source.document, "place": source.location },
         });
         assert_eq!(entry, &expected);

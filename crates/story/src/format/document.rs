@@ -4,7 +4,7 @@ use super::values::{Name, Text, inline_schema};
 use crate::yaml::Spanned;
 use schemars::JsonSchema;
 use serde::Deserialize;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// A title or a `because` reference.
 pub(crate) type Sentence = Text<300>;

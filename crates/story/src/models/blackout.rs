@@ -13,7 +13,7 @@ use input::{Action, Given, WorkloadKind};
 use tsunagu_lessons::blackout::{InvalidLayout, Command, Layout, Machine, Outage, Rule, AppSpec, World};
 use tsunagu_model::quorum::{LinkEnds, Link};
 use tsunagu_model::time::Millis;
-use tsunagu_words::{Lang, blackout as words};
+use tsunagu_i18n::{Lang, blackout as messages};
 
 const MAX_REPLICAS: u32 = 20;
 const MAX_SESSIONS: u32 = 20;
@@ -30,12 +30,12 @@ impl ModelAdapter for Adapter {
     const NAME: &'static str = "blackout";
     const ACTORS: &'static [&'static str] = &["fate"];
     const NARRATOR: Narrator<World> = Narrator {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
-        actor: |_, lang| words::actor(lang),
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |_, lang| messages::actor(lang),
         event: |world, event, lang| {
-            format!("{} {}", Unit::Milliseconds.format(event.at.0), words::moment(world, event, lang))
+            format!("{} {}", Unit::Milliseconds.format(event.at.0), messages::moment(world, event, lang))
         },
-        rejection: |_, refusal, lang| words::rejection(refusal, lang),
+        rejection: |_, refusal, lang| messages::rejection(refusal, lang),
         state: describe_impact,
     };
 
@@ -66,9 +66,9 @@ impl ModelAdapter for Adapter {
 
 /// Describes the impact of the outage and the recommended recovery steps.
 fn describe_impact(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let mut lines = words::answer(world, lang);
+    let mut lines = messages::answer(world, lang);
     if let Some(answer) = world.report() {
-        lines.extend(answer.steps.iter().map(|step| words::step(world, answer, step, lang)));
+        lines.extend(answer.steps.iter().map(|step| messages::step(world, answer, step, lang)));
     }
     lines
 }

@@ -19,7 +19,7 @@ use tsunagu_model::cluster::{
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};
 use tsunagu_model::volume::ReclaimPolicy;
-use tsunagu_words::{Lang, cluster as words};
+use tsunagu_i18n::{Lang, cluster as messages};
 
 /// The pace of each variant in [`ModelAdapter::VARIANTS`].
 pub(crate) const PACES: [Pace; 3] = [Pace::Typical, Pace::Earliest, Pace::Latest];
@@ -43,10 +43,10 @@ impl ModelAdapter for Adapter {
     const SETUP_KEYS: &'static [&'static str] = &["claims", "pods", "deployments", "statefulSets"];
     const VARIANTS: &'static [&'static str] = &["usual", "earliest", "latest"];
     const NARRATOR: Narrator<World> = Narrator {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
-        actor: |command, lang| words::actor(command.actor(), lang),
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |command, lang| messages::actor(command.actor(), lang),
         event: describe_event,
-        rejection: words::rejection,
+        rejection: messages::rejection,
         state: describe_blocked_objects,
     };
 
@@ -230,8 +230,8 @@ fn step_duration(context: &Context<'_>, Duration(duration): Duration) -> Result<
 fn describe_event(world: &World, event: &Event, lang: Lang) -> String {
     let time = Unit::Milliseconds.format(event.at.0);
     let mut text =
-        format!("{time} {}: {}", words::actor(event.actor, lang), words::event(world, event, lang));
-    for call in words::calls(world, event) {
+        format!("{time} {}: {}", messages::actor(event.actor, lang), messages::event(world, event, lang));
+    for call in messages::calls(world, event) {
         text += &format!(" [{call}]");
     }
     text
@@ -247,7 +247,7 @@ fn describe_blocked_objects(world: &World, command: &Command, lang: Lang) -> Vec
     let snapshots = world.snapshots().map(|(id, snapshot)| (&snapshot.spec.name, world.snapshot_blockers(id)));
     let blocked = pods.chain(claims).chain(snapshots).filter(|(_, causes)| !causes.is_empty());
     let lines = blocked.map(|(name, causes)| {
-        let causes: Vec<String> = causes.iter().map(|cause| words::blocker(world, cause, lang)).collect();
+        let causes: Vec<String> = causes.iter().map(|cause| messages::blocker(world, cause, lang)).collect();
         format!("{name}: {}", causes.join(" <- "))
     });
     lines.collect()

@@ -15,7 +15,7 @@ use tsunagu_model::quorum::{
     Settings, Timers, World,
 };
 use tsunagu_model::time::Millis;
-use tsunagu_words::{Lang, quorum as words};
+use tsunagu_i18n::{Lang, quorum as messages};
 
 pub(crate) struct Adapter;
 
@@ -32,10 +32,10 @@ impl ModelAdapter for Adapter {
     const ACTORS: &'static [&'static str] = &["fate", "client", "operator"];
     const CREATES: Option<Creates> = Some(Creates { action: "add-member", kind: "member" });
     const NARRATOR: Narrator<World> = Narrator {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
-        actor: |command, lang| words::actor(command.actor(), lang),
-        event: words::event,
-        rejection: words::rejection,
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |command, lang| messages::actor(command.actor(), lang),
+        event: messages::event,
+        rejection: messages::rejection,
         state: describe_availability,
     };
 
@@ -140,8 +140,8 @@ impl ModelAdapter for Adapter {
 }
 
 fn describe_availability(world: &World, _: &Command, lang: Lang) -> Vec<String> {
-    let mut lines = vec![words::verdict(world, lang).full_text(lang)];
-    lines.extend(words::single_points(world, lang));
+    let mut lines = vec![messages::verdict(world, lang).full_text(lang)];
+    lines.extend(messages::single_points(world, lang));
     lines
 }
 

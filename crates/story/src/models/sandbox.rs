@@ -15,7 +15,7 @@ use tsunagu_model::sandbox::{
     MountMethod, Cascade, ClaimId, ClaimSpec, Command, ReadyLocation, MountMode, Node, PodId, Pool, MountPropagation, Rule, Runtime,
     SandboxId, Setup, ShutdownPolicy, FileServer, UpdateStrategy, MountTarget, Template, VolumeId, VolumeSpec, World,
 };
-use tsunagu_words::{Lang, sandbox as words};
+use tsunagu_i18n::{Lang, sandbox as messages};
 
 /// The limit for the replicas of a pool and the files of a volume.
 const MAX_COUNT: u32 = 1_000_000;
@@ -48,10 +48,10 @@ impl ModelAdapter for Adapter {
         "garbage-collector",
     ];
     const NARRATOR: Narrator<World> = Narrator {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
-        actor: |command, lang| words::actor(command.actor(), lang),
-        event: words::event,
-        rejection: words::rejection,
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |command, lang| messages::actor(command.actor(), lang),
+        event: messages::event,
+        rejection: messages::rejection,
         state: describe_claims_and_damage,
     };
 
@@ -197,9 +197,9 @@ impl ModelAdapter for Adapter {
 
 fn describe_claims_and_damage(world: &World, _: &Command, lang: Lang) -> Vec<String> {
     let claims = world.claim_ids().zip(world.claims()).filter(|(_, claim)| !claim.removed);
-    let mut lines: Vec<String> = claims.map(|(id, _)| words::verdict(world, id, lang).1).collect();
+    let mut lines: Vec<String> = claims.map(|(id, _)| messages::verdict(world, id, lang).1).collect();
     for harm in world.harms() {
-        let line = words::harm(world, harm, lang);
+        let line = messages::harm(world, harm, lang);
         if !lines.contains(&line) {
             lines.push(line);
         }

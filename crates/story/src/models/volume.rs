@@ -15,7 +15,7 @@ use tsunagu_model::volume::{
     Rule, VolumeId, World,
 };
 use tsunagu_model::{Model, Start};
-use tsunagu_words::{Lang, volume as words};
+use tsunagu_i18n::{Lang, volume as messages};
 
 pub(crate) struct Adapter;
 
@@ -33,10 +33,10 @@ impl ModelAdapter for Adapter {
     const CREATES: Option<Creates> = Some(Creates { action: "request", kind: "claim" });
     const SETUP_KEYS: &'static [&'static str] = &["claims"];
     const NARRATOR: Narrator<World> = Narrator {
-        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, words::rule, lang),
-        actor: |command, lang| words::actor(command.actor(), lang),
-        event: words::event,
-        rejection: words::rejection,
+        rules: |lang| RuleInfo::list(Rule::ALL, Rule::as_str, Rule::source, messages::rule, lang),
+        actor: |command, lang| messages::actor(command.actor(), lang),
+        event: messages::event,
+        rejection: messages::rejection,
         state: describe_affected_claim,
     };
 
@@ -156,7 +156,7 @@ fn describe_affected_claim(world: &World, command: &Command, lang: Lang) -> Vec<
         Command::ClearClaimRef { volume } => world.volume(*volume).and_then(facts::last_claim),
     };
     let existing = claim.filter(|claim| world.claim(*claim).is_some());
-    existing.map(|claim| words::verdict(world, claim, lang).full_text(lang)).into_iter().collect()
+    existing.map(|claim| messages::verdict(world, claim, lang).full_text(lang)).into_iter().collect()
 }
 
 fn resolve_claim(context: &Context<'_>, name: &NameRef) -> Result<ClaimId> {

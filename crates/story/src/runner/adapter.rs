@@ -10,7 +10,7 @@ use serde::de::DeserializeOwned;
 use std::collections::{BTreeMap, BTreeSet};
 use tsunagu_model::Model;
 use tsunagu_model::time::Millis;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// The objects that steps have named with `as`.
 pub(crate) type Aliases<Id> = BTreeMap<String, Id>;

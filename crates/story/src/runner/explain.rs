@@ -4,8 +4,8 @@ use super::report::{Rejection, Report, StepReport};
 use crate::expect::Check;
 use crate::format::Because;
 use crate::unit::Unit;
-use tsunagu_words::Lang;
-use tsunagu_words::explain::{self, Phrase, LinePrefix};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::explain::{self, Phrase, LinePrefix};
 
 /// A line of an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -5,7 +5,7 @@ use crate::expect::Check;
 use crate::format::{Because, Title};
 use tsunagu_model::Source;
 use tsunagu_model::time::Millis;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// The result of running a story. Descriptions are in the language that it was run in.
 #[derive(Clone, Debug, PartialEq, Eq)]

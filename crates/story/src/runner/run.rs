@@ -8,7 +8,7 @@ use crate::expect::{Check, Matcher};
 use crate::limits::MAX_EVENTS;
 use std::any::Any;
 use tsunagu_model::{Model, Timeline};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// A [`Scenario`] of any model.
 pub(crate) trait Runnable: Any + Send + Sync {

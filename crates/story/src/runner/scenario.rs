@@ -6,7 +6,7 @@ use crate::expect::{Matcher, Pattern, Scope};
 use crate::format::{self, Because, Document, Names, STEP_FIELDS, Sentence, Title};
 use crate::limits::MAX_STEPS;
 use crate::yaml::{self, Node, Spanned};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 /// A step as it is deserialized, before validation.
 type RawStep<M> = format::Step<<M as ModelAdapter>::Action, <M as ModelAdapter>::Facts>;

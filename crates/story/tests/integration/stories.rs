@@ -3,7 +3,7 @@
 use crate::support::{run, valid_files, workspace_path};
 use std::fs;
 use tsunagu_story::Story;
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 #[test]
 fn every_story_passes_in_both_languages() {

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use tsunagu_story::{Error, Report, Story};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 
 pub(crate) fn workspace_path(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).unwrap().join(path)

@@ -37,8 +37,8 @@ mod tests {
     use super::super::reducer::Action;
     use super::*;
     use std::rc::Rc;
-    use tsunagu_words::Lang;
-    use tsunagu_words::blackout as words;
+    use tsunagu_i18n::Lang;
+    use tsunagu_i18n::blackout as messages;
     use yew::Reducible;
 
     #[test]
@@ -48,7 +48,7 @@ mod tests {
         while let Some(click) = next(&demo) {
             demo = demo.reduce(Action::Click(click));
             let verdict =
-                demo.answer().map(|answer| words::verdict(demo.layout(), answer, Lang::En).sentence);
+                demo.answer().map(|answer| messages::verdict(demo.layout(), answer, Lang::En).sentence);
             observed.push((demo.outcome(), verdict.unwrap_or_default()));
         }
         let down = "Changes still work, but db and wiki cannot be used.";

@@ -2,8 +2,8 @@ use super::reducer::Demo;
 use tsunagu_lessons::blackout::Availability;
 use tsunagu_model::quorum::Members;
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_words::Lang;
-use tsunagu_words::blackout::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::blackout::{self as messages, Label};
 use yew::prelude::*;
 
 /// Properties for [`Impact`].
@@ -56,7 +56,7 @@ fn etcd(demo: &Demo, lang: Lang) -> Status<'static> {
         true => (Shape::Check, "works", Label::Writable),
         false => (Shape::Cross, "refused", Label::ReadOnly),
     };
-    let recovery = demo.answer().map(|answer| words::recovery(answer.write_recovery, writes, lang));
+    let recovery = demo.answer().map(|answer| messages::recovery(answer.write_recovery, writes, lang));
     Status {
         name: "etcd",
         count: [quorum.reachability().up.intersection(voters), voters].map(Members::len),
@@ -86,7 +86,7 @@ fn app(demo: &Demo, index: usize, lang: Lang) -> Status<'_> {
         count: [working, workload.replicas].map(|count| count as usize),
         shape,
         tone,
-        label: words::service(served, missing, lang).into(),
-        recovery: full_recovery.map(|back| words::recovery(back, tone == "works", lang)).unwrap_or_default().into(),
+        label: messages::service(served, missing, lang).into(),
+        recovery: full_recovery.map(|back| messages::recovery(back, tone == "works", lang)).unwrap_or_default().into(),
     }
 }

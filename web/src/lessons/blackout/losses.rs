@@ -3,8 +3,8 @@ use tsunagu_lessons::blackout::state::Lasts;
 use tsunagu_lessons::blackout::{Command, Example, Outage};
 use tsunagu_model::Model;
 use tsunagu_model::quorum::Domains;
-use tsunagu_words::Lang;
-use tsunagu_words::blackout::{self as words, Losses as Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::blackout::{self as messages, Losses as Label};
 use yew::prelude::*;
 
 /// Properties for [`Losses`].
@@ -28,11 +28,11 @@ pub(super) fn Losses(LossesProps { lang }: &LossesProps) -> Html {
         let steps = answer
             .steps
             .iter()
-            .map(|step| html! { <p>{ code(&words::step(&world, answer, step, lang)) }</p> });
+            .map(|step| html! { <p>{ code(&messages::step(&world, answer, step, lang)) }</p> });
         Some(html! {
             <tr key={id.index()}>
                 <td><code>{ &*layout.domains()[id.index()].name }</code></td>
-                <td>{ words::verdict(&layout, answer, lang).sentence }</td>
+                <td>{ messages::verdict(&layout, answer, lang).sentence }</td>
                 <td>
                     { for steps }
                     if answer.steps.is_empty() {

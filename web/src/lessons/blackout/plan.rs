@@ -1,8 +1,8 @@
 use super::reducer::Demo;
 use tsunagu_lessons::blackout::{MachineRole, Checkpoint};
 use tsunagu_model::quorum::{DomainId, Domains, DomainKind};
-use tsunagu_words::Lang;
-use tsunagu_words::blackout::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::blackout::Label;
 use yew::prelude::*;
 
 /// Properties for [`Plan`].

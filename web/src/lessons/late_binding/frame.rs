@@ -1,11 +1,11 @@
 use super::volume::Volume;
 use std::rc::Rc;
 use tsunagu_lessons::late_binding::GuideRun;
-use tsunagu_model::sandbox::board::{POD, VOLUME};
+use tsunagu_model::sandbox::presets::{POD, VOLUME};
 use tsunagu_model::sandbox::{Agent, ContainerState, PodId, World};
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_words::Lang;
-use tsunagu_words::sandbox::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::sandbox::{self as messages, Label};
 use yew::prelude::*;
 
 /// Properties for [`Frame`].
@@ -119,7 +119,7 @@ pub(super) fn Frame(FrameProps { lang, run, index, children }: &FrameProps) -> H
     html! {
         <li class={classes!((world.writers(VOLUME).count() > 1).then_some("two"))}>
             { children.clone() }
-            <p class="unseen">{ words::events(world, &moment.events, *lang) }</p>
+            <p class="unseen">{ messages::events(world, &moment.events, *lang) }</p>
             { for pods.map(|(location, id)| pod(location, id)) }
             { for now.into_iter().map(lane) }
             { for pods.into_iter().filter_map(writes) }

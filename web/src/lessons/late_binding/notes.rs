@@ -2,8 +2,8 @@ use tsunagu_lessons::late_binding::latency::{self, PhaseLatency};
 use tsunagu_lessons::late_binding::matrix::{TerminationPath, MatrixRow};
 use tsunagu_model::sandbox::{MountMethod, ReadyLocation};
 use tsunagu_model::time::{Millis, Timing};
-use tsunagu_words::Lang;
-use tsunagu_words::sandbox::{self as words, Discrepancy, Note};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::sandbox::{self as messages, Discrepancy, Note};
 use yew::prelude::*;
 
 /// Properties for [`Notes`].
@@ -28,9 +28,9 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
         };
         html! {
             <tr>
-                <td>{ words::route(route, lang) }</td>
-                <td data-head={Note::ClaimFinalizer.text(lang)}>{ words::help(claim, lang) }</td>
-                <td data-head={Note::PodFinalizer.text(lang)}>{ words::help(pod, lang) }</td>
+                <td>{ messages::route(route, lang) }</td>
+                <td data-head={Note::ClaimFinalizer.text(lang)}>{ messages::help(claim, lang) }</td>
+                <td data-head={Note::PodFinalizer.text(lang)}>{ messages::help(pod, lang) }</td>
                 <td data-head={Note::Files.text(lang)}>{ files.text(lang) }</td>
             </tr>
         }
@@ -38,9 +38,9 @@ pub(super) fn Notes(NotesProps { lang }: &NotesProps) -> Html {
     let part = |PhaseLatency { phase: stretch, duration: takes, basis, source }: PhaseLatency| {
         html! {
             <tr>
-                <td>{ words::stretch(stretch, lang) }</td>
+                <td>{ messages::stretch(stretch, lang) }</td>
                 <td>{ range(takes) }</td>
-                <td>{ words::basis(basis, lang) }{ ": " }{ source.document }{ ", " }{ source.location }</td>
+                <td>{ messages::basis(basis, lang) }{ ": " }{ source.document }{ ", " }{ source.location }</td>
             </tr>
         }
     };

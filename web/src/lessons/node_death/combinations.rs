@@ -1,8 +1,8 @@
 use tsunagu_lessons::node_death::Saved;
-use tsunagu_model::cluster::small::{Failure, Outage, Fix, Workload};
+use tsunagu_model::cluster::examples::{Failure, Outage, Fix, Workload};
 use tsunagu_model::volume::AccessMode;
-use tsunagu_words::Lang;
-use tsunagu_words::node_death::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::node_death::{self as messages, Label};
 use yew::prelude::*;
 
 /// Properties for [`Combinations`].
@@ -24,14 +24,14 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
             (None, 2..) => " ?",
             _ => "",
         };
-        let head = words::fix(outage.fix, Failure::Network).text(lang);
-        html! { <td data-head={head}>{ words::recovery_time(&Saved { outage, guess: None }, &outcome, lang) }{ mark }</td> }
+        let head = messages::fix(outage.fix, Failure::Network).text(lang);
+        html! { <td data-head={head}>{ messages::recovery_time(&Saved { outage, guess: None }, &outcome, lang) }{ mark }</td> }
     };
     let row = |workload: Workload, shared: bool, failure: Failure| {
         let mode = if shared { AccessMode::ReadWriteMany } else { AccessMode::ReadWriteOnce };
         html! {
             <tr>
-                <td>{ workload.as_str() }{ ", " }{ mode.as_str() }{ ", " }{ words::failure(failure).text(lang) }</td>
+                <td>{ workload.as_str() }{ ", " }{ mode.as_str() }{ ", " }{ messages::failure(failure).text(lang) }</td>
                 { for Fix::ALL.map(|fix| cell(Outage { shared, ..Outage::new(workload, failure, fix) })) }
             </tr>
         }
@@ -48,7 +48,7 @@ pub(super) fn Combinations(CombinationsProps { lang }: &CombinationsProps) -> Ht
                 <thead>
                     <tr>
                         <td></td>
-                        { for Fix::ALL.map(|fix| html! { <th>{ words::fix(fix, Failure::Network).text(lang) }</th> }) }
+                        { for Fix::ALL.map(|fix| html! { <th>{ messages::fix(fix, Failure::Network).text(lang) }</th> }) }
                     </tr>
                 </thead>
                 <tbody>{ for rows }</tbody>

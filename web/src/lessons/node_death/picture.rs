@@ -1,9 +1,9 @@
 use tsunagu_lessons::node_death::history::{TimeSeries, OutageTrace, WaitReason};
-use tsunagu_model::cluster::small::{Failure, Outage, Fix};
+use tsunagu_model::cluster::examples::{Failure, Outage, Fix};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::Millis;
-use tsunagu_words::Lang;
-use tsunagu_words::node_death::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::node_death::{self as messages, Label};
 use yew::prelude::*;
 
 /// The horizontal scale, in minutes: before the failure, after it, and for states that never end.
@@ -39,7 +39,7 @@ pub(super) struct PictureProps {
 pub(super) fn Picture(props: &PictureProps) -> Html {
     let PictureProps { lang, outage, scenes, pod } = props;
     let lang = *lang;
-    let running = words::with_pod(Label::Runs, pod, lang);
+    let running = messages::with_pod(Label::Runs, pod, lang);
     let name = |at: usize, name: &'static str| {
         html! { <text class="name" x="0" y={(BAR_TOPS[at] - 7.0).to_string()}>{ name }</text> }
     };
@@ -59,8 +59,8 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
                     { two_writers(scenes, lang) }
                 }
             } else {
-                { bar("free", 0, 0.0, None, words::failed_node_label(outage.failure, false).text(lang)) }
-                { bar("free", 1, 0.0, None, &words::with_pod(Label::Free, pod, lang)) }
+                { bar("free", 0, 0.0, None, messages::failed_node_label(outage.failure, false).text(lang)) }
+                { bar("free", 1, 0.0, None, &messages::with_pod(Label::Free, pod, lang)) }
             }
         </svg>
     }
@@ -69,7 +69,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
 /// Returns the text alternative of the diagram: each wait, in order.
 fn alt_text(scenes: Option<&OutageTrace>, lang: Lang) -> String {
     let waits = scenes.into_iter().flat_map(|scenes| spans(&scenes.wait_reasons));
-    let waits = waits.map(|(from, to, wait)| words::wait(wait, to.map(|to| to - from), lang));
+    let waits = waits.map(|(from, to, wait)| messages::wait(wait, to.map(|to| to - from), lang));
     let alt_text =
         [Label::Picture.text(lang).to_owned()].into_iter().chain(waits).filter(|text| !text.is_empty());
     alt_text.collect::<Vec<_>>().join(" → ")
@@ -102,14 +102,14 @@ fn lane(node: u32, outage: &Outage, scenes: &OutageTrace, pod: &str, lang: Lang)
         let since_failure = node == 0 && from == Millis::ZERO;
         match contents {
             NodeContents::Pod if since_failure && outage.failure == Failure::Network => {
-                bar("runs", 0, start, end, &words::with_pod(Label::RunsOn, pod, lang))
+                bar("runs", 0, start, end, &messages::with_pod(Label::RunsOn, pod, lang))
             }
-            NodeContents::Pod => bar("runs", node as usize, start, end, &words::with_pod(Label::Runs, pod, lang)),
+            NodeContents::Pod => bar("runs", node as usize, start, end, &messages::with_pod(Label::Runs, pod, lang)),
             NodeContents::Disk if node == 0 => {
-                bar("holds", 0, start, end, words::failed_node_label(outage.failure, true).text(lang))
+                bar("holds", 0, start, end, messages::failed_node_label(outage.failure, true).text(lang))
             }
             NodeContents::Nothing if since_failure => {
-                bar("free", 0, start, end, words::failed_node_label(outage.failure, false).text(lang))
+                bar("free", 0, start, end, messages::failed_node_label(outage.failure, false).text(lang))
             }
             NodeContents::Disk | NodeContents::Nothing => html! {},
         }
@@ -131,7 +131,7 @@ fn two_writers(scenes: &OutageTrace, lang: Lang) -> Html {
 }
 
 fn waits((from, to, wait): (Millis, Option<Millis>, WaitReason), lang: Lang) -> Html {
-    let label = words::wait(wait, to.map(|to| to - from), lang);
+    let label = messages::wait(wait, to.map(|to| to - from), lang);
     match (wait, to) {
         (WaitReason::Ready, _) => html! {},
         (_, None) => bar("stuck", 1, minutes(from), None, &label),
@@ -148,7 +148,7 @@ fn mark(outage: &Outage, lang: Lang) -> Html {
             <line x1={at.clone()} x2={at.clone()} y1={top.to_string()} y2="116" />
             <circle cx={at.clone()} cy="130" r="13" />
             <text class="handle" x={at.clone()} y="134.5">{ "‹ ›" }</text>
-            <text x={at} dx="22" y="134.5">{ words::action_time(outage.fix_delay, lang) }</text>
+            <text x={at} dx="22" y="134.5">{ messages::action_time(outage.fix_delay, lang) }</text>
         </g>
     }
 }

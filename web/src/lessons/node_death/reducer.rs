@@ -3,7 +3,7 @@
 use std::rc::Rc;
 use tsunagu_lessons::node_death::history::{self, OutageTrace, WaitReason};
 use tsunagu_lessons::node_death::{GUESSES, Saved};
-use tsunagu_model::cluster::small::{Failure, Outage, Outcome, Fix, Workload};
+use tsunagu_model::cluster::examples::{Failure, Outage, Outcome, Fix, Workload};
 use tsunagu_model::time::{Millis, Pace};
 use yew::Reducible;
 
@@ -170,9 +170,9 @@ mod tests {
     use super::*;
     use crate::lessons::terminal;
     use tsunagu_diagnose::Cause;
-    use tsunagu_model::cluster::small::Failure::{Network, Power};
-    use tsunagu_model::cluster::small::Fix::{ForceDelete, Wait};
-    use tsunagu_model::cluster::small::Workload::{self, Deployment, Pod, StatefulSet};
+    use tsunagu_model::cluster::examples::Failure::{Network, Power};
+    use tsunagu_model::cluster::examples::Fix::{ForceDelete, Wait};
+    use tsunagu_model::cluster::examples::Workload::{self, Deployment, Pod, StatefulSet};
 
     fn state(workload: Workload, failure: Failure, fix: Fix, guess: usize) -> Saved {
         Saved { outage: Outage::new(workload, failure, fix), guess: Some(guess) }

@@ -1,8 +1,8 @@
 use tsunagu_lessons::quorum::{Plan, Preset};
 use tsunagu_model::quorum::{Command, Domains, DomainKind, ClusterFunction};
 use tsunagu_model::{Model, Start};
-use tsunagu_words::Lang;
-use tsunagu_words::quorum::{self as words, Discrepancy, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::quorum::{self as messages, Discrepancy, Label};
 use yew::prelude::*;
 
 /// Properties for [`Background`].
@@ -23,10 +23,10 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
         let votes = world.votes();
         html! {
             <tr key={text.as_str()}>
-                <td><a href={format!("#{}", Plan::text(text).link([]))}>{ words::placement_name(text, lang) }</a></td>
+                <td><a href={format!("#{}", Plan::text(text).link([]))}>{ messages::placement_name(text, lang) }</a></td>
                 <td data-head={Label::NeededOfAll.text(lang)}>{ votes.needed }{ " / " }{ votes.total }</td>
-                <td data-head={Label::SmallestCut.text(lang)}>{ words::weakness(&world, lang) }</td>
-                <td data-head={Label::SparedSites.text(lang)}>{ words::domains(&world, spared, lang) }</td>
+                <td data-head={Label::SmallestCut.text(lang)}>{ messages::weakness(&world, lang) }</td>
+                <td data-head={Label::SparedSites.text(lang)}>{ messages::domains(&world, spared, lang) }</td>
             </tr>
         }
     };
@@ -41,7 +41,7 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
     let _ = all_failed.apply(&Command::Fail(all_failed.placement().domain_ids()));
     let work = |&work: &ClusterFunction| {
         let mark = if all_failed.is_available(work) { "✓ " } else { "✕ " };
-        html! { <li>{ mark }{ words::work(work, lang) }</li> }
+        html! { <li>{ mark }{ messages::work(work, lang) }</li> }
     };
     html! {
         <>
@@ -59,11 +59,11 @@ pub(super) fn Background(BackgroundProps { lang }: &BackgroundProps) -> Html {
                 <tbody>{ for Preset::ALL.iter().map(row) }</tbody>
             </table>
             <h2>{ Label::Questions.text(lang) }</h2>
-            <ul>{ for questions.into_iter().zip(words::answers(&two_sites, lang)).map(answer) }</ul>
+            <ul>{ for questions.into_iter().zip(messages::answers(&two_sites, lang)).map(answer) }</ul>
             <h2>{ Label::KeepsWorking.text(lang) }</h2>
             <ul class="marked">{ for ClusterFunction::ALL.iter().map(work) }</ul>
             <h2>{ Label::Runbook.text(lang) }</h2>
-            <pre>{ words::runbook(&two_sites, lang) }</pre>
+            <pre>{ messages::runbook(&two_sites, lang) }</pre>
             <h2>{ Label::Discrepancies.text(lang) }</h2>
             <ul>{ for Discrepancy::ALL.iter().map(|item| html! { <li>{ item.text(lang) }</li> }) }</ul>
         </>

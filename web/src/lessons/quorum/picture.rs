@@ -3,7 +3,7 @@ use super::site::{DomainSwitch, Site};
 use super::votes::VoteBar;
 use std::rc::Rc;
 use tsunagu_model::quorum::{DomainId, Dependencies, World};
-use tsunagu_words::Lang;
+use tsunagu_i18n::Lang;
 use yew::prelude::*;
 
 /// Properties for [`Picture`].

@@ -2,8 +2,8 @@ use super::diagram::{Group, MemberSlot, ClickTarget};
 use std::rc::Rc;
 use tsunagu_model::quorum::{DomainId, MemberId, ProcessState, Role, World};
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_words::Lang;
-use tsunagu_words::quorum::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::quorum::Label;
 use yew::prelude::*;
 
 /// Properties for [`Site`].

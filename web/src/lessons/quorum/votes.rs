@@ -1,7 +1,7 @@
 use tsunagu_model::quorum::VoteCount;
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_words::Lang;
-use tsunagu_words::quorum::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::quorum::{self as messages, Label};
 use yew::prelude::*;
 
 /// Properties for [`VoteBar`].
@@ -24,7 +24,7 @@ pub(super) fn VoteBar(VoteBarProps { lang, votes }: &VoteBarProps) -> Html {
             _ if index < connected + partitioned => ("apart", Some(Shape::Question)),
             _ => ("gone", None),
         };
-        let needed = (index + 1 == votes.needed).then(|| words::needed(*votes, *lang));
+        let needed = (index + 1 == votes.needed).then(|| messages::needed(*votes, *lang));
         html! {
             <li key={index} class={state}>
                 if let Some(shape) = shape { <Icon {shape} /> }

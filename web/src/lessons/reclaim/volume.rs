@@ -1,7 +1,7 @@
 use tsunagu_model::cluster::VolumePhase;
 use tsunagu_ui::components::Disk;
-use tsunagu_words::Lang;
-use tsunagu_words::reclaim::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::reclaim::Label;
 use yew::prelude::*;
 
 /// Properties for [`VolumeCard`].

@@ -2,8 +2,8 @@ use tsunagu_lessons::rule_book::UserAction;
 use tsunagu_lessons::rule_book::static_provisioning::{MatchResult, Field, Outcome, Request};
 use tsunagu_model::volume::AccessMode;
 use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Shape};
-use tsunagu_words::Lang;
-use tsunagu_words::rule_book::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::rule_book::Label;
 use yew::prelude::*;
 
 /// The sizes to try: two that look alike, one that looks valid but is not, and one that no PV has.

@@ -4,8 +4,8 @@ use tsunagu_lessons::rule_book::static_provisioning::{
 };
 use tsunagu_model::cluster::Rule;
 use tsunagu_ui::components::{Icon, Shape};
-use tsunagu_words::Lang;
-use tsunagu_words::rule_book::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::rule_book::{self as messages, Label};
 use yew::prelude::*;
 
 /// Properties for [`VolumeList`].
@@ -60,7 +60,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                         if let Some(shape) = shape {
                             <Icon {shape} />
                         }
-                        { words::note(fit, *lang) }
+                        { messages::note(fit, *lang) }
                     </span>
                     <span class="facts">
                         { fact(Rule::AccessModesMismatch, modes.into()) }
@@ -107,7 +107,7 @@ pub(super) fn VolumeList(props: &VolumeListProps) -> Html {
                     if provisioned {
                         <Icon shape={Shape::Check} />
                     }
-                    { outcome.map(|outcome| words::note_on_new_disk(outcome, *lang)) }
+                    { outcome.map(|outcome| messages::note_on_new_disk(outcome, *lang)) }
                 </span>
             </li>
         </ul>

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use tsunagu_model::volume::{InitialState, World};
 use tsunagu_model::{Step, Timeline};
 use tsunagu_ui::components::LogLine;
-use tsunagu_words::{Lang, volume as words};
+use tsunagu_i18n::{Lang, volume as messages};
 use yew::prelude::*;
 
 /// The number of steps that the log shows. Undo is not limited by this.
@@ -17,7 +17,7 @@ pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> V
     let world = timeline.now();
     let start = use_memo((timeline.start().clone(), lang), |(initial_state, lang)| {
         let line =
-            LogLine { step: 0, text: words::events(world, &initial_state.initial_events(), *lang).into(), outcome: "ok" };
+            LogLine { step: 0, text: messages::events(world, &initial_state.initial_events(), *lang).into(), outcome: "ok" };
         (line, std::cell::RefCell::new(VecDeque::<(Step<World>, LogLine)>::new()))
     });
     let mut cache = start.1.borrow_mut();
@@ -31,8 +31,8 @@ pub(super) fn use_log(timeline: &Timeline<World, InitialState>, lang: Lang) -> V
     cache.truncate(unchanged);
     for (step, number) in steps().skip(unchanged) {
         let text = match &step.outcome {
-            Ok(events) => words::events(world, events, lang),
-            Err(rejection) => words::rejection(world, rejection, lang),
+            Ok(events) => messages::events(world, events, lang),
+            Err(rejection) => messages::rejection(world, rejection, lang),
         };
         cache.push_back((step.clone(), LogLine { step: number, text: text.into(), outcome: step.slug() }));
     }

@@ -7,8 +7,8 @@ use tsunagu_model::place::{Name, NodeId};
 use tsunagu_model::volume::{ClaimId, Event, Rejection, Volume, World};
 use tsunagu_model::{Start, Step, Timeline};
 use tsunagu_ui::components::{Barrier, Button, NodeCard, Wire};
-use tsunagu_words::Lang;
-use tsunagu_words::volume::{self as words, Label};
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::volume::{self as messages, Label};
 use yew::prelude::*;
 
 /// The state to draw, and the callback for clicks.
@@ -44,7 +44,7 @@ impl<S: Start<World>> Picture<'_, S> {
 
     fn button(&self, action: &'static str, click: UserAction, label: Label) -> Html {
         let world = self.timeline.now();
-        let note = self.noop(click).map(|events| AttrValue::from(words::events(world, events, self.lang)));
+        let note = self.noop(click).map(|events| AttrValue::from(messages::events(world, events, self.lang)));
         let next = self.next == Some(Suggestion::Click(click));
         html! {
             <ActionButton {action} {note} {next} {click} onclick={&self.on_click} label={label.text(self.lang)} />

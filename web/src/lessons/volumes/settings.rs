@@ -1,7 +1,7 @@
 use tsunagu_lessons::volumes::Settings;
 use tsunagu_ui::components::{Choice, ChoiceOption};
-use tsunagu_words::Lang;
-use tsunagu_words::volume::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::volume::Label;
 use yew::prelude::*;
 
 /// Properties for [`SettingsRows`].

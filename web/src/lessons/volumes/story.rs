@@ -11,8 +11,8 @@ use tsunagu_lessons::volumes::{UserAction, latest_claim};
 use tsunagu_model::volume::{ClaimId, Event, InitialState, World};
 use tsunagu_model::{Step, Timeline};
 use tsunagu_ui::components::{Choice, ChoiceOption, Icon, Log, Shape, Tools, Verdict};
-use tsunagu_words::volume::{self as words, Label, StoryLabel};
-use tsunagu_words::{Lang, Tone};
+use tsunagu_i18n::volume::{self as messages, Label, StoryLabel};
+use tsunagu_i18n::{Lang, Tone};
 use yew::prelude::*;
 
 /// An action that the reader can take.
@@ -120,11 +120,11 @@ pub(super) fn Story(props: &LessonProps) -> Html {
         })
         .collect();
     let verdict = match story.timeline.last().and_then(Step::rejection) {
-        None => words::verdict(world, story.claim, lang),
-        Some(rejection) => words::Verdict {
+        None => messages::verdict(world, story.claim, lang),
+        Some(rejection) => messages::Verdict {
             tone: Tone::Plain,
-            sentence: words::rejection(world, rejection, lang),
-            reason: words::rule(rejection.rule(), lang).to_owned(),
+            sentence: messages::rejection(world, rejection, lang),
+            reason: messages::rule(rejection.rule(), lang).to_owned(),
         },
     };
     let picture = Picture {

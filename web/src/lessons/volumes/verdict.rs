@@ -3,8 +3,8 @@
 use super::reducer::{Change, Demo};
 use super::settings::zones;
 use tsunagu_lessons::volumes::{NODE_B, UserAction, Settings};
-use tsunagu_words::volume::{self as words, Label, Verdict};
-use tsunagu_words::{Lang, Tone};
+use tsunagu_i18n::volume::{self as messages, Label, Verdict};
+use tsunagu_i18n::{Lang, Tone};
 
 /// Returns whether the verdict is a rejection, and the verdict itself: the effect of a settings
 /// change, the reason that the last click was rejected, or the current status.
@@ -15,11 +15,11 @@ pub(super) fn verdict(demo: &Demo, lang: Lang) -> (bool, Verdict) {
         return changed(demo, change, lang);
     }
     if let Some(rejection) = demo.rejection() {
-        let sentence = words::rejection(world, rejection, lang);
-        let reason = words::rule(rejection.rule(), lang).to_owned();
+        let sentence = messages::rejection(world, rejection, lang);
+        let reason = messages::rule(rejection.rule(), lang).to_owned();
         return (true, Verdict { tone: Tone::Plain, sentence, reason });
     }
-    let mut verdict = words::verdict(world, demo.claim(), lang);
+    let mut verdict = messages::verdict(world, demo.claim(), lang);
     let untried = demo.clicks().all(|click| click != UserAction::Attach(NODE_B));
     if untried && verdict.tone == Tone::Works {
         Label::Question.text(lang).clone_into(&mut verdict.reason);
@@ -30,15 +30,15 @@ pub(super) fn verdict(demo: &Demo, lang: Lang) -> (bool, Verdict) {
 fn changed(demo: &Demo, change: &Change, lang: Lang) -> (bool, Verdict) {
     let steps = change.step.as_ref().map(|(before, after)| (before, after));
     let names = changed_values(change.before, demo.settings, lang);
-    let mut verdict = words::changed(demo.world(), steps, names, lang);
+    let mut verdict = messages::changed(demo.world(), steps, names, lang);
     let rejected = match steps {
         Some((_, after)) => after.rejection(),
         None => demo.rejection(),
     };
     if verdict.reason.is_empty() {
         verdict.reason = match rejected {
-            Some(rejection) => words::rejection(demo.world(), rejection, lang),
-            None => words::verdict(demo.world(), demo.claim(), lang).sentence,
+            Some(rejection) => messages::rejection(demo.world(), rejection, lang),
+            None => messages::verdict(demo.world(), demo.claim(), lang).sentence,
         };
     }
     (rejected.is_some(), verdict)

@@ -1,6 +1,6 @@
 use super::icon::{Icon, Shape};
 use crate::clipboard;
-use tsunagu_words::{Label, Lang};
+use tsunagu_i18n::{Label, Lang};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

@@ -1,5 +1,5 @@
 use super::icon::{Icon, Shape};
-use tsunagu_words::{Label, Lang};
+use tsunagu_i18n::{Label, Lang};
 use yew::prelude::*;
 
 /// One line of a [`Log`].

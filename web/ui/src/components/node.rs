@@ -1,8 +1,8 @@
 use super::disk::Disk;
 use super::pods::Pods;
 use tsunagu_diagnose::PodPicture;
-use tsunagu_words::Lang;
-use tsunagu_words::volume::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::volume::Label;
 use yew::prelude::*;
 
 /// Properties for [`NodeCard`].

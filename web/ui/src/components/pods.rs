@@ -1,7 +1,7 @@
 use super::icon::{Icon, Shape};
 use tsunagu_diagnose::{PodPicture, PodState};
-use tsunagu_words::Lang;
-use tsunagu_words::volume::Label;
+use tsunagu_i18n::Lang;
+use tsunagu_i18n::volume::Label;
 use yew::prelude::*;
 
 /// The number of pods that fit without making the node's card taller.

@@ -1,7 +1,7 @@
 use super::icon::{Icon, Shape};
 use crate::clipboard;
 use gloo::utils::window;
-use tsunagu_words::{Label, Lang};
+use tsunagu_i18n::{Label, Lang};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 

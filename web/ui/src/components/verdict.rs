@@ -1,5 +1,5 @@
 use super::icon::{Icon, Shape};
-use tsunagu_words::Tone;
+use tsunagu_i18n::Tone;
 use yew::prelude::*;
 
 /// Properties for [`Verdict`].

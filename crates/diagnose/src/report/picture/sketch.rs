@@ -2,7 +2,7 @@
 //! StorageClass. The pictures show only the current and final states that the diagnostic describes.
 
 use super::{Frame, NodePicture, NodeState, Picture, Pictures, PodPicture, PodState};
-use crate::answer::{Cause, LocalizedDiagnostic};
+use crate::diagnostic::{Cause, LocalizedDiagnostic};
 use crate::simulation::Resolution;
 use tsunagu_kubectl::message::MessageKind;
 use tsunagu_kubectl::observed::{Kind, Observation, Pod, PodStatus, ObservedState, text};

@@ -2,7 +2,7 @@
 //! line.
 
 use super::anonymize::Anonymizer;
-use crate::answer::LocalizedDiagnostic;
+use crate::diagnostic::LocalizedDiagnostic;
 use tsunagu_kubectl::message::Message;
 use tsunagu_kubectl::observed::{self, Kind, Meta, Object, Observation, ObservedState, Table, When, text};
 use tsunagu_kubectl::print::{age, table};

@@ -5,7 +5,7 @@ use tsunagu_model::Model;
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
     MountMethod, Command, Event, ReadyLocation, MountMode, FileOwner, Pod, PodId, MountPropagation, Rule, Runtime, MountView, TamperAction, MountTarget,
-    Template, VolumeId, VolumeSpec, Wiped, World, board,
+    Template, VolumeId, VolumeSpec, Wiped, World, presets,
 };
 
 pub(crate) struct Harness {
@@ -31,7 +31,7 @@ impl Harness {
     }
 
     pub(crate) fn with_options(template: Template, access: MountMethod, shared: bool, squash: bool) -> Harness {
-        let mut setup = board::setup();
+        let mut setup = presets::setup();
         (setup.template, setup.storage.mount_method, setup.storage.root_squash) = (template, access, squash);
         setup.nodes.truncate(1);
         setup.nodes[0].shared_mounts = shared;

@@ -102,13 +102,13 @@ impl World {
 mod tests {
     use super::LossKind::{self, ConcurrentWriters, Deleted, Doomed, Replaced};
     use crate::Model;
-    use crate::cluster::{ClaimId, Command, TaintEffect, PodId, VolumeId, World, small};
+    use crate::cluster::{ClaimId, Command, TaintEffect, PodId, VolumeId, World, examples};
     use crate::time::Millis;
     use crate::volume::ReclaimPolicy;
     use alloc::vec::Vec;
 
     fn running() -> World {
-        small::world(small::Workload::StatefulSet, Default::default())
+        examples::world(examples::Workload::StatefulSet, Default::default())
     }
 
     fn losses(commands: &[Command]) -> Vec<LossKind> {

@@ -3,8 +3,8 @@
 use super::goal::Goal;
 use crate::Model;
 use crate::cluster::api::command::Command;
-use crate::cluster::api::seen;
-use crate::cluster::api::seen::{InvalidSnapshot, ClusterSnapshot};
+use crate::cluster::api::observed;
+use crate::cluster::api::observed::{InvalidSnapshot, ClusterSnapshot};
 use crate::cluster::state::world::{EventLog, World};
 use crate::place::NodeId;
 use crate::time::{Millis, Pace};
@@ -60,7 +60,7 @@ impl Forecast {
     /// Fails in the same cases as [`World::resume`].
     pub fn from_snapshot(snapshot: &ClusterSnapshot) -> Result<Forecast, InvalidSnapshot> {
         let mut forecast = Forecast::from(&World::from_snapshot(snapshot.clone())?);
-        let power_unknown = |node: &&seen::Node| node.unreachable_since.is_some() && node.powered.is_none();
+        let power_unknown = |node: &&observed::Node| node.unreachable_since.is_some() && node.powered.is_none();
         let power_unknown: Vec<_> = snapshot.nodes.iter().filter(power_unknown).map(|node| &node.spec.name).collect();
         if !power_unknown.is_empty() {
             let mut others = forecast.worlds.clone();

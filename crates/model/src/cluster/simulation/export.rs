@@ -1,10 +1,10 @@
-//! What somebody would see of a world: see [`seen`](crate::cluster::seen). What is gone is not seen, except a
+//! What somebody would see of a world: see [`observed`](crate::cluster::observed). What is gone is not seen, except a
 //! pod whose process was never seen to end, and a node that something still names.
 
 use crate::cluster::api::call::OperationKind;
 use crate::cluster::api::id::{ClaimId, VolumeId};
 use crate::cluster::api::object;
-use crate::cluster::api::seen::{
+use crate::cluster::api::observed::{
     Attachment, CallError, Claim, ClaimOwner, ClaimPhase, Node, Owner, Pod, ClusterSnapshot, Volume, Workload,
 };
 use crate::cluster::api::snapshot::{Snapshot, SnapshotContent};

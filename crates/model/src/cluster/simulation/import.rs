@@ -7,7 +7,7 @@ use crate::cluster::api::call::OperationKind;
 use crate::cluster::api::id::{ClaimId, PodId, VolumeId};
 use crate::cluster::api::object;
 use crate::cluster::api::object::{Owner, PodPhase, ReplicaSet, WriteSession, VolumePhase};
-use crate::cluster::api::seen::{
+use crate::cluster::api::observed::{
     Attachment, InvalidSnapshot, Claim, ClaimOwner, ClaimPhase, Node, Pod, ClusterSnapshot, Volume, Workload, SnapshotProblem,
 };
 use crate::cluster::api::spec::{ClaimRef, VolumeSpec, WorkloadKind};

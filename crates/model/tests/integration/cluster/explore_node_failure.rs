@@ -4,7 +4,7 @@
 
 use super::explorer::{Exploration, Moves, Search, assert_counts, explore};
 use tsunagu_model::Model;
-use tsunagu_model::cluster::small::{self, Workload};
+use tsunagu_model::cluster::examples::{self, Workload};
 use tsunagu_model::cluster::{Command, Damage, TaintEffect, PodId, EventKind, World};
 use tsunagu_model::place::NodeId;
 use tsunagu_model::time::{Millis, Pace};
@@ -48,7 +48,7 @@ fn search(moves: Moves, max_actions: u32) -> Search {
 }
 
 fn settled(never_force: bool) -> World {
-    let mut world = small::unsettled_world(Workload::Deployment, Pace::Typical, never_force);
+    let mut world = examples::unsettled_world(Workload::Deployment, Pace::Typical, never_force);
     world.apply(&Command::Settle(Millis::minutes(5))).unwrap();
     world
 }
@@ -79,7 +79,7 @@ fn faults_and_user_actions_at_every_point() {
 /// attached for the next pod.
 #[test]
 fn faults_during_initial_provisioning() {
-    let start = small::unsettled_world(Workload::Deployment, Pace::Typical, false);
+    let start = examples::unsettled_world(Workload::Deployment, Pace::Typical, false);
     let result = explore(start, &search(all_actions, 1));
     assert_counts("from the start, 1 action", &result, 2301, 2764, 0);
     assert_eq!(two_writers(&result), Some(&vec![Command::Disconnect(NODE_A)]));
@@ -94,7 +94,7 @@ fn every_timing() {
         [(Pace::Earliest, 211, 231), (Pace::Typical, 236, 258), (Pace::Latest, 204, 212)]
     {
         for workload in [Workload::Deployment, Workload::StatefulSet] {
-            let result = explore(small::world(workload, timing), &search(all_actions, 1));
+            let result = explore(examples::world(workload, timing), &search(all_actions, 1));
             let taint = vec![Command::TaintOutOfService(NODE_A, TaintEffect::NoExecute)];
             let damage = (timing == Pace::Latest).then_some((Damage::DetachedWhileMounted, taint));
             assert_eq!(result.damage, Vec::from_iter(damage));

@@ -3,7 +3,7 @@
 //! No row matches the commonly quoted "5 + 6 = 11 minutes".
 
 use tsunagu_model::Model;
-use tsunagu_model::cluster::small::{self, DEFAULT_FIX_DELAY, Failure, Outage, Outcome, Fix, Workload};
+use tsunagu_model::cluster::examples::{self, DEFAULT_FIX_DELAY, Failure, Outage, Outcome, Fix, Workload};
 use tsunagu_model::cluster::{ClaimSpec, Command, Resolution, Forecast, PodSpec, Rule, Eta, World};
 use tsunagu_model::place::Name;
 use tsunagu_model::time::{Millis, Pace};
@@ -72,7 +72,7 @@ fn forecast_finds_the_four_fixes() {
     for (workload, failure) in
         [(Workload::StatefulSet, Failure::Power), (Workload::Deployment, Failure::Network)]
     {
-        let mut world = small::world(workload, Pace::Typical);
+        let mut world = examples::world(workload, Pace::Typical);
         for command in Outage::new(workload, failure, Fix::Wait).commands(&world) {
             world.apply(&command).unwrap();
         }
@@ -82,7 +82,7 @@ fn forecast_finds_the_four_fixes() {
         let fixes = fix_search::search_fixes(&forecast, waiting);
         for fix in [Fix::ForceDelete, Fix::Taint, Fix::DeleteNode, Fix::Repair] {
             let outage = Outage::new(workload, failure, fix);
-            let command = outage.commands(&small::world(workload, Pace::Typical)).pop().unwrap();
+            let command = outage.commands(&examples::world(workload, Pace::Typical)).pop().unwrap();
             let candidate = fixes.iter().find(|candidate| candidate.commands.contains(&command)).unwrap();
             let outcome = outage.outcome();
             let (from, to) = outcome.recovery.unwrap();
@@ -102,7 +102,7 @@ fn forecast_finds_the_four_fixes() {
 #[test]
 fn retained_volume_needs_claim_ref_cleared() {
     let name = |text| Name::new(text).unwrap();
-    let mut world = small::world(Workload::Pod, Pace::Typical);
+    let mut world = examples::world(Workload::Pod, Pace::Typical);
     let (volume, _) = world.volumes().last().unwrap();
     let (old, claim) = world.claims().last().unwrap();
     let spec =
@@ -112,7 +112,7 @@ fn retained_volume_needs_claim_ref_cleared() {
         Command::SetReclaimPolicy(volume, ReclaimPolicy::Retain),
         Command::DeletePod(pod),
         Command::DeleteClaim(old),
-        Command::Settle(small::HORIZON),
+        Command::Settle(examples::HORIZON),
         Command::CreateClaim(spec.clone()),
         Command::CreatePod(PodSpec::new(name("next"), vec![spec.name])),
     ] {
@@ -133,7 +133,7 @@ fn predicted_resolutions_come_true() {
     let (mut resolved, mut never) = (0, 0);
     for (workload, failure, fix) in all_cases() {
         for pace in Pace::ALL {
-            let mut world = small::world(workload, pace);
+            let mut world = examples::world(workload, pace);
             let commands = Outage::new(workload, failure, fix).commands(&world);
             for command in commands.into_iter().chain([Command::Advance(DEFAULT_FIX_DELAY)]) {
                 if let Command::Advance(length) = command {
@@ -165,7 +165,7 @@ fn check(world: &World, resolved: &mut u32, never: &mut u32) {
         };
         match last.resolution {
             Resolution::Never => {
-                assert!(still_blocked(world.now() + small::HORIZON), "{:?} resolved unexpectedly", last.rule);
+                assert!(still_blocked(world.now() + examples::HORIZON), "{:?} resolved unexpectedly", last.rule);
                 *never += 1;
             }
             Resolution::Between(from, to) => {

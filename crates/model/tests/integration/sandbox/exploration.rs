@@ -21,7 +21,7 @@ use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
     MountMethod, Agent, SandboxOwner, Cascade, ClaimSpec, Command, Cwd, Harm, NodeHealth, SandboxPhase, ReadyLocation, MountMode, FileOwner, Pod,
     PodId, MountPropagation, Rule, Setup, TamperAction, MountTarget, Template, VolumeId, VolumePhase, VolumeSpec, World,
-    board,
+    presets,
 };
 
 /// A search that exceeds this many states is assumed not to terminate.
@@ -55,7 +55,7 @@ fn start_with(setup: Setup) -> World {
 }
 
 fn start(squash: bool) -> World {
-    let mut setup = board::setup();
+    let mut setup = presets::setup();
     setup.storage.root_squash = squash;
     start_with(setup)
 }
@@ -467,7 +467,7 @@ fn first_harm_without(guard: Rule, setup: Setup) -> (String, String) {
 fn each_guard_is_needed() {
     for ((&(guard, moves), harm), listed) in SHORTEST.iter().zip(FIRST_HARMS).zip(Rule::GUARDS) {
         assert_eq!(guard, *listed);
-        let mut setup = board::setup();
+        let mut setup = presets::setup();
         match guard {
             Rule::IncompatibleTemplate => setup.template.propagation = MountPropagation::None,
             // Mounting the same share twice has no effect, but a second bind mount does.
@@ -482,14 +482,14 @@ fn each_guard_is_needed() {
 /// The other ways in which a template can be unsuitable.
 #[test]
 fn each_part_of_the_template_is_needed() {
-    let late = board::setup().template;
+    let late = presets::setup().template;
     let wait = "claim pick adopt protect bind signal";
     let beside = "claim pick adopt protect bind signal wake";
     for (template, shared, harm, moves) in [
         (Template { force_shared: false, ..late }, true, "WaitsForEver", wait),
         (late, false, "BesideVolume", beside),
     ] {
-        let mut setup = board::setup();
+        let mut setup = presets::setup();
         setup.template = template;
         for node in &mut setup.nodes {
             node.shared_mounts = shared;

@@ -4,7 +4,7 @@ use tsunagu_model::Model;
 use tsunagu_model::place::Name;
 use tsunagu_model::sandbox::{
     SandboxOwner, Cascade, ClaimId, ClaimSpec, Command, ContainerState, Event, SandboxPhase, PodId, Rule, ShutdownPolicy, UpdateStrategy,
-    Template, VolumeId, VolumePhase, Wiped, World, board,
+    Template, VolumeId, VolumePhase, Wiped, World, presets,
 };
 use tsunagu_model::volume::ReclaimPolicy;
 
@@ -48,9 +48,9 @@ fn pause(world: &mut World, claim: ClaimId) -> Vec<&'static str> {
 
 /// Returns a working session that has written one line to its volume.
 fn working_session() -> (World, ClaimId, VolumeId, PodId) {
-    let mut world = board::warm_world();
-    apply_ok(&mut world, board::claim(1));
-    apply_ok(&mut world, board::volume(1));
+    let mut world = presets::warm_world();
+    apply_ok(&mut world, presets::claim(1));
+    apply_ok(&mut world, presets::volume(1));
     let (claim, volume) = (world.claim_ids().next().unwrap(), world.volume_ids().next().unwrap());
     assert_eq!(use_volume(&mut world, claim, volume), ["select", "protect", "bind", "signal"]);
     let pod = world.pod_of(claim).unwrap();
@@ -67,7 +67,7 @@ fn paused_session_resumes_in_another_pod_with_its_files() {
     assert!(world.pods()[first.index()].removed);
     assert_eq!(world.volumes()[volume.index()].phase, VolumePhase::Bound, "the volume outlives the session");
 
-    apply_ok(&mut world, board::claim(2));
+    apply_ok(&mut world, presets::claim(2));
     let next_claim = world.claim_ids().last().unwrap();
     use_volume(&mut world, next_claim, volume);
     let second = world.pod_of(next_claim).unwrap();
@@ -79,10 +79,10 @@ fn paused_session_resumes_in_another_pod_with_its_files() {
 
 #[test]
 fn claim_that_loses_the_last_pool_member_starts_cold() {
-    let mut world = board::warm_world();
+    let mut world = presets::warm_world();
     apply_ok(&mut world, Command::EditPool { replicas: 1, strategy: UpdateStrategy::OnReplenish });
     world.run_until_stable();
-    let (first, second) = (board::claim(1), board::claim(2));
+    let (first, second) = (presets::claim(1), presets::claim(2));
     apply_ok(&mut world, first);
     apply_ok(&mut world, second);
     let [first, second] = [0, 1].map(|index| world.claim_ids().nth(index).unwrap());
@@ -98,9 +98,9 @@ fn claim_that_loses_the_last_pool_member_starts_cold() {
 
 #[test]
 fn claim_waits_for_a_starting_member_until_the_timeout() {
-    let mut world = World::new(board::setup());
+    let mut world = World::new(presets::setup());
     apply_ok(&mut world, Command::RefillPool);
-    apply_ok(&mut world, board::claim(1));
+    apply_ok(&mut world, presets::claim(1));
     let claim = world.claim_ids().next().unwrap();
     assert!(!world.due_actions().contains(&Command::PickSandbox { claim, waited: false }), "the pick is not due yet");
     let waiting = apply_ok(&mut world, Command::PickSandbox { claim, waited: false });
@@ -111,7 +111,7 @@ fn claim_waits_for_a_starting_member_until_the_timeout() {
 
 #[test]
 fn claim_with_overrides_starts_cold() {
-    let mut world = board::warm_world();
+    let mut world = presets::warm_world();
     let spec = ClaimSpec { has_overrides: true, ..ClaimSpec::new(name("session-1")) };
     apply_ok(&mut world, Command::CreateClaim { spec });
     world.run_until_stable();
@@ -120,7 +120,7 @@ fn claim_with_overrides_starts_cold() {
 
 #[test]
 fn only_non_annotation_changes_make_members_stale() {
-    let mut world = board::warm_world();
+    let mut world = presets::warm_world();
     let original = *world.template();
     apply_ok(&mut world, Command::EditTemplate { template: Template { force_shared: false, ..original } });
     assert!(world.sandboxes().iter().all(|sandbox| !sandbox.stale));
@@ -136,7 +136,7 @@ fn only_non_annotation_changes_make_members_stale() {
 
 #[test]
 fn pool_replaces_unready_members_but_not_unschedulable_ones() {
-    let mut world = World::new(board::setup());
+    let mut world = World::new(presets::setup());
     apply_ok(&mut world, Command::RefillPool);
     let sandbox = world.sandbox_ids().next().unwrap();
     apply_ok(&mut world, Command::CreatePod { sandbox });
@@ -155,7 +155,7 @@ fn deleting_the_pool_blocks_new_claims_and_keeps_claimed_sandboxes() {
     world.run_until_stable();
     assert_eq!(world.pods()[pod.index()].containers, ContainerState::Running);
     assert_eq!(world.sandboxes().iter().filter(|sandbox| sandbox.phase == SandboxPhase::Running).count(), 1);
-    apply_ok(&mut world, board::claim(2));
+    apply_ok(&mut world, presets::claim(2));
     let other = world.claim_ids().last().unwrap();
     assert_ne!(claim, other);
     assert_rejected(&mut world, Command::PickSandbox { claim: other, waited: false }, Rule::PoolNotFound);
@@ -182,8 +182,8 @@ fn resumed_sandbox_gets_a_new_pod_and_needs_a_new_mount() {
 
 #[test]
 fn failed_pod_is_replaced_only_after_suspend_and_resume() {
-    let mut world = board::warm_world();
-    apply_ok(&mut world, board::claim(1));
+    let mut world = presets::warm_world();
+    apply_ok(&mut world, presets::claim(1));
     world.run_until_stable();
     let claim = world.claim_ids().next().unwrap();
     let (sandbox, pod) = (world.claims()[0].sandbox.unwrap(), world.pod_of(claim).unwrap());
@@ -202,14 +202,14 @@ fn template_disk_is_reclaimed_with_its_sandbox_but_session_volume_is_not() {
     for (reclaim, after) in
         [(ReclaimPolicy::Delete, VolumePhase::Deleted), (ReclaimPolicy::Retain, VolumePhase::Released)]
     {
-        let mut setup = board::setup();
+        let mut setup = presets::setup();
         setup.template.disk = Some(reclaim);
         let mut world = World::new(setup);
         world.run_until_stable();
         assert_eq!(world.volumes().len(), 2, "each member has a disk, claimed or not");
         let spec = ClaimSpec { shutdown: ShutdownPolicy::Retain, ..ClaimSpec::new(name("session-1")) };
         apply_ok(&mut world, Command::CreateClaim { spec });
-        apply_ok(&mut world, board::volume(1));
+        apply_ok(&mut world, presets::volume(1));
         world.run_until_stable();
         let claim = world.claim_ids().next().unwrap();
         let sandbox = world.claims()[0].sandbox.unwrap();
@@ -233,7 +233,7 @@ fn session_on_a_failed_node_moves_only_after_fencing() {
     apply_ok(&mut world, Command::Fence { node });
     apply_ok(&mut world, Command::RemoveFinalizers { claim });
     world.run_until_stable();
-    apply_ok(&mut world, board::claim(2));
+    apply_ok(&mut world, presets::claim(2));
     let next_claim = world.claim_ids().last().unwrap();
     use_volume(&mut world, next_claim, volume);
     let second = world.pod_of(next_claim).unwrap();

@@ -1,0 +1,118 @@
+//! One snapshot of the English answers for each fixture, in `tests/snapshots`.
+//!
+//! Snapshots show what a change does to the output. Whether an answer is correct is checked in
+//! `fixtures.rs`. To accept changes, run `INSTA_UPDATE=always cargo test -p tsunagu-diagnose snapshots`.
+
+use crate::support::Case;
+use std::fmt::{self, Display};
+use std::path::Path;
+use tsunagu_diagnose::{Diagnostics, LocalizedDiagnostic, LocalizedFix, diagnose_all};
+use tsunagu_kubectl::{Lines, read};
+use tsunagu_i18n::Lang;
+
+#[test]
+fn recorded() {
+    assert_snapshots("recorded", render_case);
+}
+
+#[test]
+fn reported() {
+    assert_snapshots("reported", render_case);
+}
+
+#[test]
+fn synthetic() {
+    assert_snapshots("synthetic", render_case);
+}
+
+#[test]
+fn regressions() {
+    assert_snapshots("regressions", render_case);
+}
+
+#[test]
+fn dumps() {
+    assert_snapshots("dumps", |file| render(&std::fs::read_to_string(file).unwrap()));
+}
+
+/// Checks every fixture in a folder, and reports all mismatches before it fails.
+fn assert_snapshots(folder: &str, render_file: fn(&Path) -> String) {
+    let mut settings = insta::Settings::clone_current();
+    settings.set_snapshot_path(format!("../snapshots/{folder}"));
+    settings.set_prepend_module_to_snapshot(false);
+    settings.set_omit_expression(true);
+    settings.bind(|| {
+        insta::glob!("../fixtures", &format!("{folder}/*.{{txt,yaml}}"), |file| {
+            insta::assert_snapshot!("answer", render_file(file));
+        });
+    });
+}
+
+/// The answers for each form of a case, under a heading.
+fn render_case(file: &Path) -> String {
+    let forms = Case::load(file).forms().into_iter();
+    forms.map(|(form, input, _)| format!("# {form}\n\n{}", render(&input))).collect::<Vec<_>>().join("\n")
+}
+
+fn render(input: &str) -> String {
+    Report(diagnose_all(&read(input), Lang::En)).to_string()
+}
+
+/// Plain text for [`Answers`]. Unlike the CLI, it also shows the outcome and cause codes.
+struct Report(Diagnostics);
+
+impl Display for Report {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Diagnostics { answers, ask, unread } = &self.0;
+        for answer in answers {
+            write_answer(f, answer)?;
+        }
+        for step in ask {
+            writeln!(f, "next step: {}\n  $ {}", step.settles, step.command)?;
+        }
+        if !unread.is_empty() {
+            writeln!(f, "not parsed:{}", line_numbers(unread))?;
+        }
+        Ok(())
+    }
+}
+
+fn write_answer(f: &mut fmt::Formatter<'_>, answer: &LocalizedDiagnostic) -> fmt::Result {
+    let LocalizedDiagnostic { object, ends, cause, sentence, outlook, .. } = answer;
+    writeln!(f, "{object}: {ends:?}, {cause:?}{}", duration(answer.within))?;
+    for line in [sentence, outlook].into_iter().filter(|line| !line.is_empty()) {
+        writeln!(f, "  {line}")?;
+    }
+    for reason in &answer.because {
+        writeln!(f, "  because: {}{}", reason.sentence, line_numbers(&reason.lines))?;
+    }
+    for volume in &answer.deletes {
+        writeln!(f, "  deletes: {volume}")?;
+    }
+    answer.ways.iter().try_for_each(|fix| write_fix(f, fix))
+}
+
+fn write_fix(f: &mut fmt::Formatter<'_>, fix: &LocalizedFix) -> fmt::Result {
+    writeln!(f, "  fix: {}{}", fix.sentence, duration(fix.after))?;
+    if let Some(risk) = &fix.risk {
+        writeln!(f, "    risk: {risk}")?;
+    }
+    for volume in &fix.deletes {
+        writeln!(f, "    deletes: {volume}")?;
+    }
+    for line in fix.commands.iter().flat_map(|command| command.lines()) {
+        writeln!(f, "    $ {line}")?;
+    }
+    Ok(())
+}
+
+fn duration(seconds: Option<[u64; 2]>) -> String {
+    seconds.map(|[earliest, latest]| format!(" ({earliest}-{latest} s)")).unwrap_or_default()
+}
+
+fn line_numbers(ranges: &[Lines]) -> String {
+    let range = |&(first, last): &Lines| {
+        if first == last { format!(" [line {first}]") } else { format!(" [lines {first}-{last}]") }
+    };
+    ranges.iter().map(range).collect()
+}

@@ -1,0 +1,26 @@
+//! The files in `fixtures/yaml` are valid spellings of the same manifests: a PVC that names a PV which is too small.
+
+use crate::support::fixture_files;
+use std::fs;
+use tsunagu_diagnose::{Cause, Resolution, diagnose_all};
+use tsunagu_kubectl::read;
+use tsunagu_i18n::Lang;
+
+#[test]
+fn every_spelling_gives_the_same_diagnosis() {
+    let files = fixture_files("yaml");
+    assert_eq!(files.len(), 25);
+    for file in files {
+        let text = fs::read_to_string(file).unwrap();
+        let manifests = text.trim_start_matches('\u{feff}');
+        let surrounded = format!("This is what I applied:\n{manifests}$ kubectl apply -f pvc.yaml\n");
+        for input in [&text, &surrounded] {
+            let observed = read(input);
+            assert!(observed.volumes.get("", "ghost").is_none(), "a string was read as an object:\n{input}");
+            let diagnoses = diagnose_all(&observed, Lang::En).answers;
+            let found =
+                diagnoses.iter().any(|one| (one.ends, one.cause) == (Resolution::Never, Cause::NoMatchingVolume));
+            assert!(found, "{input}");
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! Every event, refusal, rule, state and label as a sentence, in Japanese and English.
+//!
+//! Each text stands in both languages, one beside the other, and each event, refusal and rule is
+//! matched to its text: one that is missing does not compile.
+//!
+//! ```
+//! use tsunagu_i18n::{Lang, volume};
+//! use tsunagu_model::Model;
+//! use tsunagu_lessons::volumes::{NODE_A, NODE_B, Press, Settings};
+//!
+//! let presses = [Press::Attach(NODE_A), Press::Attach(NODE_B)];
+//! let timeline = Press::replay(Settings::default(), presses);
+//! let refusal = timeline.last().and_then(|step| step.refusal()).expect("node-a has it");
+//! assert_eq!(
+//!     volume::refusal(timeline.now(), refusal, Lang::En),
+//!     "pv-1 cannot be attached to node-b: node-a has it, and ReadWriteOnce allows one node."
+//! );
+//! ```
+
+use strum::{IntoStaticStr, VariantArray};
+use tsunagu_model::variants;
+
+pub mod blackout;
+pub mod cluster;
+pub mod explain;
+pub mod label;
+pub mod node_death;
+pub mod quorum;
+pub mod reclaim;
+pub mod rule_book;
+pub mod sandbox;
+pub mod volume;
+pub mod watch;
+pub mod why;
+
+mod template;
+mod link;
+mod texts;
+
+pub use label::{Label, Listing};
+pub use link::{invalid_link, unknown_lesson};
+pub use texts::Labelled;
+
+/// A display language.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr, VariantArray)]
+pub enum Lang {
+    /// Japanese, the language of the book.
+    #[strum(serialize = "ja")]
+    Ja,
+    /// English.
+    #[strum(serialize = "en")]
+    En,
+}
+
+impl Lang {
+    /// All supported languages.
+    pub const ALL: [Lang; 2] = variants();
+
+    /// Parses a BCP 47 tag such as `en-GB`. Any primary subtag other than `en` selects Japanese.
+    #[must_use]
+    pub fn from_tag(tag: &str) -> Lang {
+        let english = match tag.as_bytes() {
+            [first, second, rest @ ..] => {
+                [*first, *second].eq_ignore_ascii_case(b"en") && matches!(rest, [] | [b'-', ..])
+            }
+            _ => false,
+        };
+        if english { Lang::En } else { Lang::Ja }
+    }
+
+    /// Returns the BCP 47 tag.
+    #[must_use]
+    pub fn tag(self) -> &'static str {
+        self.into()
+    }
+}
+
+/// The emphasis with which a message is displayed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+pub enum Tone {
+    /// Neutral information.
+    #[strum(serialize = "plain")]
+    Plain,
+    /// Success, such as a pod having its volume mounted.
+    #[strum(serialize = "works")]
+    Works,
+    /// Something is lost or at risk.
+    #[strum(serialize = "danger")]
+    Danger,
+}
+
+impl Tone {
+    /// Returns the name used in style sheets.
+    #[must_use]
+    pub fn as_str(self) -> &'static str {
+        self.into()
+    }
+}

@@ -1,0 +1,100 @@
+//! The list of waiting objects, next to the full diagnosis of the selected one.
+
+use crate::page::{View, ViewProps};
+use tsunagu_diagnose::{Resolution, LocalizedDiagnostic, LocalizedFix, Pictures};
+use tsunagu_ui::components::{Icon, Shape};
+use tsunagu_ui::diagnosis::{TimelineView, headline, instructions, shape, slug};
+use tsunagu_i18n::watch::{self as messages, Label};
+use tsunagu_i18n::{Lang, why};
+use yew::prelude::*;
+
+/// The number of objects listed per page.
+const PAGE_SIZE: usize = 8;
+
+fn id(answer: &LocalizedDiagnostic) -> String {
+    format!("{}/{}", answer.namespace, answer.object)
+}
+
+#[component]
+pub(crate) fn Waits(ViewProps { view }: &ViewProps) -> Html {
+    let (lang, route, waits) = (view.lang, &view.route, &view.snapshot.diagnoses);
+    let skip = route.skip.filter(|skip| *skip < waits.len()).unwrap_or(0);
+    let Some(open) = waits.iter().find(|item| route.wait == Some(id(item))).or(waits.get(skip)) else {
+        return html! {};
+    };
+    let row = |item: &LocalizedDiagnostic| {
+        html! {
+            <li id={id(item)} data-ends={slug(item.ends)}>
+                <a href={route.with(|target| (target.wait, target.way) = (Some(id(item)), None))} aria-current={(id(item) == id(open)).then_some("true")}>
+                    <Icon shape={shape(item.ends)} />
+                    <span><b>{ &item.object }</b><small>{ &item.namespace }</small></span>
+                    { countdown(item, lang) }
+                </a>
+            </li>
+        }
+    };
+    let page = |skip, count, arrow| html! { <a class="pill" href={route.with(|target| (target.skip, target.wait) = (Some(skip), None))}>{ arrow }{ messages::more(count, lang) }</a> };
+    html! {
+        <section id="waits" class="why" aria-labelledby="headline">
+            <nav aria-label={why::Label::Objects.text(lang)}>
+                <ul>{ for waits.iter().skip(skip).take(PAGE_SIZE).map(row) }</ul>
+                { (skip > 0).then(|| page(skip.saturating_sub(PAGE_SIZE), skip, "↑ ")) }
+                { (skip + PAGE_SIZE < waits.len()).then(|| page(skip + PAGE_SIZE, waits.len() - skip - PAGE_SIZE, "↓ ")) }
+            </nav>
+            { answer(view, open) }
+        </section>
+    }
+}
+
+/// Renders the maximum time until a wait resolves. `watch.js` counts it down.
+fn countdown(answer: &LocalizedDiagnostic, lang: Lang) -> Html {
+    let (value, label) = match (answer.ends, answer.within) {
+        (Resolution::Never, _) => ("∞".into(), Label::Never),
+        (_, Some([_, latest])) => (format!("{}:{:02}", latest / 60, latest % 60), Label::AtMost),
+        _ => ("?".into(), Label::Unknown),
+    };
+    let seconds = answer.within.map(|[_, latest]| latest.to_string());
+    html! { <span class="countdown"><strong data-seconds={seconds}>{ value }</strong><small>{ label.text(lang) }</small></span> }
+}
+
+fn answer(view: &View, answer: &LocalizedDiagnostic) -> Html {
+    let lang = view.lang;
+    let pictures = tsunagu_diagnose::pictures(&view.snapshot.state, answer);
+    html! {
+        <article class="answer" data-ends={slug(answer.ends)}>
+            { headline(answer) }
+            <ol class="chain">{ for answer.because.iter().map(|reason| html! { <li>{ &reason.sentence }</li> }) }</ol>
+            if let Some(pictures) = &pictures {
+                <TimelineView {lang} now={pictures.now.clone()} />
+            }
+            if !answer.ways.is_empty() {
+                <h3>{ why::Label::Fixes.text(lang) }</h3>
+                <ul class="ways">{ for answer.ways.iter().enumerate().map(|fix| fix_item(view, answer, fix, pictures.as_ref())) }</ul>
+            }
+        </article>
+    }
+}
+
+fn fix_item(
+    view: &View,
+    answer: &LocalizedDiagnostic,
+    (index, fix): (usize, &LocalizedFix),
+    pictures: Option<&Pictures>,
+) -> Html {
+    let (lang, route) = (view.lang, &view.route);
+    let previewed = route.way == Some(index) && route.wait == Some(id(answer));
+    html! {
+        <li>
+            { instructions(fix, lang) }
+            if let Some(end) = pictures.and_then(|all| all.ways.get(index)?.last()) {
+                <a class="pill" data-action="try" aria-current={previewed.then_some("true")} href={route.with(|target| (target.wait, target.way) = (Some(id(answer)), (!previewed).then_some(index)))}>
+                    <Icon shape={Shape::Play} />{ why::Label::SeeIt.text(lang) }
+                </a>
+                if previewed {
+                    <TimelineView {lang} now={end.picture.clone()} />
+                    <p class="caption">{ messages::forecast(&why::later(end.at, lang), lang) }</p>
+                }
+            }
+        </li>
+    }
+}
